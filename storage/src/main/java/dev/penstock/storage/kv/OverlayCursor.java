@@ -1,25 +1,30 @@
 package dev.penstock.storage.kv;
 
-import dev.penstock.storage.kv.Transaction.Overlaid;
+import dev.penstock.storage.kv.Changes.Change;
 import java.util.Arrays;
 import java.util.Iterator;
-import java.util.Map;
-import java.util.NavigableMap;
 import org.jspecify.annotations.Nullable;
 
-/** Cursor over the rows of a store with a transaction's changes on top. */
+/** Cursor over the rows of a store with changes on top. */
 final class OverlayCursor implements Cursor {
 
+    private final Overlay overlay;
+    private final ColumnFamily family;
+    private final byte[] end;
     private final Cursor stored;
-    private final NavigableMap<byte[], Overlaid> changed;
-    private Iterator<Map.Entry<byte[], Overlaid>> rest;
-    private Map.@Nullable Entry<byte[], Overlaid> mine;
+    private final Runnable onClose;
+    private Iterator<Change> rest;
+    private @Nullable Change mine;
     private boolean onMine;
+    private boolean closed;
 
-    OverlayCursor(Cursor stored, NavigableMap<byte[], Overlaid> changed) {
+    OverlayCursor(Overlay overlay, ColumnFamily family, KeyRange range, Cursor stored, Runnable onClose) {
+        this.overlay = overlay;
+        this.family = family;
+        this.end = range.to();
         this.stored = stored;
-        this.changed = changed;
-        this.rest = changed.entrySet().iterator();
+        this.onClose = onClose;
+        this.rest = overlay.within(family, range);
         advanceMine();
         choose();
     }
@@ -31,15 +36,13 @@ final class OverlayCursor implements Cursor {
 
     @Override
     public byte[] key() {
-        return onMine && mine != null ? mine.getKey() : stored.key();
+        return onMine && mine != null ? mine.key() : stored.key();
     }
 
     @Override
     public byte[] value() {
-        if (onMine && mine != null && mine.getValue().now != null) {
-            return mine.getValue().now;
-        }
-        return stored.value();
+        byte[] changed = onMine && mine != null ? mine.value() : null;
+        return changed != null ? changed : stored.value();
     }
 
     @Override
@@ -55,14 +58,18 @@ final class OverlayCursor implements Cursor {
     @Override
     public void seek(byte[] key) {
         stored.seek(key);
-        rest = changed.tailMap(key, true).entrySet().iterator();
+        rest = overlay.within(family, new KeyRange(key, end));
         advanceMine();
         choose();
     }
 
     @Override
     public void close() {
-        stored.close();
+        if (!closed) {
+            closed = true;
+            stored.close();
+            onClose.run();
+        }
     }
 
     private void advanceMine() {
@@ -72,14 +79,14 @@ final class OverlayCursor implements Cursor {
     /** Chooses the lower of the two rows; a changed row hides the stored one, a deleted one is skipped. */
     private void choose() {
         while (mine != null) {
-            int order = stored.isValid() ? Arrays.compareUnsigned(mine.getKey(), stored.key()) : -1;
+            int order = stored.isValid() ? Arrays.compareUnsigned(mine.key(), stored.key()) : -1;
             if (order > 0) {
                 break;
             }
             if (order == 0) {
                 stored.next();
             }
-            if (mine.getValue().now != null) {
+            if (mine.value() != null) {
                 onMine = true;
                 return;
             }

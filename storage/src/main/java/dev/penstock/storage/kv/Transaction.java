@@ -1,7 +1,9 @@
 package dev.penstock.storage.kv;
 
+import dev.penstock.storage.kv.Changes.Change;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.Iterator;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -27,7 +29,7 @@ public final class Transaction implements KeyReader {
     }
 
     /** Row as stored and as changed; null = absent. */
-    static final class Overlaid {
+    private static final class Overlaid {
         final byte @Nullable [] before;
         byte @Nullable [] now;
 
@@ -39,6 +41,10 @@ public final class Transaction implements KeyReader {
         boolean isChanged() {
             return before == null ? now != null : !Arrays.equals(before, now);
         }
+
+        Change change(ColumnFamily family, byte[] key) {
+            return new Change(family, key, now, before == null);
+        }
     }
 
     /** Marks a value that exists but was not read. */
@@ -46,10 +52,12 @@ public final class Transaction implements KeyReader {
 
     private final KeyReader base;
     private final Checks checks;
-    private final NavigableMap<byte[], Overlaid> state = new TreeMap<>(Arrays::compareUnsigned);
-    private final NavigableMap<byte[], Overlaid> log = new TreeMap<>(Arrays::compareUnsigned);
+    private final NavigableMap<byte[], Overlaid> state = new TreeMap<>(Keys::compare);
+    private final NavigableMap<byte[], Overlaid> log = new TreeMap<>(Keys::compare);
+    private final KeyReader rows;
 
     public Transaction(KeyReader base, Checks checks) {
+        this.rows = new OverlayReader(new Touched(), base);
         this.base = base;
         this.checks = checks;
     }
@@ -120,58 +128,18 @@ public final class Transaction implements KeyReader {
 
     @Override
     public byte @Nullable [] get(ColumnFamily family, byte[] key) {
-        Overlaid row = overlay(family).get(key);
-        return row != null ? row.now : base.get(family, key);
+        return rows.get(family, key);
     }
 
     /** Cursor over the changes as of its opening: collect first, then change. */
     @Override
     public Cursor cursor(ColumnFamily family, KeyRange range) {
-        return new OverlayCursor(
-                base.cursor(family, range), overlay(family).subMap(range.from(), true, range.to(), false));
+        return rows.cursor(family, range);
     }
 
     @Override
     public @Nullable Row floor(ColumnFamily family, byte[] key, byte[] lowest) {
-        byte[] from = key;
-        boolean inclusive = true;
-        while (true) {
-            Map.Entry<byte[], Overlaid> mine = inclusive
-                    ? overlay(family).floorEntry(from)
-                    : overlay(family).lowerEntry(from);
-            if (mine == null || Arrays.compareUnsigned(mine.getKey(), lowest) < 0) {
-                return storedFloor(family, key, lowest);
-            }
-            if (mine.getValue().now != null) {
-                return higher(new Row(mine.getKey(), mine.getValue().now), storedFloor(family, key, lowest));
-            }
-            from = mine.getKey();
-            inclusive = false;
-        }
-    }
-
-    /** Highest row of the store at or below the key that this transaction did not touch. */
-    private @Nullable Row storedFloor(ColumnFamily family, byte[] key, byte[] lowest) {
-        Row row = base.floor(family, key, lowest);
-        while (row != null && overlay(family).containsKey(row.key())) {
-            byte[] below = below(row.key());
-            row = Arrays.compareUnsigned(below, lowest) < 0 ? null : base.floor(family, below, lowest);
-        }
-        return row;
-    }
-
-    /** Next lower key of the same length; keys of one table are equally long. */
-    private static byte[] below(byte[] key) {
-        byte[] below = key.clone();
-        int borrow = below.length - 1;
-        while (borrow >= 0 && below[borrow]-- == 0) {
-            borrow--;
-        }
-        return below;
-    }
-
-    private static @Nullable Row higher(Row mine, @Nullable Row stored) {
-        return stored == null || Arrays.compareUnsigned(mine.key(), stored.key()) > 0 ? mine : stored;
+        return rows.floor(family, key, lowest);
     }
 
     /** Contribution of the STATE changes to the state digest. */
@@ -201,13 +169,8 @@ public final class Transaction implements KeyReader {
     private static void collect(ColumnFamily family, NavigableMap<byte[], Overlaid> overlay, Changes into) {
         for (Map.Entry<byte[], Overlaid> entry : overlay.entrySet()) {
             Overlaid row = entry.getValue();
-            if (!row.isChanged()) {
-                continue;
-            }
-            if (row.now != null) {
-                into.put(family, entry.getKey(), row.now);
-            } else {
-                into.delete(family, entry.getKey());
+            if (row.isChanged()) {
+                into.add(row.change(family, entry.getKey()));
             }
         }
     }
@@ -238,5 +201,38 @@ public final class Transaction implements KeyReader {
 
     private static BrokenStateException broken(String expected, ColumnFamily family, byte[] key) {
         return new BrokenStateException(expected + " at key " + HexFormat.of().formatHex(key) + " of " + family);
+    }
+
+    /** The rows that this transaction has touched, changed or not. */
+    private final class Touched implements Overlay {
+        @Override
+        public @Nullable Change at(ColumnFamily family, byte[] key) {
+            Overlaid row = overlay(family).get(key);
+            return row == null ? null : row.change(family, key);
+        }
+
+        @Override
+        public @Nullable Change before(ColumnFamily family, byte[] key) {
+            Map.Entry<byte[], Overlaid> row = overlay(family).lowerEntry(key);
+            return row == null ? null : row.getValue().change(family, row.getKey());
+        }
+
+        @Override
+        public Iterator<Change> within(ColumnFamily family, KeyRange range) {
+            Iterator<Map.Entry<byte[], Overlaid>> found =
+                    overlay(family).subMap(range.from(), range.to()).entrySet().iterator();
+            return new Iterator<>() {
+                @Override
+                public boolean hasNext() {
+                    return found.hasNext();
+                }
+
+                @Override
+                public Change next() {
+                    Map.Entry<byte[], Overlaid> row = found.next();
+                    return row.getValue().change(family, row.getKey());
+                }
+            };
+        }
     }
 }

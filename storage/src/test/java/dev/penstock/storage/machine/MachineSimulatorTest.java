@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.CommandBatch;
 import dev.penstock.storage.command.CommandCodec;
+import dev.penstock.storage.kv.BufferedStore;
 import dev.penstock.storage.kv.InMemoryStore;
 import dev.penstock.storage.kv.KeyValueStore;
 import dev.penstock.storage.kv.Transaction.Checks;
@@ -69,8 +70,9 @@ class MachineSimulatorTest {
         return Files.exists(where) ? InMemoryStore.open(where) : new InMemoryStore();
     }
 
+    /** As in a node, with a buffer that is full every few entries. */
     private static KeyValueStore openRocks(Path where) {
-        return RocksStore.open(where, RocksTuning.small(), failure -> {});
+        return new BufferedStore(RocksStore.open(where, RocksTuning.small(), failure -> {}), 200);
     }
 
     private Replica memory(String name, Replica.Feed feed) {

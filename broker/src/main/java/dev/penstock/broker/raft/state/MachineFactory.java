@@ -5,6 +5,7 @@ import dev.penstock.broker.raft.disk.StateDamaged;
 import dev.penstock.broker.raft.propose.EntryCodec;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.CommandCodec;
+import dev.penstock.storage.kv.BufferedStore;
 import dev.penstock.storage.kv.KeyValueStore;
 import dev.penstock.storage.kv.rocks.RocksStore;
 import dev.penstock.storage.kv.rocks.RocksTuning;
@@ -62,8 +63,8 @@ public final class MachineFactory {
     private record RocksOpener(RocksTuning tuning, FailStop failStop) implements ReplicatedState.Opener {
         @Override
         public ReplicatedState open(Path directory) {
-            RocksStore store = RocksStore.open(
-                    directory, tuning, cause -> failStop.halt("the store in " + directory + " failed", cause));
+            KeyValueStore store = new BufferedStore(RocksStore.open(
+                    directory, tuning, cause -> failStop.halt("the store in " + directory + " failed", cause)));
             try {
                 return new RocksState(store, new Machine(store));
             } catch (RuntimeException | Error e) {
@@ -121,7 +122,7 @@ public final class MachineFactory {
         }
     }
 
-    private record RocksState(RocksStore store, Machine machine) implements ReplicatedState {
+    private record RocksState(KeyValueStore store, Machine machine) implements ReplicatedState {
         @Override
         public long appliedIndex() {
             return machine.appliedIndex();

@@ -4,13 +4,14 @@ import dev.penstock.storage.kv.ColumnFamily;
 import dev.penstock.storage.kv.Cursor;
 import dev.penstock.storage.kv.KeyRange;
 import dev.penstock.storage.kv.ReadView;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Snapshot;
 
-/** Snapshot of the database. One thread. Closing it twice is harmless. */
+/** Snapshot of the database. Any thread reads; one closes it, after the reads. Closing it twice is harmless. */
 final class RocksView implements ReadView {
 
     private final RocksStore store;
@@ -19,8 +20,8 @@ final class RocksView implements ReadView {
     private final Snapshot snapshot;
     private final ReadOptions stateReads;
     private final ReadOptions logReads;
-    private int openCursors;
-    private boolean closed;
+    private final AtomicInteger openCursors = new AtomicInteger();
+    private volatile boolean closed;
 
     RocksView(RocksStore store, RocksDB database, Runnable onClose) {
         this.store = store;
@@ -44,8 +45,8 @@ final class RocksView implements ReadView {
     @Override
     public Cursor cursor(ColumnFamily family, KeyRange range) {
         requireOpen();
-        openCursors++;
-        return new RocksCursor(store, family, options(family), range, () -> openCursors--);
+        openCursors.incrementAndGet();
+        return new RocksCursor(store, family, options(family), range, openCursors::decrementAndGet);
     }
 
     @Override
@@ -59,7 +60,7 @@ final class RocksView implements ReadView {
         if (closed) {
             return;
         }
-        if (openCursors > 0) {
+        if (openCursors.get() > 0) {
             throw new IllegalStateException(
                     "expected the cursors of a view to be closed before it, but " + openCursors + " are open");
         }
