@@ -26,6 +26,7 @@ import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.statemachine.SnapshotInfo;
+import org.apache.ratis.util.AwaitForSignal;
 import org.apache.ratis.util.TimeDuration;
 import org.jspecify.annotations.Nullable;
 
@@ -100,6 +101,8 @@ public final class PatientTransport implements RpcType {
         private final TimeDuration respondsWithin;
 
         private final FollowerProgress progress = new FollowerProgress(nowMillis());
+
+        private final KeptSignal signal = new KeptSignal(this);
 
         /** Written by the appender's own thread. */
         private boolean waiting;
@@ -236,16 +239,19 @@ public final class PatientTransport implements RpcType {
         }
 
         /**
-         * Ratis wakes the appender after each response. After that to a heartbeat there is nothing to send. A node that
-         * stops is not asked: its log may be closed.
+         * Ratis wakes the appender after each response and each commit, although a follower learns of a commit only with
+         * the next request. A node that stops is not asked: its log may be closed.
          */
         @Override
         public void notifyLogAppender() {
-            boolean isCommitBehind =
-                    getFollower().getCommitIndex() < getRaftLog().getLastCommittedIndex();
-            if (isCommitBehind || !getServer().getInfo().isAlive() || shouldSendAppendEntries()) {
+            if (!getServer().getInfo().isAlive() || shouldSendAppendEntries()) {
                 super.notifyLogAppender();
             }
+        }
+
+        @Override
+        public AwaitForSignal getEventAwaitForSignal() {
+            return signal;
         }
 
         /** While the follower does not respond it gets heartbeats only: they show when it is back. */

@@ -25,6 +25,7 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.impl.AppendChain;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -135,6 +136,7 @@ final class RaftLaunch {
     /** Starts the server, or closes it if it cannot start. */
     void start(RaftServer built) throws IOException, StartRefused {
         try {
+            AppendChain.install(built.getDivision(groupId));
             built.start();
             built.getDivision(groupId);
         } catch (IOException | RuntimeException e) {

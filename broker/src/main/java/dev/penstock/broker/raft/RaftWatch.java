@@ -12,6 +12,7 @@ import dev.penstock.storage.command.Command;
 import java.io.IOException;
 import java.util.List;
 import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.impl.AppendChain;
 import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

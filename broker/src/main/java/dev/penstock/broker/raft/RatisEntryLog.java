@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -39,7 +40,9 @@ final class RatisEntryLog {
                 .setType(RaftClientRequest.writeRequestType())
                 .build();
         try {
-            return server.submitClientRequestAsync(request).thenAccept(RatisEntryLog::throwIfFailed);
+            // The server itself would hand the request to another thread, and wait for that.
+            RaftClientAsynchronousProtocol member = (RaftClientAsynchronousProtocol) server.getDivision(groupId);
+            return member.submitClientRequestAsync(request).thenAccept(RatisEntryLog::throwIfFailed);
         } catch (IOException e) {
             return CompletableFuture.failedFuture(e);
         }

@@ -200,5 +200,7 @@ final class RatisSettings {
         // [2 x cores]
         keys.put("raft.grpc.server.boss-group.size", "1");
         keys.put("raft.grpc.server.worker-group.size", "2");
+        // [2 x cores] One thread wakes for the requests to all followers.
+        keys.put("raft.grpc.client.worker-group.size", "1");
     }
 }

@@ -16,7 +16,7 @@ import java.lang.reflect.Field;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
+import org.apache.ratis.server.impl.AppendChain;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -133,13 +133,15 @@ class RaftNodeIT {
         }
     }
 
-    @SuppressWarnings("unchecked")
     private static void breakAppends(RaftNode node) throws ReflectiveOperationException {
         Field admin = RaftNode.class.getDeclaredField("admin");
         admin.setAccessible(true);
         AppendChain chain = AppendChain.of(((RaftAdmin) admin.get(node)).division());
         assertThat(chain.isBroken()).isFalse();
-        ((AtomicReference<CompletableFuture<Void>>) chain.last)
-                .set(CompletableFuture.failedFuture(new IllegalStateException("overtaken by a snapshot")));
+        Field last = AppendChain.class.getDeclaredField("last");
+        last.setAccessible(true);
+        synchronized (chain) {
+            last.set(chain, CompletableFuture.failedFuture(new IllegalStateException("overtaken by a snapshot")));
+        }
     }
 }
