@@ -5,6 +5,7 @@ import dev.penstock.broker.ports.Refused;
 import dev.penstock.broker.send.MessageWriter;
 import dev.penstock.replicator.emit.EmitFault;
 import dev.penstock.replicator.emit.MessageEmitter;
+import dev.penstock.storage.model.Emitted;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -25,7 +26,7 @@ final class PostgresMessageWriter implements MessageWriter {
     }
 
     @Override
-    public CompletableFuture<Integer> emit(String stream, String prefix, List<byte[]> contents, long deadlineNanos) {
+    public CompletableFuture<Emitted> emit(String stream, String prefix, List<byte[]> contents, long deadlineNanos) {
         MessageEmitter emitter;
         try {
             emitter = emitters.apply(stream).orElseThrow(() -> notRead(stream));

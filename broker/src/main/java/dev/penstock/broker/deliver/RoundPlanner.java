@@ -122,12 +122,11 @@ final class RoundPlanner {
     static Optional<LogBatch> batchOf(MachineView view, Command.Append append) {
         BatchHeader header = BatchCodec.header(append.batch());
         int id = append.streamId();
-        return view.sources().stream()
-                .filter(source -> source.streamId() == id && source.last().equals(header.previous()))
-                .flatMap(source -> view.stream(id).stream())
+        return view.source(id)
+                .filter(source -> source.last().equals(header.previous()))
+                .flatMap(source -> view.stream(id))
                 .map(stream -> new LogBatch(new StoredBatch(
-                        id, stream.end(), header.eventCount(), append.batch(), 0, 0, 0, 0, 0, List.of())))
-                .findFirst();
+                        id, stream.end(), header.eventCount(), append.batch(), 0, 0, 0, 0, 0, List.of())));
     }
 
     /**

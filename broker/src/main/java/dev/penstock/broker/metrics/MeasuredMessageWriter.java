@@ -3,6 +3,7 @@ package dev.penstock.broker.metrics;
 import dev.penstock.broker.ports.ErrorCode;
 import dev.penstock.broker.ports.Refused;
 import dev.penstock.broker.send.MessageWriter;
+import dev.penstock.storage.model.Emitted;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -19,11 +20,11 @@ public final class MeasuredMessageWriter implements MessageWriter {
     }
 
     @Override
-    public CompletableFuture<Integer> emit(String stream, String prefix, List<byte[]> contents, long deadlineNanos) {
+    public CompletableFuture<Emitted> emit(String stream, String prefix, List<byte[]> contents, long deadlineNanos) {
         long begun = System.nanoTime();
-        CompletableFuture<Integer> emitted = messages.emit(stream, prefix, contents, deadlineNanos);
-        CompletableFuture<Integer> unused = emitted.whenComplete(
-                (xid, failure) -> metrics.sent(outcome(failure), contents.size(), System.nanoTime() - begun));
+        CompletableFuture<Emitted> emitted = messages.emit(stream, prefix, contents, deadlineNanos);
+        CompletableFuture<Emitted> unused = emitted.whenComplete(
+                (where, failure) -> metrics.sent(outcome(failure), contents.size(), System.nanoTime() - begun));
         return emitted;
     }
 

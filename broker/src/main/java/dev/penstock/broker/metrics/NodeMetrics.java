@@ -65,6 +65,7 @@ public final class NodeMetrics implements AutoCloseable {
     private final Map<Metric, MultiGauge> labelled = new EnumMap<>(Metric.class);
     private final Map<Lane, Timer> commits = new EnumMap<>(Lane.class);
     private final Map<String, Timer[]> requests = new ConcurrentHashMap<>();
+    private final Map<String, SendMeters> sends = new ConcurrentHashMap<>();
     private final Set<String> refusalLimits = ConcurrentHashMap.newKeySet();
     private final Set<String> denialReasons = ConcurrentHashMap.newKeySet();
 
@@ -175,12 +176,20 @@ public final class NodeMetrics implements AutoCloseable {
 
     /** @param outcome one of a few words, for the label */
     public void sent(String outcome, int messages, long nanos) {
-        timer(Metric.SENDS, COMMIT_BUCKETS, "outcome", outcome).record(nanos, TimeUnit.NANOSECONDS);
-        Counter.builder(Metric.SENT_MESSAGES.meterName())
-                .description(Metric.SENT_MESSAGES.doc())
-                .tags("outcome", outcome)
-                .register(registry)
-                .increment(messages);
+        SendMeters meters = sends.computeIfAbsent(outcome, this::sendMeters);
+        meters.requests().record(nanos, TimeUnit.NANOSECONDS);
+        meters.messages().increment(messages);
+    }
+
+    private record SendMeters(Timer requests, Counter messages) {}
+
+    private SendMeters sendMeters(String outcome) {
+        return new SendMeters(
+                timer(Metric.SENDS, COMMIT_BUCKETS, "outcome", outcome),
+                Counter.builder(Metric.SENT_MESSAGES.meterName())
+                        .description(Metric.SENT_MESSAGES.doc())
+                        .tags("outcome", outcome)
+                        .register(registry));
     }
 
     /** @param route name of the route */

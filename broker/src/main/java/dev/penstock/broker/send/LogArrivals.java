@@ -6,12 +6,14 @@ import dev.penstock.broker.ports.AppliedState;
 import dev.penstock.broker.ports.Refused;
 import dev.penstock.storage.machine.ApplyResult;
 import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.Emitted;
 import dev.penstock.storage.model.EventBatch;
 import dev.penstock.storage.model.EventSubject;
 import dev.penstock.storage.model.QueueConfig;
 import dev.penstock.storage.model.StreamState;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,11 +29,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 public final class LogArrivals {
 
-    /** Transactions remembered for senders that are about to ask. */
-    private static final int MAX_REMEMBERED = 20_000;
+    /** Offsets remembered for senders that are about to ask. */
+    private static final int MAX_REMEMBERED = 50_000;
 
     /** Offsets kept for one transaction; those of applications may be of any size. */
-    private static final int MAX_OFFSETS = 10;
+    private static final int MAX_OFFSETS = Emitted.MAX_MESSAGES;
 
     private final AppliedState state;
     private final BatchCache batches;
@@ -50,33 +52,56 @@ public final class LogArrivals {
     private static final class Watch {
         int tickets;
         long readTo;
+        int remembered;
         final LinkedHashMap<Integer, List<Long>> seen = new LinkedHashMap<>();
-        final Map<Integer, ArrivalWaiter> waiting = new HashMap<>();
+        final Map<Ticket, ArrivalWaiter> waiting = new HashMap<>();
+
+        /** Empty until all of them are in the log. */
+        List<Long> offsetsOf(ArrivalWaiter waiter) {
+            List<Long> all = seen.getOrDefault(waiter.emitted().xid(), List.of());
+            int first = waiter.emitted().first();
+            return all.size() < first + waiter.count()
+                    ? List.of()
+                    : List.copyOf(all.subList(first, first + waiter.count()));
+        }
+
+        void see(int xid, List<Long> offsets) {
+            List<Long> all = seen.computeIfAbsent(xid, unseen -> new ArrayList<>());
+            int more = Math.min(offsets.size(), MAX_OFFSETS - all.size());
+            all.addAll(offsets.subList(0, more));
+            remembered += more;
+        }
+
+        void forgetOldest() {
+            for (Iterator<List<Long>> oldest = seen.values().iterator(); remembered > MAX_REMEMBERED; oldest.remove()) {
+                remembered -= oldest.next().size();
+            }
+        }
     }
 
-    private record ArrivalWaiter(int count, CompletableFuture<List<Long>> arrived) {}
+    private record ArrivalWaiter(Emitted emitted, int count, CompletableFuture<List<Long>> arrived) {}
 
     /** Opened before sending, closed after the arrival or when the sender stops waiting. */
     public final class Ticket implements AutoCloseable {
 
         private final int streamId;
         private final AtomicBoolean open = new AtomicBoolean(true);
-        private volatile int xid;
 
         private Ticket(int streamId) {
             this.streamId = streamId;
         }
 
-        /** Completes with the offsets of the transaction's messages when so many of them are in the log. */
-        public CompletableFuture<List<Long>> arrived(int ofXid, int count) {
-            xid = ofXid;
-            return await(streamId, ofXid, count);
+        /** Completes with the offsets of the sender's messages when all of them are in the log. */
+        public CompletableFuture<List<Long>> arrived(Emitted emitted, int count) {
+            ArrivalWaiter waiter = new ArrivalWaiter(emitted, count, new CompletableFuture<>());
+            await(this, waiter);
+            return waiter.arrived();
         }
 
         @Override
         public void close() {
             if (open.compareAndSet(true, false)) {
-                release(streamId, xid);
+                release(this);
             }
         }
     }
@@ -90,30 +115,28 @@ public final class LogArrivals {
         return new Ticket(streamId);
     }
 
-    private synchronized void release(int streamId, int xid) {
-        Watch watch = watches.get(streamId);
+    private synchronized void release(Ticket ticket) {
+        Watch watch = watches.get(ticket.streamId);
         if (watch == null) {
             return;
         }
-        watch.waiting.remove(xid);
+        watch.waiting.remove(ticket);
         if (--watch.tickets == 0) {
-            watches.remove(streamId);
+            watches.remove(ticket.streamId);
         }
     }
 
-    private synchronized CompletableFuture<List<Long>> await(int streamId, int xid, int count) {
-        CompletableFuture<List<Long>> arrived = new CompletableFuture<>();
-        Watch watch = watches.get(streamId);
+    private synchronized void await(Ticket ticket, ArrivalWaiter waiter) {
+        Watch watch = watches.get(ticket.streamId);
         if (watch == null) {
-            return arrived;
+            return;
         }
-        List<Long> seen = watch.seen.getOrDefault(xid, List.of());
-        if (seen.size() >= count) {
-            arrived.complete(List.copyOf(seen.subList(0, count)));
+        List<Long> offsets = watch.offsetsOf(waiter);
+        if (offsets.isEmpty()) {
+            watch.waiting.put(ticket, waiter);
         } else {
-            watch.waiting.put(xid, new ArrivalWaiter(count, arrived));
+            waiter.arrived().complete(offsets);
         }
-        return arrived;
     }
 
     private void applied(ApplyResult applied) {
@@ -199,19 +222,13 @@ public final class LogArrivals {
                 return;
             }
             watch.readTo = Math.max(watch.readTo, to);
-            found.forEach((xid, offsets) -> {
-                List<Long> seen = watch.seen.computeIfAbsent(xid, unseen -> new ArrayList<>());
-                seen.addAll(offsets.subList(0, Math.min(offsets.size(), MAX_OFFSETS - seen.size())));
-                ArrivalWaiter waiting = watch.waiting.get(xid);
-                if (waiting != null && seen.size() >= waiting.count()) {
-                    watch.waiting.remove(xid);
-                    List<Long> all = List.copyOf(seen.subList(0, waiting.count()));
-                    completions.add(() -> waiting.arrived().complete(all));
-                }
+            found.forEach(watch::see);
+            watch.waiting.values().removeIf(waiter -> {
+                List<Long> offsets = watch.offsetsOf(waiter);
+                return !offsets.isEmpty()
+                        && completions.add(() -> waiter.arrived().complete(offsets));
             });
-            while (watch.seen.size() > MAX_REMEMBERED) {
-                watch.seen.remove(watch.seen.keySet().iterator().next());
-            }
+            watch.forgetOldest();
         }
         completions.forEach(Runnable::run);
     }

@@ -1,6 +1,7 @@
 package dev.penstock.broker.send;
 
 import dev.penstock.broker.ports.Refused;
+import dev.penstock.storage.model.Emitted;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -8,12 +9,12 @@ import java.util.concurrent.CompletableFuture;
 public interface MessageWriter {
 
     /**
-     * Emits all of them, in their order, in one transaction: all or none. Completes once it is committed with its id,
-     * as events carry it; exceptionally with {@link Refused} only.
+     * Emits all of them, in their order, in one transaction: all or none. Others may share it. Completes
+     * once it is committed; exceptionally with {@link Refused} only.
      *
      * @param stream name of the source, and of its stream
      * @param contents of the messages, not to be changed
      * @param deadlineNanos {@link System#nanoTime()} after which it is not started
      */
-    CompletableFuture<Integer> emit(String stream, String prefix, List<byte[]> contents, long deadlineNanos);
+    CompletableFuture<Emitted> emit(String stream, String prefix, List<byte[]> contents, long deadlineNanos);
 }

@@ -6,6 +6,7 @@ import dev.penstock.broker.ports.ErrorCode;
 import dev.penstock.broker.ports.LeaderView;
 import dev.penstock.broker.ports.Refused;
 import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.Emitted;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.QueueConfig;
@@ -82,7 +83,7 @@ public final class SendService {
         long leftNanos = Math.max(0, deadlineNanos - System.nanoTime());
         long untilNanos = deadlineNanos - Math.min(WAY_BACK_NANOS, leftNanos / 4);
         return inTime(source.emit(way.stream(), way.prefix(), envelopes, untilNanos), untilNanos)
-                .thenCompose(xid -> arrived(way.ticket(), xid, envelopes.size(), untilNanos))
+                .thenCompose(emitted -> arrived(way.ticket(), emitted, envelopes.size(), untilNanos))
                 .whenComplete((offsets, failure) -> way.ticket().close())
                 .thenCompose(offsets -> way.ordered() && !offsets.isEmpty()
                         ? repeated.originals(group, offsets).thenApply(originals -> new Sent(offsets, originals))
@@ -113,7 +114,7 @@ public final class SendService {
      * as sent.
      */
     private static void requireReading(MachineView view, StreamState stream) {
-        boolean ready = view.source(stream.name())
+        boolean ready = view.source(stream.id())
                 .filter(source -> source.phase() == SourceState.Phase.READY)
                 .isPresent();
         if (!ready) {
@@ -125,7 +126,7 @@ public final class SendService {
     }
 
     /** A send that is still running at the deadline may yet be committed. */
-    private static CompletableFuture<Integer> inTime(CompletableFuture<Integer> emitted, long untilNanos) {
+    private static CompletableFuture<Emitted> inTime(CompletableFuture<Emitted> emitted, long untilNanos) {
         return emitted.copy()
                 .orTimeout(Math.max(0, untilNanos - System.nanoTime()), TimeUnit.NANOSECONDS)
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(refusalOf(failure)));
@@ -142,9 +143,9 @@ public final class SendService {
     }
 
     private static CompletableFuture<List<Long>> arrived(
-            LogArrivals.Ticket ticket, int xid, int count, long untilNanos) {
+            LogArrivals.Ticket ticket, Emitted emitted, int count, long untilNanos) {
         long waitMillis = Math.min(
                 MAX_ARRIVAL_MILLIS, TimeUnit.NANOSECONDS.toMillis(Math.max(0, untilNanos - System.nanoTime())));
-        return ticket.arrived(xid, count).completeOnTimeout(List.of(), waitMillis, TimeUnit.MILLISECONDS);
+        return ticket.arrived(emitted, count).completeOnTimeout(List.of(), waitMillis, TimeUnit.MILLISECONDS);
     }
 }

@@ -18,6 +18,7 @@ import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.CommandCodec;
 import dev.penstock.storage.kv.InMemoryStore;
 import dev.penstock.storage.machine.Machine;
+import dev.penstock.storage.model.Emitted;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.StartPosition;
@@ -77,7 +78,7 @@ public final class InMemoryGroups implements MessageWriter, AutoCloseable {
     }
 
     @Override
-    public synchronized CompletableFuture<Integer> emit(
+    public synchronized CompletableFuture<Emitted> emit(
             String stream, String prefix, List<byte[]> contents, long deadlineNanos) {
         if (sendFailure.isPresent()) {
             return CompletableFuture.failedFuture(sendFailure.get());
@@ -86,7 +87,7 @@ public final class InMemoryGroups implements MessageWriter, AutoCloseable {
         if (arrives) {
             contents.forEach(content -> events.message(prefix, content, xid));
         }
-        return CompletableFuture.completedFuture(xid);
+        return CompletableFuture.completedFuture(new Emitted(xid, 0));
     }
 
     /** A logical message of SQL. */

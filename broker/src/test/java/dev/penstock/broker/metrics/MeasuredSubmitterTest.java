@@ -7,6 +7,7 @@ import dev.penstock.broker.ports.ErrorCode;
 import dev.penstock.broker.ports.Refused;
 import dev.penstock.broker.send.MessageWriter;
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.model.Emitted;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
@@ -91,8 +92,8 @@ class MeasuredSubmitterTest {
 
     @Test
     void shouldMeasureWhatIsSentByItsOutcome() {
-        ArrayDeque<CompletableFuture<Integer>> responses = new ArrayDeque<>(List.of(
-                CompletableFuture.completedFuture(700),
+        ArrayDeque<CompletableFuture<Emitted>> responses = new ArrayDeque<>(List.of(
+                CompletableFuture.completedFuture(new Emitted(700, 0)),
                 CompletableFuture.failedFuture(new Refused(ErrorCode.SOURCE_UNAVAILABLE, "no Postgres")),
                 CompletableFuture.failedFuture(new Refused(ErrorCode.OUTCOME_UNKNOWN, "no answer"))));
         MessageWriter messages = new MeasuredMessageWriter(

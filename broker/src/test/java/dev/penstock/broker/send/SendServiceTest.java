@@ -14,6 +14,7 @@ import dev.penstock.broker.send.SendService.Sent;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.kv.InMemoryStore;
 import dev.penstock.storage.machine.Machine;
+import dev.penstock.storage.model.Emitted;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.QueueConfig;
@@ -48,10 +49,10 @@ class SendServiceTest {
     }
 
     private static final class Postgres implements MessageWriter {
-        CompletableFuture<Integer> outcome = new CompletableFuture<>();
+        CompletableFuture<Emitted> outcome = new CompletableFuture<>();
 
         @Override
-        public CompletableFuture<Integer> emit(
+        public CompletableFuture<Emitted> emit(
                 String stream, String prefix, List<byte[]> contents, long deadlineNanos) {
             return outcome;
         }
@@ -76,7 +77,7 @@ class SendServiceTest {
         CompletableFuture<Sent> sent = send(2, 60_000);
         events.message("penstock:m:jobs", "another's", 41, 77, SendOptions.NONE);
         events.message("penstock:m:jobs", "one", 42, 77, SendOptions.NONE);
-        postgres.outcome.complete(42);
+        postgres.outcome.complete(new Emitted(42, 0));
         assertThat(sent).isNotDone();
         events.message("penstock:m:jobs", "two", 42, 77, SendOptions.NONE);
 
@@ -84,11 +85,29 @@ class SendServiceTest {
     }
 
     @Test
+    void shouldGiveEachSenderOfATransactionItsOwnOffsets() {
+        queue();
+        CompletableFuture<Sent> first = send(10, 60_000);
+        postgres.outcome.complete(new Emitted(42, 0));
+        postgres.outcome = CompletableFuture.completedFuture(new Emitted(42, 10));
+        CompletableFuture<Sent> second = send(2, 60_000);
+
+        for (int i = 0; i < 11; i++) {
+            events.message("penstock:m:jobs", "one", 42, 77, SendOptions.NONE);
+        }
+        assertThat(first.join().offsets()).hasSize(10).startsWith(0L).endsWith(9L);
+        assertThat(second).isNotDone();
+        events.message("penstock:m:jobs", "last", 42, 77, SendOptions.NONE);
+
+        assertThat(second.join().offsets()).containsExactly(10L, 11L);
+    }
+
+    @Test
     void shouldAnswerWhatWasThereBeforePostgresAnswered() {
         queue();
         CompletableFuture<Sent> sent = send(1, 60_000);
         events.message("penstock:m:jobs", "one", 42, 77, SendOptions.NONE);
-        postgres.outcome.complete(42);
+        postgres.outcome.complete(new Emitted(42, 0));
 
         assertThat(sent.join().offsets()).containsExactly(0L);
     }
@@ -105,7 +124,7 @@ class SendServiceTest {
         CompletableFuture<Sent> sent = send(2, 60_000);
         events.message("penstock:m:jobs.fifo", "another", 42, 77, SendOptions.NONE);
         events.message("penstock:m:jobs.fifo", "again", 42, 77, same);
-        postgres.outcome.complete(42);
+        postgres.outcome.complete(new Emitted(42, 0));
 
         assertThat(sent.join().offsets()).containsExactly(1L, 2L);
         assertThat(sent.join().originals()).containsOnlyKeys(1);
@@ -135,7 +154,7 @@ class SendServiceTest {
 
         // when
         events.message("penstock:m:jobs", "one", 42, 77, SendOptions.NONE);
-        postgres.outcome.complete(42);
+        postgres.outcome.complete(new Emitted(42, 0));
         reader.forEach(Runnable::run);
 
         // then
@@ -146,7 +165,7 @@ class SendServiceTest {
     void shouldAnswerAfterASecondThoughTheLogDoesNotHaveIt() {
         queue();
         CompletableFuture<Sent> sent = send(1, 60_000);
-        postgres.outcome.complete(42);
+        postgres.outcome.complete(new Emitted(42, 0));
 
         assertThat(sent.orTimeout(20, TimeUnit.SECONDS).join().offsets()).isEmpty();
     }

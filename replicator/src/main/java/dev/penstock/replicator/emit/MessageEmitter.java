@@ -1,5 +1,7 @@
 package dev.penstock.replicator.emit;
 
+import dev.penstock.replicator.emit.EmitServer.Message;
+import dev.penstock.storage.model.Emitted;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -10,7 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Emits messages over a few connections, each with a thread of its own. Opens them on demand and closes them after an
+ * Emits messages over a few connections, each with a thread of its own. Callers that wait for one share its next
+ * transaction. Opens them on demand and closes them after an
  * idle time. The queue is bounded. While the server is unreachable, callers get a failure at once, not one after the
  * other after a connect time-out each. Thread-safe, never blocks the caller.
  */
@@ -18,10 +21,11 @@ public final class MessageEmitter implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(MessageEmitter.class);
 
-    /**
-     * Number of connections: each commit waits for Postgres' disk, and Postgres flushes concurrent commits together.
-     */
-    private static final int CONNECTIONS = 4;
+    /** One may be slow, or wait for Postgres' disk. More would make transactions smaller, which cost more than messages. */
+    static final int CONNECTIONS = 2;
+
+    /** No further caller shares a transaction of this size. */
+    private static final int FULL_BYTES = 1 << 20;
 
     private static final int MAX_WAITING = 1_000;
     private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(30);
@@ -34,7 +38,13 @@ public final class MessageEmitter implements AutoCloseable {
 
     private static final String ENDED = "this node no longer sends to the source; nothing was sent";
 
-    private record Job(String prefix, List<byte[]> contents, long deadlineNanos, CompletableFuture<Integer> outcome) {}
+    private record Job(List<Message> messages, long deadlineNanos, CompletableFuture<Emitted> outcome) {
+        long bytes() {
+            return messages.stream()
+                    .mapToLong(message -> message.content().length)
+                    .sum();
+        }
+    }
 
     private record Failure(EmitFault fault, long untilNanos) {}
 
@@ -55,13 +65,15 @@ public final class MessageEmitter implements AutoCloseable {
     }
 
     /**
-     * Emits messages. Completes with the transaction id after the commit, or exceptionally with {@link EmitFault}.
+     * Emits messages. Completes after the commit, or exceptionally with {@link EmitFault}.
      *
      * @param contents of the messages, not to be changed
      * @param deadlineNanos {@link System#nanoTime()} until which the messages may be sent
      */
-    public CompletableFuture<Integer> emit(String prefix, List<byte[]> contents, long deadlineNanos) {
-        Job job = new Job(prefix, List.copyOf(contents), deadlineNanos, new CompletableFuture<>());
+    public CompletableFuture<Emitted> emit(String prefix, List<byte[]> contents, long deadlineNanos) {
+        List<Message> messages =
+                contents.stream().map(content -> new Message(prefix, content)).toList();
+        Job job = new Job(messages, deadlineNanos, new CompletableFuture<>());
         Failure last = unreachable;
         if (closed) {
             fail(job, ENDED);
@@ -92,7 +104,7 @@ public final class MessageEmitter implements AutoCloseable {
                 if (System.nanoTime() - usedNanos > FRESH_NANOS && session != null && !session.isAlive()) {
                     session = closed(session);
                 }
-                session = serve(session, job);
+                session = serve(session, withOthers(job));
                 usedNanos = System.nanoTime();
             }
         } catch (InterruptedException e) {
@@ -102,30 +114,71 @@ public final class MessageEmitter implements AutoCloseable {
         }
     }
 
-    /** Session for the next job; null if there is none. */
-    private EmitServer.@Nullable Session serve(EmitServer.@Nullable Session open, Job job) {
-        if (job.outcome().isDone()) {
-            return open;
+    /** The job and those behind it, as far as they fit into a transaction; fails those that are too late. */
+    private List<Job> withOthers(Job first) {
+        List<Job> jobs = new ArrayList<>();
+        int messages = 0;
+        long bytes = 0;
+        for (Job job = first; job != null; job = bytes < FULL_BYTES ? nextOf(Emitted.MAX_MESSAGES - messages) : null) {
+            if (System.nanoTime() - job.deadlineNanos() >= 0) {
+                fail(
+                        job,
+                        "all connections to Postgres were busy until the time of the request was over; nothing was sent");
+            } else if (!job.outcome().isDone()) {
+                jobs.add(job);
+                messages += job.messages().size();
+                bytes += job.bytes();
+            }
         }
-        if (System.nanoTime() - job.deadlineNanos() >= 0) {
-            fail(job, "all connections to Postgres were busy until the time of the request was over; nothing was sent");
+        return jobs;
+    }
+
+    /** The next job, if it has at most so many messages. */
+    private @Nullable Job nextOf(int maxMessages) {
+        for (Job next = waiting.peek(); next != null && next.messages().size() <= maxMessages; next = waiting.peek()) {
+            // Another thread may have taken it meanwhile.
+            if (waiting.remove(next)) {
+                return next;
+            }
+        }
+        return null;
+    }
+
+    /** Session for the next jobs; null if there is none. */
+    private EmitServer.@Nullable Session serve(EmitServer.@Nullable Session open, List<Job> jobs) {
+        if (jobs.isEmpty()) {
             return open;
         }
         EmitServer.Session session = open;
+        EmitFault fault;
         try {
             if (session == null) {
                 session = connected();
             }
-            job.outcome().complete(session.emit(job.prefix(), job.contents()));
+            emit(session, jobs);
             return session;
         } catch (EmitFault e) {
             LOG.debug("A send failed: {}", e.getMessage());
-            job.outcome().completeExceptionally(e);
+            fault = e;
         } catch (RuntimeException | VirtualMachineError e) {
             LOG.error("A send failed inside the node; whether it was committed is not known", e);
-            job.outcome().completeExceptionally(new EmitFault("the send failed inside the node", true, e));
+            fault = new EmitFault("the send failed inside the node", true, e);
+        }
+        for (Job job : jobs) {
+            job.outcome().completeExceptionally(fault);
         }
         return closed(session);
+    }
+
+    private static void emit(EmitServer.Session session, List<Job> jobs) throws EmitFault {
+        List<Message> messages = new ArrayList<>();
+        jobs.forEach(job -> messages.addAll(job.messages()));
+        int xid = session.emit(messages);
+        int first = 0;
+        for (Job job : jobs) {
+            job.outcome().complete(new Emitted(xid, first));
+            first += job.messages().size();
+        }
     }
 
     private EmitServer.Session connected() throws EmitFault {

@@ -12,7 +12,11 @@ import java.util.List;
 /** Emits messages with {@code pg_logical_emit_message}, which any role may call. Thread-safe. */
 public final class PgEmitServer implements EmitServer {
 
-    private static final String EMIT = "pg_logical_emit_message(true, ?, ?)";
+    /** The statement is the transaction. Postgres reads the arrays in order; no other process may call the function. */
+    private static final String EMIT = "select pg_current_xact_id()::text::bigint as xid,"
+            + " count(pg_logical_emit_message(true, prefix, content))"
+            + " from unnest(?::text[], ?::bytea[]) as message(prefix, content)";
+
     private static final int ALIVE_SECONDS = 1;
 
     private final PgSettings settings;
@@ -34,13 +38,10 @@ public final class PgEmitServer implements EmitServer {
     private record PgSession(Connection connection, PgSettings settings) implements Session {
 
         @Override
-        public int emit(String prefix, List<byte[]> contents) throws EmitFault {
-            try (PreparedStatement statement = connection.prepareStatement(sql(contents.size()))) {
-                int parameter = 1;
-                for (byte[] content : contents) {
-                    statement.setString(parameter++, prefix);
-                    statement.setBytes(parameter++, content);
-                }
+        public int emit(List<Message> messages) throws EmitFault {
+            try (PreparedStatement statement = connection.prepareStatement(EMIT)) {
+                statement.setObject(1, messages.stream().map(Message::prefix).toArray(String[]::new));
+                statement.setObject(2, messages.stream().map(Message::content).toArray(byte[][]::new));
                 try (ResultSet row = statement.executeQuery()) {
                     row.next();
                     // Events have the low half of the transaction id.
@@ -49,11 +50,6 @@ public final class PgEmitServer implements EmitServer {
             } catch (SQLException e) {
                 throw fault(e);
             }
-        }
-
-        /** Postgres evaluates the items of a SELECT from left to right; the statement is the transaction. */
-        private static String sql(int messages) {
-            return "select " + (EMIT + ", ").repeat(messages) + "pg_current_xact_id()::text::bigint as xid";
         }
 
         private EmitFault fault(SQLException e) {

@@ -3,11 +3,14 @@ package dev.penstock.replicator.emit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.penstock.storage.model.Emitted;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -24,6 +27,10 @@ class MessageEmitterTest {
     private static final class Server implements EmitServer {
         final AtomicInteger connects = new AtomicInteger();
         final AtomicInteger closes = new AtomicInteger();
+        final Semaphore entered = new Semaphore(0);
+        /** The first has the id 701. */
+        final List<List<Message>> transactions = new ArrayList<>();
+
         volatile boolean down;
         volatile boolean failing;
         volatile CountDownLatch gate = new CountDownLatch(0);
@@ -36,7 +43,8 @@ class MessageEmitterTest {
             }
             return new Session() {
                 @Override
-                public int emit(String prefix, List<byte[]> contents) throws EmitFault {
+                public int emit(List<Message> messages) throws EmitFault {
+                    entered.release();
                     try {
                         gate.await();
                     } catch (InterruptedException e) {
@@ -45,7 +53,10 @@ class MessageEmitterTest {
                     if (failing) {
                         throw new EmitFault("lost", true, null);
                     }
-                    return 700 + contents.size();
+                    synchronized (transactions) {
+                        transactions.add(messages);
+                        return 700 + transactions.size();
+                    }
                 }
 
                 @Override
@@ -66,11 +77,11 @@ class MessageEmitterTest {
         emitter.close();
     }
 
-    private CompletableFuture<Integer> emit() {
+    private CompletableFuture<Emitted> emit() {
         return emitter.emit("penstock:m:q", ONE, System.nanoTime() + TimeUnit.SECONDS.toNanos(20));
     }
 
-    private static EmitFault faultOf(CompletableFuture<Integer> outcome) {
+    private static EmitFault faultOf(CompletableFuture<Emitted> outcome) {
         try {
             outcome.get(20, TimeUnit.SECONDS);
         } catch (ExecutionException e) {
@@ -86,7 +97,7 @@ class MessageEmitterTest {
 
     @Test
     void shouldCompleteWithTheTransaction() throws Exception {
-        assertThat(emit().get(20, TimeUnit.SECONDS)).isEqualTo(701);
+        assertThat(emit().get(20, TimeUnit.SECONDS)).isEqualTo(new Emitted(701, 0));
     }
 
     @Test
@@ -95,7 +106,7 @@ class MessageEmitterTest {
         assertThat(faultOf(emit()).outcomeUnknown()).isTrue();
         server.failing = false;
 
-        assertThat(emit().get(20, TimeUnit.SECONDS)).isEqualTo(701);
+        assertThat(emit().get(20, TimeUnit.SECONDS)).isEqualTo(new Emitted(701, 0));
         assertThat(server.closes.get()).isEqualTo(1);
         assertThat(server.connects.get()).isEqualTo(2);
     }
@@ -104,7 +115,7 @@ class MessageEmitterTest {
     void shouldFailAllWhileTheServerIsDownWithoutTryingForEach() {
         server.down = true;
         assertThat(faultOf(emit()).outcomeUnknown()).isFalse();
-        List<CompletableFuture<Integer>> all = new ArrayList<>();
+        List<CompletableFuture<Emitted>> all = new ArrayList<>();
         for (int i = 0; i < 1_000; i++) {
             all.add(emit());
         }
@@ -122,21 +133,84 @@ class MessageEmitterTest {
 
     @Test
     void shouldRefuseWhatWouldWaitBehindTooMany() throws Exception {
-        server.gate = new CountDownLatch(1);
-        List<CompletableFuture<Integer>> all = new ArrayList<>();
+        occupyConnections();
+        List<CompletableFuture<Emitted>> all = new ArrayList<>();
         for (int i = 0; i < 1_100; i++) {
             all.add(emit());
         }
         assertThat(all.get(1_099)).isCompletedExceptionally();
 
         server.gate.countDown();
-        assertThat(all.get(0).get(20, TimeUnit.SECONDS)).isEqualTo(701);
+        assertThat(all.get(0).get(20, TimeUnit.SECONDS).first()).isZero();
+    }
+
+    private void occupyConnections() throws InterruptedException {
+        server.gate = new CountDownLatch(1);
+        for (int i = 0; i < MessageEmitter.CONNECTIONS; i++) {
+            assertThat(emit()).isNotDone();
+            assertThat(server.entered.tryAcquire(20, TimeUnit.SECONDS)).isTrue();
+        }
+    }
+
+    private CompletableFuture<Emitted> emit(String prefix, int messages, int bytes) {
+        long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
+        return emitter.emit(prefix, Collections.nCopies(messages, new byte[bytes]), deadlineNanos);
     }
 
     @Test
-    void shouldFailWaitingMessagesWhenItCloses() {
-        server.gate = new CountDownLatch(1);
-        List<CompletableFuture<Integer>> all = new ArrayList<>();
+    void shouldLetThoseWhoWaitShareTransactions() throws Exception {
+        // given
+        occupyConnections();
+        List<CompletableFuture<Emitted>> all = new ArrayList<>();
+        for (int i = 0; i < 100; i++) {
+            all.add(emit("queue " + i, 7, 1));
+        }
+        CompletableFuture<Emitted> late = emitter.emit("late", ONE, System.nanoTime() - 1);
+
+        // when
+        server.gate.countDown();
+        all.forEach(CompletableFuture::join);
+
+        // then
+        for (int i = 0; i < all.size(); i++) {
+            Emitted emitted = all.get(i).join();
+            assertThat(server.transactions.get(emitted.xid() - 701).subList(emitted.first(), emitted.first() + 7))
+                    .extracting(EmitServer.Message::prefix)
+                    .containsOnly("queue " + i);
+        }
+        assertThat(faultOf(late)).hasMessageContaining("nothing was sent");
+        assertThat(server.transactions)
+                .hasSizeLessThan(10)
+                .allSatisfy(messages -> assertThat(messages).hasSizeLessThanOrEqualTo(Emitted.MAX_MESSAGES));
+        assertThat(server.transactions.stream().mapToInt(List::size).sum()).isEqualTo(700 + MessageEmitter.CONNECTIONS);
+    }
+
+    @Test
+    void shouldAddNothingToATransactionOfAMegabyte() throws Exception {
+        occupyConnections();
+        List<CompletableFuture<Emitted>> all = List.of(emit("a", 1, 1 << 20), emit("b", 1, 1 << 20), emit("c", 1, 1));
+
+        server.gate.countDown();
+
+        assertThat(all).allSatisfy(one -> assertThat(one.join().first()).isZero());
+    }
+
+    @Test
+    void shouldFailAllSendersOfATransaction() throws Exception {
+        occupyConnections();
+        List<CompletableFuture<Emitted>> all = List.of(emit(), emit(), emit(), emit());
+
+        server.failing = true;
+        server.gate.countDown();
+
+        assertThat(all)
+                .allSatisfy(one -> assertThat(faultOf(one).outcomeUnknown()).isTrue());
+    }
+
+    @Test
+    void shouldFailWaitingMessagesWhenItCloses() throws Exception {
+        occupyConnections();
+        List<CompletableFuture<Emitted>> all = new ArrayList<>();
         for (int i = 0; i < 20; i++) {
             all.add(emit());
         }

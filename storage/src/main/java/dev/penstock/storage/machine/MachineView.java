@@ -46,6 +46,7 @@ import dev.penstock.storage.table.WebhookTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
@@ -109,6 +110,10 @@ public final class MachineView implements AutoCloseable {
         return sources().stream().filter(source -> source.name().equals(name)).findFirst();
     }
 
+    public Optional<SourceState> source(int streamId) {
+        return SourceTable.get(view, streamId);
+    }
+
     /** Streams of sources, without the machine's internal ones. */
     public List<StreamState> streams() {
         return allStreams().stream().filter(stream -> !stream.isInternal()).toList();
@@ -133,7 +138,8 @@ public final class MachineView implements AutoCloseable {
     }
 
     public Optional<GroupState> group(String name) {
-        return GroupTable.idOf(view, name).stream().boxed().findFirst().flatMap(this::group);
+        OptionalInt id = GroupTable.idOf(view, name);
+        return id.isPresent() ? group(id.getAsInt()) : Optional.empty();
     }
 
     public Optional<GroupState> group(int groupId) {

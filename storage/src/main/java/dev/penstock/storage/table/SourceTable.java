@@ -12,6 +12,7 @@ import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.SourceState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Sources. Key {@code 02 | stream id 4B}: a source has the id of its stream. */
 public final class SourceTable {
@@ -20,6 +21,11 @@ public final class SourceTable {
 
     public static byte[] key(int streamId) {
         return RowKey.of(RowKey.SOURCE, streamId);
+    }
+
+    public static Optional<SourceState> get(KeyReader reader, int streamId) {
+        return Optional.ofNullable(reader.get(ColumnFamily.STATE, key(streamId)))
+                .map(value -> decode(streamId, value));
     }
 
     /** All rows, by id. */
