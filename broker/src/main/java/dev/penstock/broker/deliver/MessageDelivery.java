@@ -24,6 +24,9 @@ import java.util.function.LongSupplier;
  */
 public final class MessageDelivery implements AutoCloseable {
 
+    /** Larger requests do not wait for a round: many of them would not fit into its entry. */
+    private static final int MAX_HELD_RECEIPTS = 100;
+
     private final CommandSubmitter submitter;
     private final ReceiptHandles receiptHandles;
     private final Clock wallClock;
@@ -85,7 +88,7 @@ public final class MessageDelivery implements AutoCloseable {
      * Fails if the acknowledgements fail; messages that were granted are released then.
      */
     public CompletableFuture<ReceiveResult> receive(ReceiveRequest request, List<String> receipts) {
-        HeldAcknowledgements held = new HeldAcknowledgements(submitter);
+        HeldAcknowledgements held = HeldAcknowledgements.ofReceive(submitter);
         CompletableFuture<ReceiptResults> acks = acknowledgementsBy.apply(held).ack(request.group(), receipts);
         CompletableFuture<ReceiveResult> received = receives.receive(request, held);
         CompletableFuture<?> unused = acks.whenComplete((decided, failure) -> {
@@ -125,7 +128,14 @@ public final class MessageDelivery implements AutoCloseable {
     }
 
     public CompletableFuture<ReceiptResults> ack(String group, List<String> receipts) {
-        return acknowledgements.ack(group, receipts);
+        if (receipts.size() > MAX_HELD_RECEIPTS || !receives.gathers(group)) {
+            return acknowledgements.ack(group, receipts);
+        }
+        HeldAcknowledgements held = HeldAcknowledgements.withoutReceive(submitter);
+        CompletableFuture<ReceiptResults> results =
+                acknowledgementsBy.apply(held).ack(group, receipts);
+        receives.acknowledge(group, held);
+        return results;
     }
 
     public CompletableFuture<ReceiptResults> nack(String group, List<String> receipts, long delayMillis) {

@@ -7,6 +7,7 @@ import dev.penstock.broker.plan.LogBatch;
 import dev.penstock.broker.ports.AppliedState;
 import dev.penstock.broker.ports.CommandExecutor;
 import dev.penstock.broker.ports.CommandSubmitter;
+import dev.penstock.broker.ports.CommandSubmitter.SubmitResult;
 import dev.penstock.broker.ports.ErrorCode;
 import dev.penstock.broker.ports.LeaderView;
 import dev.penstock.broker.ports.Refused;
@@ -16,7 +17,6 @@ import dev.penstock.storage.machine.ApplyResult;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.GroupState;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -107,7 +107,7 @@ final class ReceiveService implements AutoCloseable {
     }
 
     CompletableFuture<ReceiveResult> receive(ReceiveRequest request) {
-        return receive(request, new HeldAcknowledgements(submitter));
+        return receive(request, HeldAcknowledgements.ofReceive(submitter));
     }
 
     /** @param acks go to the log with the grant, or alone if there is none now */
@@ -122,8 +122,18 @@ final class ReceiveService implements AutoCloseable {
                 inbox.add(() -> forget(waiting));
             }
         });
-        inbox.add(() -> groups.add(waiting, acks, nanoTime.getAsLong()));
+        inbox.add(() -> groups.add(request.group(), waiting, acks, nanoTime.getAsLong()));
         return waiting.response;
+    }
+
+    /** Whether acknowledgements of the group should come by {@link #acknowledge}. */
+    boolean gathers(String group) {
+        return !closed && groups.gathers(group);
+    }
+
+    /** They go to the log with the group's next round. */
+    void acknowledge(String group, HeldAcknowledgements acks) {
+        inbox.add(() -> groups.add(group, null, acks, nanoTime.getAsLong()));
     }
 
     /** Drops what is planned ahead of the log for a deleted group. */
@@ -242,7 +252,7 @@ final class ReceiveService implements AutoCloseable {
     private void plan(MachineView view, WaitingGroup waitingGroup, long term) {
         groups.touch(waitingGroup);
         waitingGroup.receives.removeIf(waiting -> waiting.response.isDone());
-        if (waitingGroup.receives.isEmpty() || waitingGroup.granting) {
+        if (!waitingGroup.isPlannable()) {
             return;
         }
         waitingGroup.needsPlan = false;
@@ -261,7 +271,8 @@ final class ReceiveService implements AutoCloseable {
             groups.planned(waitingGroup, priorId);
         }
         waitingGroup.searches = waitingGroup.needsPlan && round.served().isEmpty();
-        if (!round.grants().isEmpty() || !waitingGroup.acks.isEmpty()) {
+        boolean acksAreDue = !waitingGroup.acks.isEmpty() && !waitingGroup.holdsAcks(nanoTime.getAsLong());
+        if (!round.grants().isEmpty() || acksAreDue) {
             waitingGroup.receives.removeAll(round.served());
             propose(waitingGroup, round, term);
         }
@@ -292,62 +303,40 @@ final class ReceiveService implements AutoCloseable {
         waitingGroup.onlyMovesPosition = served.isEmpty() && waitingGroup.acks.isEmpty();
         List<HeldAcknowledgements> acks = List.copyOf(waitingGroup.acks);
         waitingGroup.acks.clear();
-        CompletableFuture<?> unused = submitted(acks, round.grants(), term)
-                .whenComplete((result, failure) -> inbox.add(() -> {
-                    waitingGroup.granting = false;
-                    if (failure != null) {
-                        refuseGrants(waitingGroup, served, CommandExecutor.refusalOf(failure));
-                        return;
-                    }
-                    if (result.replies().stream().anyMatch(reply -> !(reply instanceof Reply.Granted))) {
-                        groups.planFromState(waitingGroup);
-                    }
-                    for (int i = 0; i < served.size(); i++) {
-                        endGrant(
-                                waitingGroup,
-                                round.group(),
-                                served.get(i),
-                                result.index(),
-                                result.replies().get(i),
-                                plannedNanos);
-                    }
-                    if (waitingGroup.needsPlan || !groups.isAtEnd(waitingGroup)) {
-                        groups.wake(waitingGroup);
-                    }
-                    groups.touch(waitingGroup);
-                }));
-    }
-
-    /**
-     * Submits one entry; its replies are those to the grants. Fails through its future only: a group whose grants are on
-     * their way must learn how they ended.
-     */
-    private CompletableFuture<CommandSubmitter.SubmitResult> submitted(
-            List<HeldAcknowledgements> acks, List<Command> grants, long term) {
-        List<Command> commands = new ArrayList<>();
-        acks.forEach(held -> commands.addAll(held.commands()));
-        int firstGrant = commands.size();
-        commands.addAll(grants);
-        return submitted(commands, term)
+        // A request that has both counts once.
+        int requests = served.size()
+                + (int) acks.stream()
+                        .filter(HeldAcknowledgements::isWithoutReceive)
+                        .count();
+        CompletableFuture<?> unused = HeldAcknowledgements.submitWith(acks, round.grants(), submitter, term)
                 .whenComplete((result, failure) -> {
-                    int from = 0;
-                    for (HeldAcknowledgements held : acks) {
-                        held.complete(result, failure, from);
-                        from += held.commands().size();
-                    }
-                })
-                .thenApply(result -> new CommandSubmitter.SubmitResult(
-                        result.index(),
-                        result.replies().subList(firstGrant, result.replies().size())));
+                    long endedNanos = nanoTime.getAsLong();
+                    inbox.add(() -> {
+                        waitingGroup.granting = false;
+                        if (failure != null) {
+                            refuseGrants(waitingGroup, served, CommandExecutor.refusalOf(failure));
+                            return;
+                        }
+                        // At the end of the stream a new event should not wait.
+                        waitingGroup.linger.begin(
+                                waitingGroup.atEnd ? 0 : requests, endedNanos - plannedNanos, endedNanos);
+                        endRound(waitingGroup, round, result, plannedNanos);
+                    });
+                });
     }
 
-    private CompletableFuture<CommandSubmitter.SubmitResult> submitted(List<Command> commands, long term) {
-        try {
-            return submitter.submit(commands, term);
-        } catch (RuntimeException | VirtualMachineError e) {
-            LOG.error("Grants could not be submitted; those waiting are refused and may be repeated", e);
-            return CompletableFuture.failedFuture(e);
+    private void endRound(WaitingGroup waitingGroup, GrantRound round, SubmitResult result, long plannedNanos) {
+        if (result.replies().stream().anyMatch(reply -> !(reply instanceof Reply.Granted))) {
+            groups.planFromState(waitingGroup);
         }
+        for (int i = 0; i < round.served().size(); i++) {
+            Reply reply = result.replies().get(i);
+            endGrant(waitingGroup, round.group(), round.served().get(i), result.index(), reply, plannedNanos);
+        }
+        if (waitingGroup.needsPlan || !groups.isAtEnd(waitingGroup)) {
+            groups.wake(waitingGroup);
+        }
+        groups.touch(waitingGroup);
     }
 
     private void refuseGrants(WaitingGroup waitingGroup, List<PendingReceive> served, Refused refused) {

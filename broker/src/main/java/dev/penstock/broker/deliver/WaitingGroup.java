@@ -31,8 +31,12 @@ final class WaitingGroup {
     final List<PendingReceive> receives = new ArrayList<>();
     /** Acknowledgements that go to the log with the next grants. */
     final List<HeldAcknowledgements> acks = new ArrayList<>();
+    /** Until then the acknowledgements may wait for a new event. */
+    long acksDueNanos;
     /** Time of the last pending receive. */
     long lastUsedNanos;
+
+    final Linger linger = new Linger();
 
     boolean granting;
     /** The grant on its way has no messages: it moves the read position. */
@@ -70,6 +74,26 @@ final class WaitingGroup {
 
     WaitingGroup(String name) {
         this.name = name;
+    }
+
+    /** Whether it has requests, and its next round may be planned. */
+    boolean isPlannable() {
+        return !isBusy() && !(receives.isEmpty() && acks.isEmpty());
+    }
+
+    /** A round is on its way, or the next one waits for more requests. */
+    boolean isBusy() {
+        return granting || linger.isOn();
+    }
+
+    /** Whether the acknowledgements wait for the grant of a new event. In an ordered group events wait for them. */
+    boolean holdsAcks(long nowNanos) {
+        return !acks.isEmpty() && atEnd && !hasBlocked() && acksDueNanos - nowNanos > 0;
+    }
+
+    void addAcks(HeldAcknowledgements more, long dueNanos) {
+        acksDueNanos = acks.isEmpty() ? dueNanos : earlier(acksDueNanos, dueNanos);
+        acks.add(more);
     }
 
     void submitAcks() {
@@ -168,6 +192,11 @@ final class WaitingGroup {
     /** The next time to plan, or to end a wait, though nothing happens. */
     long dueNanos(long idleNanos) {
         long due = idleNanos;
+        if (linger.isOn()) {
+            due = earlier(due, linger.untilNanos());
+        } else if (!acks.isEmpty() && !granting) {
+            due = earlier(due, acksDueNanos);
+        }
         if (backsOff) {
             due = earlier(due, retryNanos);
         }

@@ -15,18 +15,22 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The groups with pending receives, now or a moment ago, and which of them need a plan: those that got a receive, new
  * events or an expired timer. Nothing here iterates over all groups. Used by the thread of {@link ReceiveService}
- * alone.
+ * alone, but for {@link #gathers}.
  */
 final class WaitingGroups {
 
     /** Time for which a group without pending receives is remembered. */
     private static final long KEPT_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    /** Time for which acknowledgements that came with a waiting receive are held: their reply goes with its response. */
+    private static final long ACK_DELAY_MILLIS = 10;
 
     private final AppliedState state;
     private final CaughtUpGroups ends;
@@ -38,6 +42,9 @@ final class WaitingGroups {
     private final Set<Integer> grownStreams = new HashSet<>();
     /** Groups that changed in this round. */
     private final Set<WaitingGroup> touched = new LinkedHashSet<>();
+
+    /** Names of the groups that have lingered, and have been busy since. */
+    private final Set<String> gathering = ConcurrentHashMap.newKeySet();
 
     WaitingGroups(AppliedState state, BatchCache batches) {
         this.state = state;
@@ -57,22 +64,32 @@ final class WaitingGroups {
         return byName.get(name);
     }
 
-    void add(PendingReceive waiting, HeldAcknowledgements acks, long nowNanos) {
-        WaitingGroup waitingGroup = byName.computeIfAbsent(waiting.request.group(), WaitingGroup::new);
+    /** Whether acknowledgements should go to the log with the group's next round. Any thread may ask. */
+    boolean gathers(String name) {
+        return gathering.contains(name);
+    }
+
+    /** Takes one request: a receive, acknowledgements, or both. */
+    void add(String name, @Nullable PendingReceive waiting, HeldAcknowledgements acks, long nowNanos) {
+        WaitingGroup waitingGroup = byName.computeIfAbsent(name, WaitingGroup::new);
         if (!acks.commands().isEmpty()) {
-            waitingGroup.acks.add(acks);
+            long waitMillis = waiting == null ? 0 : Math.min(waiting.request.waitMillis(), ACK_DELAY_MILLIS);
+            waitingGroup.addAcks(acks, nowNanos + TimeUnit.MILLISECONDS.toNanos(waitMillis));
         }
-        waitingGroup.receives.add(waiting);
+        if (waiting != null) {
+            waitingGroup.receives.add(waiting);
+        }
+        waitingGroup.linger.requestCame();
         waitingGroup.lastUsedNanos = nowNanos;
         wake(waitingGroup);
     }
 
-    /** Messages may be available: the group is planned as soon as it has a pending receive and no grant on its way. */
+    /** Messages may be available: the group is planned as soon as it has a request and is not busy. */
     void wake(WaitingGroup waitingGroup) {
         ends.leave(waitingGroup);
         waitingGroup.needsPlan = true;
         touched.add(waitingGroup);
-        if (!waitingGroup.granting && !waitingGroup.receives.isEmpty()) {
+        if (waitingGroup.isPlannable()) {
             queue.add(waitingGroup);
         }
     }
@@ -113,6 +130,9 @@ final class WaitingGroups {
                 waitingGroup != null;
                 waitingGroup = timers.nextDue(nowNanos)) {
             touched.add(waitingGroup);
+            if (waitingGroup.linger.endIfDue(nowNanos)) {
+                wake(waitingGroup);
+            }
             if (waitingGroup.backsOff && waitingGroup.retryNanos - nowNanos <= 0) {
                 waitingGroup.backsOff = false;
                 wake(waitingGroup);
@@ -190,11 +210,16 @@ final class WaitingGroups {
     }
 
     private void update(WaitingGroup waitingGroup, long nowNanos) {
-        if (!waitingGroup.granting) {
-            waitingGroup.submitAcks(); // there was no plan for them to go with
+        if (waitingGroup.linger.isOn()) {
+            gathering.add(waitingGroup.name);
+        } else if (!waitingGroup.granting) {
+            gathering.remove(waitingGroup.name);
+            if (!waitingGroup.holdsAcks(nowNanos)) {
+                waitingGroup.submitAcks(); // there was no plan for them to go with
+            }
         }
         completeOverdue(waitingGroup, nowNanos);
-        if (!waitingGroup.receives.isEmpty() || waitingGroup.granting) {
+        if (!waitingGroup.receives.isEmpty() || waitingGroup.isBusy()) {
             waitingGroup.lastUsedNanos = nowNanos;
         } else if (waitingGroup.groupId == WaitingGroup.UNKNOWN
                 || nowNanos - waitingGroup.lastUsedNanos >= KEPT_NANOS) {

@@ -21,13 +21,6 @@ final class PriorityQueues {
     /** How long after the last lease command the tight append window is kept: pollers come back within this. */
     private static final long RECENT_LEASES_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    /**
-     * After an entry that served several receives, other lease commands wait this long for the next grants, which are planned
-     * then. Otherwise grants and acknowledgements would go in turn, and each entry costs all nodes milliseconds of processor
-     * time.
-     */
-    private static final long GRANT_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
-
     private final ProposerLimits limits;
     private final LongSupplier nanoTime;
     private final AppendWindow window;
@@ -39,8 +32,6 @@ final class PriorityQueues {
 
     private long leaseBytes;
     private boolean leaseInFlight;
-    /** When queued lease commands may go: now, or after {@link #GRANT_DELAY_NANOS}. */
-    private long leasesFromNanos;
 
     private long appendBytesInFlight;
     private int appendsInFlight;
@@ -54,8 +45,7 @@ final class PriorityQueues {
         this.nanoTime = nanoTime;
         this.window = new AppendWindow(
                 limits.leaseTargetMillis(), limits.calmTargetMillis(), limits.maxOutstandingAppendBytes());
-        this.leasesFromNanos = nanoTime.getAsLong();
-        this.lastLeaseNanos = leasesFromNanos - RECENT_LEASES_NANOS;
+        this.lastLeaseNanos = nanoTime.getAsLong() - RECENT_LEASES_NANOS;
     }
 
     /** False if too much waits already. */
@@ -64,9 +54,6 @@ final class PriorityQueues {
             lastLeaseNanos = submission.enqueuedNanos;
             if (isFull(leases.size(), leaseBytes, submission)) {
                 return false;
-            }
-            if (submission.grants > 0) {
-                leasesFromNanos = submission.enqueuedNanos;
             }
             leases.add(submission);
             leaseBytes += submission.bytes;
@@ -87,7 +74,7 @@ final class PriorityQueues {
     @Nullable
     ProposedEntry next() {
         ProposedEntry entry = null;
-        if (!leaseInFlight && !leases.isEmpty() && leaseDelayNanos() <= 0) {
+        if (!leaseInFlight && !leases.isEmpty()) {
             leaseInFlight = true;
             entry = entry(Lane.LEASE, takeLeases(), false, false);
         } else if (appendMayGo()) {
@@ -102,11 +89,6 @@ final class PriorityQueues {
             inFlight.add(entry);
         }
         return entry;
-    }
-
-    /** How long queued lease commands wait for grants; not positive if they do not. */
-    long leaseDelayNanos() {
-        return leasesFromNanos - nanoTime.getAsLong();
     }
 
     /** The entry's batch, if it is the only append that the applied state lacks; else null. */
@@ -157,9 +139,6 @@ final class PriorityQueues {
         }
         if (entry.lane == Lane.LEASE) {
             leaseInFlight = false;
-            if (entry.submissions.stream().mapToInt(s -> s.grants).sum() > 1) {
-                leasesFromNanos = nanoTime.getAsLong() + GRANT_DELAY_NANOS;
-            }
             return;
         }
         appendBytesInFlight -= entry.bytes;
@@ -180,7 +159,6 @@ final class PriorityQueues {
     List<Submission> endLeaderTerm() {
         leadership++;
         leaseInFlight = false;
-        leasesFromNanos = nanoTime.getAsLong();
         appendBytesInFlight = 0;
         appendsInFlight = 0;
         appendInDoubt = false;

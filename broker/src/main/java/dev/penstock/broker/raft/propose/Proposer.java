@@ -260,17 +260,11 @@ public final class Proposer implements CommandSubmitter, AutoCloseable {
         lock.lockInterruptibly();
         try {
             while (!closed) {
-                // Read first: what is held back by it now is gathered when it is over.
-                long delayNanos = queues.leaseDelayNanos();
                 Gathered next = gather();
                 if (next != null) {
                     return next;
                 }
-                if (delayNanos > 0) {
-                    long unused = work.awaitNanos(delayNanos);
-                } else {
-                    work.await();
-                }
+                work.await();
             }
             return null;
         } finally {
@@ -393,6 +387,5 @@ public final class Proposer implements CommandSubmitter, AutoCloseable {
             lock.unlock();
         }
         follow();
-        thread.interrupt();
     }
 }

@@ -19,8 +19,6 @@ public final class Submission {
     final int source;
 
     final long enqueuedNanos;
-    /** Number of grants among the commands. */
-    final int grants;
     /** The command, if it is a small batch. */
     final Command.@Nullable Append append;
 
@@ -36,8 +34,6 @@ public final class Submission {
             sum += command.length;
         }
         this.bytes = sum;
-        this.grants =
-                (int) commands.stream().filter(Command.Grant.class::isInstance).count();
         this.append = sum <= SMALL_BYTES && commands.get(0) instanceof Command.Append batch ? batch : null;
     }
 

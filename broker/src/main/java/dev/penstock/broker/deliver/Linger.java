@@ -1,0 +1,41 @@
+package dev.penstock.broker.deliver;
+
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The wait of a busy group's next round for the consumers that the last one has served: an entry costs far more than a
+ * request in it. It ends when as many requests have come, and at the latest after a few times that round's commit:
+ * docs/decisions.md#one-round-of-grants-per-group. One thread.
+ */
+final class Linger {
+    private static final long MAX_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final int MAX_COMMITS = 3;
+
+    private int missing;
+    private long untilNanos;
+
+    /** @param requests that the round has served; a single consumer has nobody to wait for */
+    void begin(int requests, long commitNanos, long nowNanos) {
+        missing = requests > 1 && commitNanos > 0 ? requests : 0;
+        untilNanos = nowNanos + Math.min(commitNanos * MAX_COMMITS, MAX_NANOS);
+    }
+
+    void requestCame() {
+        missing = Math.max(0, missing - 1);
+    }
+
+    /** True if it has ended by this call. */
+    boolean endIfDue(long nowNanos) {
+        boolean isDue = isOn() && untilNanos - nowNanos <= 0;
+        missing = isDue ? 0 : missing;
+        return isDue;
+    }
+
+    boolean isOn() {
+        return missing > 0;
+    }
+
+    long untilNanos() {
+        return untilNanos;
+    }
+}

@@ -1,0 +1,193 @@
+package dev.penstock.broker.deliver;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.penstock.broker.events.Events;
+import dev.penstock.broker.groups.GroupService;
+import dev.penstock.broker.groups.SteppedGroups;
+import dev.penstock.broker.plan.BatchCache;
+import dev.penstock.broker.ports.LocalLog;
+import dev.penstock.storage.kv.InMemoryStore;
+import dev.penstock.storage.machine.Machine;
+import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.StartPosition;
+import java.time.Clock;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Which requests of a group share an entry of the log, and how long they wait for that. */
+class SharedEntriesTest {
+
+    private final LocalLog log = new LocalLog(new Machine(new InMemoryStore()));
+    private final Events events = Events.open(log);
+    private final AtomicLong nanos = new AtomicLong();
+    private final SteppedGroups stepped = new SteppedGroups(
+            log,
+            log,
+            log,
+            new BatchCache(1 << 20),
+            new ReceiptHandles("a secret of this cluster, 32 characters long"),
+            Runnable::run,
+            Clock.systemUTC(),
+            1_000,
+            nanos::get);
+    private final GroupService groups = stepped.service();
+
+    private void create(GroupConfig.Ordering ordering, int backlog) {
+        GroupConfig config = new GroupConfig.Builder().ordering(ordering).build();
+        groups.create("g", "main", new StartPosition.Earliest(), config).join();
+        events.insert(Events.ORDERS, backlog);
+    }
+
+    private static ReceiveRequest request(long waitMillis) {
+        return new ReceiveRequest("g", 1, waitMillis, OptionalLong.empty(), 4 << 20);
+    }
+
+    private void after(long millis) {
+        nanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(millis));
+        for (int i = 0; i < 3; i++) {
+            stepped.round();
+        }
+    }
+
+    /** One round with so many receives, whose commit takes so long; returns the receipts. */
+    private List<String> serve(int receives, long commitMillis) {
+        log.hold();
+        List<CompletableFuture<ReceiveResult>> all = Stream.generate(() -> groups.receive(request(0)))
+                .limit(receives)
+                .toList();
+        after(0);
+        after(commitMillis);
+        log.stopHolding();
+        log.release(true);
+        after(0);
+        return all.stream()
+                .flatMap(received -> received.join().deliveries().stream())
+                .map(DeliveredMessage::receipt)
+                .toList();
+    }
+
+    @Test
+    void shouldWaitForAsManyRequestsAsTheLastRoundServed() {
+        create(GroupConfig.Ordering.NONE, 100);
+        List<String> receipts = serve(3, 2);
+        long index = log.appliedIndex();
+
+        CompletableFuture<ReceiptResults> first = groups.ack("g", receipts.subList(0, 1));
+        after(1);
+        CompletableFuture<ReceiveResult> second = groups.receive(request(0));
+        after(1);
+        assertThat(log.appliedIndex()).isEqualTo(index);
+        CompletableFuture<ReceiptResults> third = groups.ack("g", List.of(receipts.get(1), "no receipt"));
+        after(0);
+
+        assertThat(log.appliedIndex()).isEqualTo(index + 1);
+        assertThat(first).isCompletedWithValue(new ReceiptResults(index + 1, List.of(ItemOutcome.OK)));
+        assertThat(third)
+                .isCompletedWithValue(new ReceiptResults(index + 1, List.of(ItemOutcome.OK, ItemOutcome.INVALID)));
+        assertThat(second.getNow(null).deliveries()).hasSize(1);
+    }
+
+    @Test
+    void shouldWaitNoLongerThanThreeCommits() {
+        create(GroupConfig.Ordering.NONE, 100);
+        CompletableFuture<ReceiptResults> ack = groups.ack("g", serve(3, 2));
+
+        after(5);
+        assertThat(ack).isNotDone();
+        after(1);
+
+        assertThat(ack).isCompleted();
+    }
+
+    @Test
+    void shouldWaitTenMillisecondsAtMost() {
+        create(GroupConfig.Ordering.NONE, 100);
+        serve(3, 400);
+        CompletableFuture<ReceiveResult> next = groups.receive(request(0));
+
+        after(9);
+        assertThat(next).isNotDone();
+        after(1);
+
+        assertThat(next.getNow(null).deliveries()).hasSize(1);
+    }
+
+    @Test
+    void shouldNotLetASingleConsumerWait() {
+        create(GroupConfig.Ordering.NONE, 100);
+
+        assertThat(groups.ack("g", serve(1, 2))).isCompleted();
+    }
+
+    @Test
+    void shouldNotWaitAtTheEndOfTheStream() {
+        create(GroupConfig.Ordering.NONE, 2);
+        serve(2, 2);
+        CompletableFuture<ReceiveResult> empty = groups.receive(request(0));
+        after(6);
+        assertThat(empty.getNow(null).deliveries()).isEmpty();
+
+        events.insert(Events.ORDERS, 1);
+        CompletableFuture<ReceiveResult> next = groups.receive(request(0));
+        after(0);
+
+        assertThat(next.getNow(null).deliveries()).hasSize(1);
+    }
+
+    @Test
+    void shouldRefuseHeldAcknowledgementsWhenTheLeadershipIsLost() {
+        create(GroupConfig.Ordering.NONE, 100);
+        CompletableFuture<ReceiptResults> ack = groups.ack("g", serve(3, 2));
+        after(0);
+
+        log.lead(false);
+        after(0);
+
+        assertThat(ack).isCompletedExceptionally();
+    }
+
+    @Test
+    void shouldPutAcknowledgementsOfAWaitingReceiveIntoTheEntryOfItsGrant() {
+        create(GroupConfig.Ordering.NONE, 1);
+        List<String> receipts = serve(1, 2);
+        long index = log.appliedIndex();
+        CompletableFuture<ReceiveResult> waiting = groups.receive(request(20_000), receipts);
+        after(0);
+        after(9);
+
+        events.insert(Events.ORDERS, 1);
+        after(0);
+
+        assertThat(log.appliedIndex()).isEqualTo(index + 2);
+        assertThat(waiting.getNow(null).ackResults()).containsExactly(ItemOutcome.OK);
+    }
+
+    @Test
+    void shouldSubmitThemAloneIfNoEventComesThoughTheClientIsGone() {
+        create(GroupConfig.Ordering.NONE, 1);
+        CompletableFuture<ReceiveResult> waiting = groups.receive(request(20_000), serve(1, 2));
+        after(0);
+
+        waiting.cancel(false);
+        after(10);
+
+        assertThat(groups.state("g").orElseThrow().leased()).isZero();
+    }
+
+    @Test
+    void shouldSubmitThemAtOnceInAnOrderedGroup() {
+        create(GroupConfig.Ordering.KEY, 1);
+
+        CompletableFuture<ReceiveResult> waiting = groups.receive(request(20_000), serve(1, 2));
+        after(0);
+
+        assertThat(waiting).isNotDone();
+        assertThat(groups.state("g").orElseThrow().leased()).isZero();
+    }
+}
