@@ -160,7 +160,8 @@ final class StreamingRun {
                 changes.largestEventBytes());
         if (taken > 0) {
             // What follows waits for the outcome of these appends, which wakes this thread.
-            return drained && gotData && !pendingAppends.isEmpty() ? GATHERING_NANOS : 0;
+            boolean gathers = !pendingAppends.isEmpty() || batches.restNanos(nowNanos) != Long.MAX_VALUE;
+            return drained && gotData && gathers ? GATHERING_NANOS : 0;
         }
         // With too many pending appends only an outcome helps, and outcomes wake this thread.
         if (readable) {

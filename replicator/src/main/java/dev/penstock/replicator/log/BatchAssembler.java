@@ -26,6 +26,7 @@ public final class BatchAssembler {
     private EventBatch.@Nullable Builder builder;
     private @Nullable ChangeEvent held;
     private long openedNanos;
+    private final BatchPace pace = new BatchPace();
 
     /** @param last position of the log's last event */
     public BatchAssembler(
@@ -54,7 +55,8 @@ public final class BatchAssembler {
         EventBatch.Builder into = put(held, nowNanos);
         held = null;
         into.endTransaction(end);
-        closeIfFull(into);
+        pace.transactionEnded();
+        closeIfFull(into, nowNanos);
     }
 
     /** True if no event is collected or held back. */
@@ -67,28 +69,35 @@ public final class BatchAssembler {
      * @param pipelineEmpty true if no earlier batch is being stored
      */
     public void closeIfDue(boolean idle, boolean pipelineEmpty, long nowNanos) {
+        if (pipelineEmpty) {
+            pace.stored(nowNanos);
+        }
         if (builder == null) {
             return;
         }
+        boolean isTurn = pipelineEmpty && pace.restNanos(nowNanos) == 0;
         long age = nowNanos - openedNanos;
         long linger = TimeUnit.MILLISECONDS.toNanos(limits.lingerMillis());
-        if ((idle && (pipelineEmpty || age >= linger)) || age >= BUSY_LINGERS * linger) {
-            close(builder);
+        if ((idle && (isTurn || age >= linger)) || age >= BUSY_LINGERS * linger) {
+            close(builder, nowNanos);
         }
     }
 
     /** Time until the collected events are closed though an earlier batch is being stored; long if there are none. */
     public long restNanos(long nowNanos) {
-        return builder == null
-                ? Long.MAX_VALUE
-                : TimeUnit.MILLISECONDS.toNanos(limits.lingerMillis()) - (nowNanos - openedNanos);
+        if (builder == null) {
+            return Long.MAX_VALUE;
+        }
+        long linger = TimeUnit.MILLISECONDS.toNanos(limits.lingerMillis()) - (nowNanos - openedNanos);
+        long paced = pace.restNanos(nowNanos);
+        return paced > 0 ? Math.min(paced, linger) : linger;
     }
 
     /** Closes all batches, also with an event whose transaction has not ended. */
     public void closeAll(long nowNanos) {
         release(nowNanos);
         if (builder != null) {
-            close(builder);
+            close(builder, nowNanos);
         }
     }
 
@@ -106,14 +115,14 @@ public final class BatchAssembler {
         if (held != null) {
             EventBatch.Builder into = put(held, nowNanos);
             held = null;
-            closeIfFull(into);
+            closeIfFull(into, nowNanos);
         }
     }
 
     private EventBatch.Builder put(ChangeEvent event, long nowNanos) {
         // A batch stays below the target size, or is a single larger event.
         if (builder != null && builder.bodyBytes() + event.renderedBytes() > limits.targetBatchBytes()) {
-            close(builder);
+            close(builder, nowNanos);
         }
         EventBatch.Builder into = builder;
         if (into == null) {
@@ -125,13 +134,14 @@ public final class BatchAssembler {
         return into;
     }
 
-    private void closeIfFull(EventBatch.Builder into) {
+    private void closeIfFull(EventBatch.Builder into, long nowNanos) {
         if (into.bodyBytes() >= limits.targetBatchBytes() || into.count() >= limits.maxBatchEvents()) {
-            close(into);
+            close(into, nowNanos);
         }
     }
 
-    private void close(EventBatch.Builder full) {
+    private void close(EventBatch.Builder full, long nowNanos) {
+        pace.closed(nowNanos);
         builder = null;
         last = full.last();
         sink.accept(full.build());
