@@ -40,6 +40,9 @@ public record Headers(List<Header> fields) {
      * with {@code $host}. One that it passed on stays, because some proxies tell it without the port.
      */
     public Optional<Headers> beforeProxy() {
+        if (first("X-Forwarded-Host").isEmpty()) {
+            return Optional.empty();
+        }
         String host = first("Host").orElse("");
         String before = first("X-Forwarded-Host").orElse("").split(",", 2)[0].strip();
         boolean isSameName = withoutPort(before).equalsIgnoreCase(withoutPort(host));

@@ -46,7 +46,8 @@ final class CanonicalRequest {
 
     private static String value(List<String> values) {
         List<String> trimmed = new ArrayList<>();
-        values.forEach(value -> trimmed.add(value.strip().replaceAll(" +", " ")));
+        values.forEach(
+                value -> trimmed.add(value.contains("  ") ? value.strip().replaceAll(" +", " ") : value.strip()));
         return String.join(",", trimmed);
     }
 }

@@ -49,6 +49,11 @@ final class SigV4 {
     private final Clock clock;
     private final SigningKeys signingKeys = new SigningKeys();
 
+    /** Most requests are signed in the same second as the one before. */
+    private volatile SignedAt lastSigned = new SignedAt("19700101T000000Z", Instant.EPOCH);
+
+    private record SignedAt(String text, Instant instant) {}
+
     SigV4(KeyLookup keys, Clock clock) {
         this.keys = keys;
         this.clock = clock;
@@ -111,7 +116,7 @@ final class SigV4 {
     private Outcome verify(Request request, Signature signature, String time, Optional<Long> expiresSeconds) {
         Instant signed;
         try {
-            signed = LocalDateTime.parse(time, TIME).toInstant(ZoneOffset.UTC);
+            signed = instantOf(time);
         } catch (DateTimeException e) {
             return malformed("expected a time such as 20261121T101500Z");
         }
@@ -139,6 +144,15 @@ final class SigV4 {
                 .<Outcome>map(Granted::new)
                 .orElseGet(
                         () -> new Denied(Reason.BAD_SIGNATURE, "the signature does not match the request and the key"));
+    }
+
+    private Instant instantOf(String time) {
+        SignedAt last = lastSigned;
+        if (!last.text().equals(time)) {
+            last = new SignedAt(time, LocalDateTime.parse(time, TIME).toInstant(ZoneOffset.UTC));
+            lastSigned = last;
+        }
+        return last.instant();
     }
 
     private static Optional<Denied> faultOf(Request request, Signature signature, String time) {
@@ -211,7 +225,7 @@ final class SigV4 {
      * are the same.
      */
     private static Set<String> signedPaths(String path) {
-        String normalized = path.replaceAll("/{2,}", "/");
+        String normalized = path.contains("//") ? path.replaceAll("/{2,}", "/") : path;
         Set<String> paths = new LinkedHashSet<>();
         for (String form : List.of(path, normalized)) {
             paths.add(PercentCoding.encode(form, true));
