@@ -45,6 +45,7 @@ final class MessageReader {
                     .orElseThrow(
                             () -> new IllegalStateException("expected stream " + group.streamId() + " of a grant"));
             List<Optional<Evaluated>> events = new ArrayList<>(offsets.length);
+            EventRenderer renderer = new EventRenderer(stream.name());
             for (long offset : offsets) {
                 Optional<GroupEvent> event =
                         offset < stream.earliest() ? Optional.empty() : batches.event(view, group, offset);
@@ -52,7 +53,7 @@ final class MessageReader {
                     throw new IllegalStateException(
                             "expected offset " + offset + " of stream '" + stream.name() + "' to be stored");
                 }
-                events.add(event.map(found -> evaluated(stream.name(), found, filter, origin(view, group, found))));
+                events.add(event.map(found -> evaluated(renderer, found, filter, origin(view, group, found))));
             }
             return events;
         }
@@ -68,10 +69,13 @@ final class MessageReader {
     }
 
     private static Evaluated evaluated(
-            String stream, GroupEvent event, GroupFilter filter, Optional<DeliveredMessage.DeadLetterOrigin> origin) {
+            EventRenderer renderer,
+            GroupEvent event,
+            GroupFilter filter,
+            Optional<DeliveredMessage.DeadLetterOrigin> origin) {
         FilterResult filterResult = filter.evaluate(event.batch(), event.index());
         return new Evaluated(
-                EventRenderer.render(stream, event),
+                renderer.render(event),
                 filterResult.verdict() == FilterResult.Verdict.FAILED
                         ? Optional.of(filterResult.reason())
                         : Optional.empty(),

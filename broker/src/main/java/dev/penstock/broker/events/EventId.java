@@ -51,19 +51,19 @@ public final class EventId {
     }
 
     public static String text(UUID id) {
-        byte[] ulid = new byte[ULID_CHARACTERS];
-        putUlid(id, ulid, 0);
-        return new String(ulid, StandardCharsets.US_ASCII);
+        return new String(ulid(id), StandardCharsets.US_ASCII);
     }
 
-    /** Writes the ULID's 26 characters at {@code at}. */
-    static void putUlid(UUID id, byte[] target, int at) {
+    /** The text in ASCII. */
+    static byte[] ulid(UUID id) {
+        byte[] ulid = new byte[ULID_CHARACTERS];
         long high = id.getMostSignificantBits();
         long low = id.getLeastSignificantBits();
         for (int i = ULID_CHARACTERS - 1; i >= 0; i--) {
-            target[at + i] = ALPHABET[(int) (low & 31)];
+            ulid[i] = ALPHABET[(int) (low & 31)];
             low = (low >>> 5) | (high << 59);
             high >>>= 5;
         }
+        return ulid;
     }
 }

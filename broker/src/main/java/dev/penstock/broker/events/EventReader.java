@@ -56,6 +56,7 @@ public final class EventReader {
                         of.end());
             }
             List<RenderedEvent> events = new ArrayList<>(Math.min(limit, 256));
+            EventRenderer renderer = new EventRenderer(stream);
             long next = offset;
             long bytes = 0;
             long work = 0;
@@ -75,7 +76,7 @@ public final class EventReader {
                         if (bytes > maxBytes && !events.isEmpty()) {
                             return new Page(events, next, false);
                         }
-                        events.add(EventRenderer.render(stream, batch, next));
+                        events.add(renderer.render(batch, next));
                     }
                     next++;
                 }

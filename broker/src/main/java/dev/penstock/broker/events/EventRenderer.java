@@ -6,77 +6,123 @@ import dev.penstock.storage.codec.ByteWriter;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.EventBatch;
 import dev.penstock.storage.model.EventSubject;
+import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourcePosition;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
+import java.util.EnumMap;
 import java.util.Locale;
-import java.util.UUID;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The event object of the contract as a frozen function of (stream name, batch, offset): the same bytes on any node, any
  * time, also after an upgrade (promise 8; golden files hold it). The fragments come final from the replicator and are
  * copied, never parsed.
+ *
+ * <p>A renderer is for one thread. It keeps the text of the last table and transaction, which most events share with the next.
  */
 public final class EventRenderer {
 
     /** Bytes that the envelope adds to an event's fragments, about. */
     static final int ENVELOPE_BYTES = 384;
 
-    private EventRenderer() {}
+    private static final byte[] ID = utf8("{\"id\":\"");
+    private static final byte[] OFFSET = utf8("\",\"offset\":\"");
+    private static final byte[] CHANGES = utf8(",\"changes\":");
+    private static final byte[] UNCHANGED = utf8(",\"unchanged\":");
+    private static final byte[] UNPARSED = utf8(",\"unparsed\":");
+    private static final byte[] END = utf8("}}");
 
-    public static RenderedEvent render(String stream, LogBatch batch, long offset) {
-        return render(stream, new GroupEvent(batch, Math.toIntExact(offset - batch.baseOffset()), offset));
+    /** From the end of the offset to the record, by action. */
+    private static final Map<Action, byte[]> ACTIONS = new EnumMap<>(Action.class);
+
+    static {
+        for (Action action : Action.values()) {
+            ACTIONS.put(action, utf8("\",\"action\":\"" + action.word() + "\",\"record\":"));
+        }
     }
 
+    private static final byte[] NULL = utf8("null");
+    private static final byte[] EMPTY_OBJECT = utf8("{}");
+    private static final byte[] EMPTY_ARRAY = utf8("[]");
+
+    /** The metadata up to the key. */
+    private record SubjectText(String database, EventSubject subject, byte[] text) {}
+
+    /** The metadata before and after the ordinal. */
+    private record CommitText(long lsn, long micros, int xid, byte[] before, byte[] after) {}
+
+    private final String stream;
+    private @Nullable SubjectText lastSubject;
+    private @Nullable CommitText lastCommit;
+
     /** @param stream name of the group's stream, wherever the event stands */
-    public static RenderedEvent render(String stream, GroupEvent event) {
+    public EventRenderer(String stream) {
+        this.stream = stream;
+    }
+
+    public RenderedEvent render(LogBatch batch, long offset) {
+        return render(new GroupEvent(batch, Math.toIntExact(offset - batch.baseOffset()), offset));
+    }
+
+    public RenderedEvent render(GroupEvent event) {
         EventBatch events = event.batch().decoded();
-        long offset = event.offset();
         int i = event.index();
         EventBatch.Columns columns = events.columns();
         EventSubject subject = events.header().subjects().get(columns.subject(i));
         SourcePosition position = columns.position(i);
-        Action action = columns.action(i);
         long commitMicros = columns.commitMicros(i);
-        UUID id = EventId.of(commitMicros, position.epoch(), offset);
-        boolean isTable = subject.kind() == EventSubject.Type.TABLE;
+        CommitText commit = commitText(position.commitLsn(), commitMicros, columns.xid(i));
 
         Json json = new Json(events.bodies(), columns.bodyStart(i), columns.bodyLength(i) + ENVELOPE_BYTES);
-        json.text("{\"id\":\"" + EventId.text(id) + "\",\"offset\":\"" + Offsets.format(offset) + "\",\"action\":\""
-                + action.word() + "\",\"record\":");
-        json.fragment("null");
-        json.text(",\"changes\":");
-        json.fragment("{}");
-        json.text(",\"unchanged\":");
-        json.fragment("[]");
-        json.text(",\"metadata\":{\"stream\":" + quoted(stream)
-                + ",\"database\":" + quoted(events.header().database())
-                + ",\"schema\":" + (isTable ? quoted(subject.schema()) : "null")
-                + ",\"table\":" + (isTable ? quoted(subject.name()) : "null") + ",\"key\":");
-        json.fragment("null");
-        int xid = columns.xid(i);
-        json.text(",\"commit_lsn\":\"" + position.commitLsn() + "\",\"commit_ordinal\":" + position.ordinal()
-                + ",\"commit_timestamp\":\"" + timestamp(commitMicros) + "\",\"xid\":"
-                + (xid == 0 ? "null" : Integer.toUnsignedString(xid)));
+        json.out.raw(ID).raw(EventId.ulid(EventId.of(commitMicros, position.epoch(), event.offset())));
+        json.out.raw(OFFSET).raw(utf8(Offsets.format(event.offset())));
+        json.fragment(Objects.requireNonNull(ACTIONS.get(columns.action(i))), NULL);
+        json.fragment(CHANGES, EMPTY_OBJECT);
+        json.fragment(UNCHANGED, EMPTY_ARRAY);
+        json.fragment(subjectText(events.header().database(), subject), NULL);
+        json.out.raw(commit.before).raw(utf8(Long.toString(position.ordinal()))).raw(commit.after);
         if (events.hasUnparsed(i)) {
-            json.text(",\"unparsed\":");
-            json.fragment("[]");
+            json.fragment(UNPARSED, EMPTY_ARRAY);
         }
-        json.text("}}");
-        return new RenderedEvent(
-                offset,
-                id,
-                json.out.toBytes(),
-                action,
-                isTable ? subject.schema() : "",
-                isTable ? subject.name() : "",
-                position.commitLsn(),
-                commitMicros);
+        return rendered(event, json.out.raw(END).toBytes());
+    }
+
+    private byte[] subjectText(String database, EventSubject subject) {
+        SubjectText known = lastSubject;
+        if (known == null || !known.subject.equals(subject) || !known.database.equals(database)) {
+            boolean isTable = subject.kind() == EventSubject.Type.TABLE;
+            String text = ",\"metadata\":{\"stream\":" + quoted(stream)
+                    + ",\"database\":" + quoted(database)
+                    + ",\"schema\":" + (isTable ? quoted(subject.schema()) : "null")
+                    + ",\"table\":" + (isTable ? quoted(subject.name()) : "null") + ",\"key\":";
+            known = new SubjectText(database, subject, utf8(text));
+            lastSubject = known;
+        }
+        return known.text;
+    }
+
+    private CommitText commitText(Lsn lsn, long micros, int xid) {
+        CommitText known = lastCommit;
+        if (known == null || known.lsn != lsn.value() || known.micros != micros || known.xid != xid) {
+            String before = ",\"commit_lsn\":\"" + lsn + "\",\"commit_ordinal\":";
+            String after = ",\"commit_timestamp\":\"" + timestamp(micros) + "\",\"xid\":"
+                    + (xid == 0 ? "null" : Integer.toUnsignedString(xid));
+            known = new CommitText(lsn.value(), micros, xid, utf8(before), utf8(after));
+            lastCommit = known;
+        }
+        return known;
     }
 
     /** The metadata without the JSON: nothing of the event's body is read. */
     public static RenderedEvent metadata(GroupEvent event) {
+        return rendered(event, new byte[0]);
+    }
+
+    private static RenderedEvent rendered(GroupEvent event, byte[] json) {
         LogBatch batch = event.batch();
         long offset = event.offset();
         int i = event.index();
@@ -87,7 +133,7 @@ public final class EventRenderer {
         return new RenderedEvent(
                 offset,
                 EventId.of(columns.commitMicros(i), position.epoch(), offset),
-                new byte[0],
+                json,
                 columns.action(i),
                 isTable ? subject.schema() : "",
                 isTable ? subject.name() : "",
@@ -129,6 +175,10 @@ public final class EventRenderer {
         return c < 0x20 || c == '"' || c == '\\';
     }
 
+    private static byte[] utf8(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+
     /** Puts text and the length-prefixed fragments of one body together. */
     private static final class Json {
         private final ByteWriter out;
@@ -141,18 +191,15 @@ public final class EventRenderer {
             this.out = new ByteWriter(expectedBytes);
         }
 
-        void text(String text) {
-            out.raw(text.getBytes(StandardCharsets.UTF_8));
-        }
-
-        void fragment(String whenAbsent) {
+        void fragment(byte[] before, byte[] whenAbsent) {
+            out.raw(before);
             int length = (bodies[at] & 0xff) << 24
                     | (bodies[at + 1] & 0xff) << 16
                     | (bodies[at + 2] & 0xff) << 8
                     | (bodies[at + 3] & 0xff);
             at += Integer.BYTES;
             if (length == 0) {
-                text(whenAbsent);
+                out.raw(whenAbsent);
             } else {
                 out.raw(bodies, at, length);
             }

@@ -129,7 +129,7 @@ public final class DeadLetterService {
                 }
                 GroupEvent event = event(view, deadLetter);
                 RenderedEvent rendered =
-                        query.events() ? EventRenderer.render(stream, event) : EventRenderer.metadata(event);
+                        query.events() ? new EventRenderer(stream).render(event) : EventRenderer.metadata(event);
                 bytes += rendered.json().length;
                 if (!listed.isEmpty() && bytes > ResponseMemory.MAX_EVENT_BYTES) {
                     return new Page(view.appliedIndex(), listed, OptionalLong.of(deadLetter.number()));

@@ -123,7 +123,7 @@ public final class FilterTrial {
 
         private void show(LogBatch batch, long offset, Optional<String> filterError) {
             if (shown.size() < MAX_SHOWN && (shown.isEmpty() || shownBytes < MAX_SHOWN_BYTES)) {
-                RenderedEvent event = EventRenderer.render(stream, batch, offset);
+                RenderedEvent event = new EventRenderer(stream).render(batch, offset);
                 shownBytes += event.json().length;
                 if (shown.isEmpty() || shownBytes <= MAX_SHOWN_BYTES) {
                     shown.add(new Shown(event, filterError));

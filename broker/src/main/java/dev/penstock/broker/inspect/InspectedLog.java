@@ -108,7 +108,7 @@ final class InspectedLog {
                 ? batches.event(view, group, offset)
                 : batchAt(offset)
                         .map(batch -> new GroupEvent(batch, Math.toIntExact(offset - batch.baseOffset()), offset));
-        return event.map(found -> withJson ? EventRenderer.render(stream, found) : EventRenderer.metadata(found));
+        return event.map(found -> withJson ? new EventRenderer(stream).render(found) : EventRenderer.metadata(found));
     }
 
     /** The keys under which an ordered group orders the event. */

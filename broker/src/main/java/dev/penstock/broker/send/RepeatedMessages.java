@@ -53,7 +53,7 @@ public final class RepeatedMessages {
                 Optional<LogBatch> batch =
                         first.isEmpty() ? Optional.empty() : batches.at(view, stream.id(), first.getAsLong());
                 if (batch.isPresent()) {
-                    originals.put(i, EventRenderer.render(stream.name(), batch.get(), first.getAsLong()));
+                    originals.put(i, new EventRenderer(stream.name()).render(batch.get(), first.getAsLong()));
                 }
             }
         }

@@ -2,6 +2,7 @@ package dev.penstock.broker.events;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.penstock.broker.plan.GroupEvent;
 import dev.penstock.broker.plan.LogBatch;
 import dev.penstock.storage.codec.BatchCodec;
 import dev.penstock.storage.model.Action;
@@ -36,7 +37,7 @@ class EventRendererTest {
                 .build();
 
         // when
-        RenderedEvent rendered = EventRenderer.render("main", batch(update), 4711);
+        RenderedEvent rendered = new EventRenderer("main").render(batch(update), 4711);
 
         // then
         assertThat(text(rendered))
@@ -46,6 +47,33 @@ class EventRendererTest {
                                 + "\"unchanged\":[\"note\"],\"metadata\":{\"stream\":\"main\",\"database\":\"shop\","
                                 + "\"schema\":\"public\",\"table\":\"orders\",\"key\":{\"id\":42},\"commit_lsn\":\"0/16B3748\","
                                 + "\"commit_ordinal\":0,\"commit_timestamp\":\"2026-11-21T10:00:00.123456Z\",\"xid\":565}}");
+    }
+
+    /** Each event differs from the one before in one thing. */
+    @Test
+    void shouldRenderAnEventAlikeAfterAnyOther() {
+        EventSubject orders = EventSubject.table("public", "orders", List.of("id"));
+        EventSubject archive = EventSubject.table("archive", "orders", List.of("id"));
+        List<ChangeEvent> events = List.of(
+                insert(orders, "1/0", COMMIT_MICROS, 5),
+                insert(archive, "1/0", COMMIT_MICROS, 5),
+                insert(archive, "1/1", COMMIT_MICROS, 5),
+                insert(archive, "1/1", COMMIT_MICROS + 1, 5),
+                insert(archive, "1/1", COMMIT_MICROS + 1, 6));
+        EventRenderer renderer = new EventRenderer("main");
+
+        for (ChangeEvent event : events) {
+            assertThat(text(renderer.render(new GroupEvent(batch(event), 0, 0))))
+                    .isEqualTo(text(new EventRenderer("main").render(new GroupEvent(batch(event), 0, 0))));
+        }
+    }
+
+    private static ChangeEvent insert(EventSubject table, String lsn, long commitMicros, int xid) {
+        return new ChangeEvent.Builder(new SourcePosition(1, Lsn.parse(lsn), 0), Action.INSERT, table)
+                .commitMicros(commitMicros)
+                .xid(xid)
+                .record(utf8("{}"))
+                .build();
     }
 
     @Test
@@ -58,7 +86,7 @@ class EventRendererTest {
                 .build();
 
         // when
-        RenderedEvent rendered = EventRenderer.render("main", batch(message), 0);
+        RenderedEvent rendered = new EventRenderer("main").render(batch(message), 0);
 
         // then
         assertThat(text(rendered))
@@ -81,7 +109,7 @@ class EventRendererTest {
                 .build();
 
         // then
-        assertThat(text(EventRenderer.render("main", batch(insert), 0)))
+        assertThat(text(new EventRenderer("main").render(batch(insert), 0)))
                 .endsWith("\"xid\":565,\"unparsed\":[\"at\"]}}");
     }
 
@@ -107,7 +135,7 @@ class EventRendererTest {
                 .build();
 
         // when
-        RenderedEvent rendered = EventRenderer.render("main", batch(truncate), 0);
+        RenderedEvent rendered = new EventRenderer("main").render(batch(truncate), 0);
 
         // then
         assertThat(text(rendered))

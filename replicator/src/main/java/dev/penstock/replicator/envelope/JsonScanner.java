@@ -1,5 +1,6 @@
 package dev.penstock.replicator.envelope;
 
+import dev.penstock.replicator.render.Utf8;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
@@ -72,17 +73,11 @@ final class JsonScanner {
         }
     }
 
-    /** The next quotation mark, backslash or control character. Has no field in its loop, which sees most of a message. */
+    /** The next quotation mark, backslash or control character. */
     private int endOfPlainText(int from) {
-        byte[] text = bytes;
-        int to = end;
-        int i = from;
-        while (i < to) {
-            byte b = text[i];
-            if (b == '"' || b == '\\' || (b >= 0 && b < 0x20)) {
-                return i;
-            }
-            i++;
+        int i = Utf8.endOfPlainAscii(bytes, from, end);
+        while (i < end && bytes[i] < 0) {
+            i = Utf8.endOfPlainAscii(bytes, i + 1, end);
         }
         return i;
     }

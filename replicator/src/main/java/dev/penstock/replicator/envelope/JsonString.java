@@ -1,5 +1,7 @@
 package dev.penstock.replicator.envelope;
 
+import dev.penstock.replicator.render.Utf8;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
@@ -26,31 +28,41 @@ public record JsonString(byte[] buffer, int from, int to, boolean escaped) {
     }
 
     public byte[] utf8() {
-        return escaped ? text().getBytes(StandardCharsets.UTF_8) : Arrays.copyOfRange(buffer, from, to);
+        if (!escaped) {
+            return Arrays.copyOfRange(buffer, from, to);
+        }
+        // No character is longer than its escape.
+        ByteBuffer text = ByteBuffer.allocate(to - from);
+        int at = from;
+        while (at < to) {
+            int plain = Utf8.endOfPlainAscii(buffer, at, to);
+            text.put(buffer, at, plain - at);
+            at = plain < to ? putOne(plain, text) : to;
+        }
+        return Arrays.copyOf(text.array(), text.position());
+    }
+
+    /** Puts one byte, or the character of one escape, and returns the place behind it. */
+    private int putOne(int at, ByteBuffer text) {
+        if (buffer[at] != '\\') {
+            text.put(buffer[at]);
+            return at + 1;
+        }
+        if (buffer[at + 1] != 'u') {
+            text.put((byte) unescaped((char) buffer[at + 1]));
+            return at + 2;
+        }
+        char first = (char) hex(buffer, at + 2);
+        boolean isPair = Character.isHighSurrogate(first);
+        int codePoint = isPair ? Character.toCodePoint(first, (char) hex(buffer, at + 8)) : first;
+        text.put(Character.toString(codePoint).getBytes(StandardCharsets.UTF_8));
+        return at + (isPair ? 12 : 6);
     }
 
     public String text() {
-        if (!escaped) {
-            return new String(buffer, from, to - from, StandardCharsets.UTF_8);
-        }
-        StringBuilder text = new StringBuilder(to - from);
-        int copied = from;
-        for (int at = from; at < to; at++) {
-            if (buffer[at] != '\\') {
-                continue;
-            }
-            text.append(new String(buffer, copied, at - copied, StandardCharsets.UTF_8));
-            char escape = (char) buffer[++at];
-            if (escape == 'u') {
-                text.append((char) hex(buffer, at + 1));
-                at += 4;
-            } else {
-                text.append(unescaped(escape));
-            }
-            copied = at + 1;
-        }
-        return text.append(new String(buffer, copied, to - copied, StandardCharsets.UTF_8))
-                .toString();
+        return escaped
+                ? new String(utf8(), StandardCharsets.UTF_8)
+                : new String(buffer, from, to - from, StandardCharsets.UTF_8);
     }
 
     /** The character that a letter after a backslash stands for; 0 if there is none. */

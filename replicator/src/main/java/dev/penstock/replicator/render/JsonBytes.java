@@ -107,16 +107,12 @@ public final class JsonBytes {
         bytes[length++] = '"';
         boolean exact = true;
         int run = from;
-        int at = from;
-        while (at < to) {
+        for (int at = Utf8.endOfPlainAscii(source, from, to); at < to; at = Utf8.endOfPlainAscii(source, at, to)) {
             byte b = source[at];
             if (b >= 0) {
-                if (ESCAPES[b] != 0) {
-                    raw(source, run, at);
-                    escape(b);
-                    run = at + 1;
-                }
-                at++;
+                raw(source, run, at);
+                escape(b);
+                run = ++at;
             } else {
                 int width = Utf8.width(source, at, to);
                 if (width > 0) {

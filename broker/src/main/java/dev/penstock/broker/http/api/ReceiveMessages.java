@@ -66,11 +66,17 @@ final class ReceiveMessages implements RouteHandler {
     private static Response render(ReceiveResult received, boolean withAcks) {
         List<byte[]> body = new ArrayList<>(2 + 3 * received.deliveries().size());
         StringBuilder text = new StringBuilder("{\"messages\":[");
+        long firstMillis = 0;
+        String firstText = Instant.EPOCH.toString();
         for (DeliveredMessage delivery : received.deliveries()) {
+            if (delivery.firstDeliveredWallMillis() != firstMillis) {
+                firstMillis = delivery.firstDeliveredWallMillis();
+                firstText = Instant.ofEpochMilli(firstMillis).toString();
+            }
             // Receipts are plain ASCII (base64), so nothing needs escaping; the event goes in as it is stored.
             text.append("{\"receipt\":\"").append(delivery.receipt());
             text.append("\",\"delivery_count\":").append(delivery.deliveryCount());
-            text.append(",\"first_delivered_at\":\"").append(Instant.ofEpochMilli(delivery.firstDeliveredWallMillis()));
+            text.append(",\"first_delivered_at\":\"").append(firstText);
             text.append('"');
             if (delivery.filterError().isPresent()) {
                 text.append(",\"filter_error\":")

@@ -1,17 +1,14 @@
 package dev.penstock.broker.http.sqs.operations;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.broker.deliver.DeliveredMessage;
 import dev.penstock.broker.events.RenderedEvent;
-import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.sqs.MessageAttributes;
 import dev.penstock.replicator.envelope.MalformedEnvelopeException;
 import dev.penstock.replicator.envelope.MessageAttribute;
 import dev.penstock.replicator.envelope.MessageEnvelope;
+import dev.penstock.replicator.envelope.RenderedMessage;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.QueueConfig;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -63,16 +60,11 @@ record ReceivedMessage(
     }
 
     private static ReceivedMessage ofMessage(RenderedEvent event, boolean fifo) {
-        JsonNode found = Json.valueAt(event.json(), "record").orElseThrow();
-        if (!(found instanceof ObjectNode message)) {
-            throw new IllegalStateException("expected the record of a message to be an object");
-        }
-        String content = message.path("content").asText();
+        RenderedMessage message = RenderedMessage.of(event.json());
+        byte[] content = message.content();
         TreeMap<String, MessageAttribute> marks = new TreeMap<>();
-        if (message.has(ENCODING)) {
-            marks.put(ENCODING, MessageAttribute.ofText(message.path(ENCODING).asText()));
-        }
-        if (!QueueConfig.isEnvelopePrefix(message.path("prefix").asText())) {
+        message.encoding().ifPresent(encoding -> marks.put(ENCODING, MessageAttribute.ofText(encoding)));
+        if (!QueueConfig.isEnvelopePrefix(message.prefix())) {
             return raw(event, content, marks, fifo);
         }
         if (!marks.isEmpty()) {
@@ -80,8 +72,7 @@ record ReceivedMessage(
             return raw(event, content, marks, fifo);
         }
         try {
-            byte[] bytes = content.getBytes(StandardCharsets.UTF_8);
-            return opened(event, MessageEnvelope.parse(bytes, 0, bytes.length), fifo);
+            return opened(event, MessageEnvelope.parse(content, 0, content.length), fifo);
         } catch (MalformedEnvelopeException malformed) {
             marks.put(MALFORMED, MessageAttribute.ofText(malformed.reason()));
             return raw(event, content, marks, fifo);
@@ -89,11 +80,11 @@ record ReceivedMessage(
     }
 
     private static ReceivedMessage raw(
-            RenderedEvent event, String content, SortedMap<String, MessageAttribute> marks, boolean fifo) {
+            RenderedEvent event, byte[] content, SortedMap<String, MessageAttribute> marks, boolean fifo) {
         String id = event.id().toString();
         return new ReceivedMessage(
                 id,
-                content.getBytes(StandardCharsets.UTF_8),
+                content,
                 marks,
                 fifo ? Optional.of(MessageEnvelope.DEFAULT_GROUP) : Optional.empty(),
                 fifo ? Optional.of(id) : Optional.empty(),

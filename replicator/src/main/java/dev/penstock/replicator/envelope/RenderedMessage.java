@@ -1,0 +1,47 @@
+package dev.penstock.replicator.envelope;
+
+import java.util.Optional;
+
+/**
+ * A logical message, read back from its event.
+ *
+ * @param content UTF-8
+ * @param encoding of content that is not text
+ */
+public record RenderedMessage(String prefix, byte[] content, Optional<String> encoding) {
+
+    /** @param event JSON that this program has rendered; nothing behind its record is read */
+    public static RenderedMessage of(byte[] event) {
+        try {
+            JsonScanner json = new JsonScanner(event, 0, event.length);
+            for (boolean more = json.begin('{', '}'); more; more = json.next('}')) {
+                if (json.name().is("record")) {
+                    return ofRecord(json);
+                }
+                json.skipValue(1);
+            }
+        } catch (MalformedEnvelopeException e) {
+            throw new IllegalStateException("expected the event of a message", e);
+        }
+        throw new IllegalStateException("expected the event of a message to have a record");
+    }
+
+    private static RenderedMessage ofRecord(JsonScanner json) throws MalformedEnvelopeException {
+        String prefix = "";
+        byte[] content = {};
+        Optional<String> encoding = Optional.empty();
+        for (boolean more = json.begin('{', '}'); more; more = json.next('}')) {
+            JsonString name = json.name();
+            if (name.is("prefix")) {
+                prefix = json.string().text();
+            } else if (name.is("content")) {
+                content = json.string().utf8();
+            } else if (name.is("encoding")) {
+                encoding = Optional.of(json.string().text());
+            } else {
+                json.skipValue(2);
+            }
+        }
+        return new RenderedMessage(prefix, content, encoding);
+    }
+}
