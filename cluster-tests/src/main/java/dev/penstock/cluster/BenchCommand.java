@@ -15,6 +15,8 @@ import picocli.CommandLine.Spec;
             BenchIngestCommand.class,
             BenchDeliverCommand.class,
             BenchLatencyCommand.class,
+            BenchBacklogCommand.class,
+            BenchAllCommand.class,
             BenchStreamsCommand.class,
             BenchBackfillCommand.class,
             BenchGroupsCommand.class,
@@ -29,7 +31,7 @@ final class BenchCommand implements Runnable {
         if (spec != null) {
             throw new ParameterException(
                     spec.commandLine(),
-                    "say what to measure: ingest, deliver, latency, streams, backfill, groups, endurance");
+                    "say what to measure: ingest, deliver, latency, backlog, all, streams, backfill, groups, endurance");
         }
     }
 }

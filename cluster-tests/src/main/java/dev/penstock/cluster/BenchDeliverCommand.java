@@ -1,8 +1,9 @@
 package dev.penstock.cluster;
 
+import dev.penstock.cluster.bench.Benchmark;
 import dev.penstock.cluster.bench.DeliveryBench;
 import dev.penstock.cluster.bench.QueueBench;
-import java.io.PrintStream;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -27,39 +28,37 @@ final class BenchDeliverCommand implements Callable<Integer> {
     @Option(
             names = "--connections",
             split = ",",
-            defaultValue = "16,64,128",
             description = "Number of SQS connections, one run for each. Default: ${DEFAULT-VALUE}.")
-    private List<Integer> connections = List.of();
+    private List<Integer> connections = new ArrayList<>(List.of(16, 64, 128));
 
-    @Option(names = "--seconds", defaultValue = "20", description = "Seconds of each run. Default: ${DEFAULT-VALUE}.")
-    private int seconds;
+    @Option(names = "--seconds", description = "Seconds of each run. Default: ${DEFAULT-VALUE}.")
+    private int seconds = 10;
 
     @Option(names = "--peers", description = "Compare with ElasticMQ. Build it first: mvn -Ppeers -Dquick package.")
     private boolean peers;
 
-    @Option(
-            names = "--rounds",
-            defaultValue = "3",
-            description = "With --peers: number of runs of each kind, for the median. Default: ${DEFAULT-VALUE}.")
-    private int rounds;
-
     @Mixin
-    private BenchOptions common = new BenchOptions();
+    private ReportOptions common = new ReportOptions();
+
+    Benchmark benchmark(ReportOptions options, boolean withPeers) {
+        BenchOptions bench = options.bench;
+        int messages = rows != null ? rows : withPeers ? 50_000 : 500_000;
+        bench.atLeastOne("--rows and --seconds", messages, seconds);
+        bench.atLeastOne(
+                "--connections", connections.stream().mapToLong(one -> one).toArray());
+        return withPeers
+                ? new QueueBench(
+                        new QueueBench.Options(
+                                messages, connections, options.rounds(), bench.httpPort, bench.postgresPort),
+                        bench.talk())
+                : new DeliveryBench(
+                        new DeliveryBench.Options(
+                                messages, connections, seconds, options.rounds(), bench.httpPort, bench.postgresPort),
+                        bench.talk());
+    }
 
     @Override
     public Integer call() {
-        int messages = rows != null ? rows : peers ? 50_000 : 500_000;
-        common.atLeastOne("--rows, --seconds and --rounds", messages, seconds, rounds);
-        common.atLeastOne(
-                "--connections", connections.stream().mapToLong(one -> one).toArray());
-        PrintStream talk = common.talk();
-        if (peers) {
-            QueueBench.Options options =
-                    new QueueBench.Options(messages, connections, rounds, common.httpPort, common.postgresPort);
-            return BenchOptions.outcome(talk, () -> new QueueBench(options, System.out, talk).run());
-        }
-        DeliveryBench.Options options =
-                new DeliveryBench.Options(messages, connections, seconds, common.httpPort, common.postgresPort);
-        return BenchOptions.outcome(talk, () -> new DeliveryBench(options, System.out, talk).run());
+        return common.run(benchmark(common, peers));
     }
 }

@@ -1,7 +1,7 @@
 package dev.penstock.cluster;
 
+import dev.penstock.cluster.bench.Benchmark;
 import dev.penstock.cluster.bench.IngestBench;
-import java.io.PrintStream;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -16,14 +16,11 @@ import picocli.CommandLine.Option;
                 "Measures how fast a backlog gets from Postgres into the log, beside a bare reader of an equal slot.",
         footer = {"", "Exit codes: 0 ok, 1 could not run, 2 usage, 8 the log does not hold what was written."})
 final class BenchIngestCommand implements Callable<Integer> {
-    @Option(names = "--rows", defaultValue = "500000", description = "Rows of the backlog. Default: ${DEFAULT-VALUE}.")
-    private long rows;
+    @Option(names = "--rows", description = "Rows of the backlog. Default: ${DEFAULT-VALUE}.")
+    private long rows = 500_000;
 
-    @Option(
-            names = "--rows-per-transaction",
-            defaultValue = "100",
-            description = "Rows in each transaction. Default: ${DEFAULT-VALUE}.")
-    private int rowsPerTransaction;
+    @Option(names = "--rows-per-transaction", description = "Rows in each transaction. Default: ${DEFAULT-VALUE}.")
+    private int rowsPerTransaction = 100;
 
     @Option(
             names = "--peers",
@@ -31,14 +28,19 @@ final class BenchIngestCommand implements Callable<Integer> {
     private boolean peers;
 
     @Mixin
-    private BenchOptions common = new BenchOptions();
+    private ReportOptions common = new ReportOptions();
+
+    Benchmark benchmark(ReportOptions options, boolean withPeers) {
+        BenchOptions bench = options.bench;
+        bench.atLeastOne("--rows and --rows-per-transaction", rows, rowsPerTransaction);
+        return new IngestBench(
+                new IngestBench.Options(
+                        rows, rowsPerTransaction, options.rounds(), bench.httpPort, bench.postgresPort, withPeers),
+                bench.talk());
+    }
 
     @Override
     public Integer call() {
-        common.atLeastOne("--rows and --rows-per-transaction", rows, rowsPerTransaction);
-        PrintStream talk = common.talk();
-        IngestBench.Options options =
-                new IngestBench.Options(rows, rowsPerTransaction, common.httpPort, common.postgresPort, peers);
-        return BenchOptions.outcome(talk, () -> new IngestBench(options, System.out, talk).run());
+        return common.run(benchmark(common, peers));
     }
 }

@@ -1,7 +1,8 @@
 package dev.penstock.cluster;
 
+import dev.penstock.cluster.bench.Benchmark;
 import dev.penstock.cluster.bench.LatencyBench;
-import java.io.PrintStream;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -19,22 +20,26 @@ final class BenchLatencyCommand implements Callable<Integer> {
     @Option(
             names = "--rates",
             split = ",",
-            defaultValue = "20,200",
             description = "Rows written each second, one run for each rate. Default: ${DEFAULT-VALUE}.")
-    private List<Integer> rates = List.of();
+    private List<Integer> rates = new ArrayList<>(List.of(20, 200, 1_000));
 
-    @Option(names = "--seconds", defaultValue = "30", description = "Seconds of each run. Default: ${DEFAULT-VALUE}.")
-    private int seconds;
+    @Option(names = "--seconds", description = "Seconds of each run. Default: ${DEFAULT-VALUE}.")
+    private int seconds = 10;
 
     @Mixin
-    private BenchOptions common = new BenchOptions();
+    private ReportOptions common = new ReportOptions();
+
+    Benchmark benchmark(ReportOptions options) {
+        BenchOptions bench = options.bench;
+        bench.atLeastOne("--rates", rates.stream().mapToLong(one -> one).toArray());
+        bench.atLeastOne("--seconds", seconds);
+        return new LatencyBench(
+                new LatencyBench.Options(rates, seconds, options.rounds(), bench.httpPort, bench.postgresPort),
+                bench.talk());
+    }
 
     @Override
     public Integer call() {
-        common.atLeastOne("--rates", rates.stream().mapToLong(one -> one).toArray());
-        common.atLeastOne("--seconds", seconds);
-        PrintStream talk = common.talk();
-        LatencyBench.Options options = new LatencyBench.Options(rates, seconds, common.httpPort, common.postgresPort);
-        return BenchOptions.outcome(talk, () -> new LatencyBench(options, System.out, talk).run());
+        return common.run(benchmark(common));
     }
 }

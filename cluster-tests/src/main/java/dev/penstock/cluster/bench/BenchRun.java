@@ -28,9 +28,11 @@ final class BenchRun implements AutoCloseable {
     private final EmbeddedServer postgres;
     private final int httpPort;
     private final PrintStream talk;
-    private final long startNanos = System.nanoTime();
+    private final long startNanos;
 
-    private BenchRun(Path scratch, Watchdog watchdog, EmbeddedServer postgres, int httpPort, PrintStream talk) {
+    private BenchRun(
+            Path scratch, Watchdog watchdog, EmbeddedServer postgres, int httpPort, PrintStream talk, long startNanos) {
+        this.startNanos = startNanos;
         this.scratch = scratch;
         this.watchdog = watchdog;
         this.postgres = postgres;
@@ -40,6 +42,16 @@ final class BenchRun implements AutoCloseable {
 
     /** Starts Postgres. */
     static BenchRun start(int httpPort, int postgresPort, PrintStream talk) throws IOException, SQLException {
+        return start(httpPort, postgresPort, talk, System.nanoTime());
+    }
+
+    /** Starts a second Postgres, for a second cluster. */
+    BenchRun another(int otherHttpPort, int postgresPort) throws IOException, SQLException {
+        return start(otherHttpPort, postgresPort, talk, startNanos);
+    }
+
+    private static BenchRun start(int httpPort, int postgresPort, PrintStream talk, long startNanos)
+            throws IOException, SQLException {
         Path scratch = Files.createTempDirectory("penstock-bench-");
         Watchdog watchdog = Watchdog.start();
         watchdog.watchScratch(scratch);
@@ -50,7 +62,7 @@ final class BenchRun implements AutoCloseable {
                 // It would begin a minute after the load, beside whatever is measured then.
                 Map.of("autovacuum", "off"));
         watchdog.watchPostgres(postgres.dataDirectory());
-        BenchRun run = new BenchRun(scratch, watchdog, postgres, httpPort, talk);
+        BenchRun run = new BenchRun(scratch, watchdog, postgres, httpPort, talk, startNanos);
         run.step("starting Postgres");
         try {
             postgres.start();
@@ -114,6 +126,16 @@ final class BenchRun implements AutoCloseable {
                 ResultSet result = statement.executeQuery(query)) {
             return result.next() && result.getBoolean(1);
         }
+    }
+
+    /** Shows a rate, and returns it. */
+    double rate(int round, int rounds, String what, double perSecond) {
+        step(round, rounds, what + ": " + Figure.Unit.PER_SECOND.text(perSecond));
+        return perSecond;
+    }
+
+    void step(int round, int rounds, String text) {
+        step("round " + round + " of " + rounds + ", " + text);
     }
 
     void step(String text) {

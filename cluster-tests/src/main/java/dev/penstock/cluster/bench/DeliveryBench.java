@@ -1,41 +1,24 @@
 package dev.penstock.cluster.bench;
 
-import dev.penstock.client.GroupSpec;
-import dev.penstock.client.PenstockClient;
-import dev.penstock.client.ReceiveOptions;
-import dev.penstock.client.Received;
-import dev.penstock.client.StartAt;
-import dev.penstock.cluster.api.Json;
 import dev.penstock.cluster.postgres.DemoDatabase;
 import dev.penstock.cluster.rig.ClusterRig;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 
 /**
  * How many messages a second consumers of one group receive and acknowledge: over SQS by tens, on more and more
  * connections to the leader, and over the native API by thousands. Confined to one thread.
  */
-public final class DeliveryBench {
-    private static final String GROUP = "delivery";
-    private static final Duration PATIENCE = Duration.ofMinutes(10);
-    private static final int WARM_UP_SECONDS = 15;
-    private static final int NATIVE_CONSUMERS = 4;
-    private static final int NATIVE_BATCH = 1_000;
+public final class DeliveryBench implements Benchmark {
+    /** The HTTP API is compared with SQS on so many connections, if they are measured. */
+    private static final int USUAL_CONNECTIONS = 64;
 
     private final Options options;
-    private final PrintStream data;
     private final PrintStream talk;
 
     /**
@@ -43,115 +26,82 @@ public final class DeliveryBench {
      * @param connections of each run over SQS
      * @param seconds of each run
      */
-    public record Options(long rows, List<Integer> connections, int seconds, int httpPort, int postgresPort) {}
+    public record Options(
+            long rows, List<Integer> connections, int seconds, int rounds, int httpPort, int postgresPort) {}
 
-    /** Consumes until the time is over, and returns how many messages were acknowledged. */
-    private interface Consumer {
-        long consume(long untilNanos) throws IOException;
+    private interface Consumers {
+        Clients.Done run() throws InterruptedException;
     }
 
-    /**
-     * How a run went.
-     *
-     * @param messages a second
-     * @param cpuMicros for each message, by process
-     */
-    private record Rate(long messages, Map<String, Long> cpuMicros) {
-        @Override
-        public String toString() {
-            return String.format(Locale.ROOT, "%,d messages/s, µs of processor time for each: %s", messages, cpuMicros);
-        }
-    }
+    /** One kind of consumers; the members have their median rate, and the processor time of their last round. */
+    private record Kind(String what, String rateMember, String cpuMember, Consumers consumers, Rounds rates) {}
 
-    public DeliveryBench(Options options, PrintStream data, PrintStream talk) {
+    public DeliveryBench(Options options, PrintStream talk) {
         this.options = options;
-        this.data = data;
         this.talk = talk;
     }
 
-    /** Returns the exit code. */
-    public int run() throws IOException, SQLException, InterruptedException, DemoDatabase.UnusableException {
-        Map<String, Object> result = new LinkedHashMap<>();
-        result.put("bench", "delivery");
+    @Override
+    public Report run() throws IOException, SQLException, InterruptedException, DemoDatabase.UnusableException {
+        Report report = new Report("delivery");
         try (BenchRun run = BenchRun.start(options.httpPort(), options.postgresPort(), talk);
                 ClusterRig rig = run.rig("penstock", List.of())) {
-            run.step("starting three nodes");
-            rig.start();
-            run.step("writing " + options.rows() + " rows");
-            long end = rig.logEnd() + options.rows();
-            Backlog.write(run.postgres().jdbcUrl(), options.rows(), 100);
-            rig.awaitLogEnd(end, PATIENCE);
-            PenstockClient client = GroupsBench.client(rig);
-            client.createGroup(GroupSpec.named(GROUP).on(ClusterRig.STREAM).from(StartAt.earliest()));
-            SqsQueue queue =
-                    new SqsQueue(rig.node(rig.leader()).url(), rig.plan().key().token(), GROUP);
+            BacklogGroup group = BacklogGroup.start(run, rig, options.rows());
+            List<Kind> kinds = new ArrayList<>();
+            options.connections().forEach(connections -> kinds.add(sqs(group, connections)));
+            Kind api = httpApi(group);
+            kinds.add(api);
             run.step("warming up");
-            measure(rig, client, options.connections().get(0), WARM_UP_SECONDS, until -> consume(queue, until));
-            for (int connections : options.connections()) {
-                Rate sqs = measure(rig, client, connections, options.seconds(), until -> consume(queue, until));
-                run.step(String.format(Locale.ROOT, "SQS, %d connections: %s", connections, sqs));
-                result.put("sqs_messages_per_s_" + connections, sqs.messages());
-                result.put("sqs_cpu_us_per_message_" + connections, sqs.cpuMicros());
+            for (Kind kind : kinds) {
+                kind.consumers().run();
             }
-            Rate nativeApi = measure(rig, client, NATIVE_CONSUMERS, options.seconds(), until -> consume(client, until));
-            run.step(String.format(Locale.ROOT, "native, %d consumers: %s", NATIVE_CONSUMERS, nativeApi));
-            result.put("native_messages_per_s", nativeApi.messages());
-            result.put("native_cpu_us_per_message", nativeApi.cpuMicros());
+            for (int round = 1; round <= options.rounds(); round++) {
+                for (Kind kind : kinds) {
+                    run.step(round, options.rounds(), measure(rig, kind, report));
+                }
+            }
+            for (Kind kind : kinds.subList(0, kinds.size() - 1)) {
+                report.add(Figure.of(kind.what(), Figure.Unit.PER_SECOND, kind.rates()));
+            }
+            Kind usual = kinds.get(Math.max(0, options.connections().indexOf(USUAL_CONNECTIONS)));
+            Figure beside = report.add(Figure.beside(api.what(), api.rates(), usual.what(), usual.rates()));
+            report.put("native_ratio", beside.ratio());
+            ResidentMemory.put(rig, report);
         }
-        data.println(Json.line(result));
-        data.flush();
-        return 0;
+        return report;
     }
 
-    private static Rate measure(ClusterRig rig, PenstockClient client, int consumers, int seconds, Consumer consumer)
-            throws InterruptedException {
-        client.seek(GROUP, StartAt.earliest(), false);
-        ExecutorService threads = Executors.newFixedThreadPool(consumers);
-        try {
-            ProcessorTime before = ProcessorTime.of(rig);
-            long begin = System.nanoTime();
-            long until = begin + TimeUnit.SECONDS.toNanos(seconds);
-            List<Future<Long>> running = new ArrayList<>();
-            for (int i = 0; i < consumers; i++) {
-                running.add(threads.submit(() -> consumer.consume(until)));
-            }
-            long messages = 0;
-            for (Future<Long> each : running) {
-                messages += each.get();
-            }
-            long rate = messages * 1_000_000_000L / (System.nanoTime() - begin);
-            return new Rate(rate, ProcessorTime.of(rig).perMessage(before, messages));
-        } catch (ExecutionException e) {
-            throw new IllegalStateException("a consumer failed: " + e.getCause(), e);
-        } finally {
-            threads.shutdownNow();
-        }
+    private Kind sqs(BacklogGroup group, int connections) {
+        return new Kind(
+                "SQS, " + connections + " connections",
+                "sqs_messages_per_s_" + connections,
+                "sqs_cpu_us_per_message_" + connections,
+                () -> group.overSqs(connections, BacklogGroup.lasting(options.seconds())),
+                new Rounds());
     }
 
-    private static long consume(SqsQueue queue, long untilNanos) throws IOException {
-        long messages = 0;
-        int more = 1;
-        while (more > 0 && System.nanoTime() < untilNanos) {
-            more = queue.receiveAndDelete();
-            messages += more;
-        }
-        return messages;
+    private Kind httpApi(BacklogGroup group) {
+        return new Kind(
+                "HTTP API, " + BacklogGroup.NATIVE_CONSUMERS + " consumers of " + BacklogGroup.NATIVE_BATCH,
+                "native_messages_per_s",
+                "native_cpu_us_per_message",
+                () -> group.overHttpApi(BacklogGroup.lasting(options.seconds())),
+                new Rounds());
     }
 
-    /** Each receive acknowledges the messages of the one before. */
-    private static long consume(PenstockClient client, long untilNanos) {
-        long messages = 0;
-        List<String> receipts = List.of();
-        while (System.nanoTime() < untilNanos) {
-            Received received =
-                    client.receive(GROUP, ReceiveOptions.upTo(NATIVE_BATCH).acking(receipts));
-            messages += receipts.size();
-            receipts = received.receipts();
-            if (receipts.isEmpty()) {
-                return messages;
-            }
-        }
-        client.ack(GROUP, receipts);
-        return messages + receipts.size();
+    /** Returns how the round went. */
+    private static String measure(ClusterRig rig, Kind kind, Report report) throws InterruptedException {
+        ProcessorTime before = ProcessorTime.of(rig);
+        Clients.Done done = kind.consumers().run();
+        Map<String, Long> cpuMicros = ProcessorTime.of(rig).perMessage(before, done.messages());
+        kind.rates().add(done.perSecond());
+        report.put(kind.rateMember(), Math.round(kind.rates().median()));
+        report.put(kind.cpuMember(), cpuMicros);
+        return String.format(
+                Locale.ROOT,
+                "%s: %,.0f messages/s, µs of processor time for each: %s",
+                kind.what(),
+                done.perSecond(),
+                cpuMicros);
     }
 }

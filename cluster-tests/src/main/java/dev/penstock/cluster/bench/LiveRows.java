@@ -38,6 +38,7 @@ final class LiveRows implements AutoCloseable {
     private final int perSecond;
     private final Map<Long, Long> committedNanos = new ConcurrentSkipListMap<>();
     private final Map<Long, Long> arrivedNanos = new ConcurrentSkipListMap<>();
+    private final Map<Long, Long> lateNanos = new ConcurrentSkipListMap<>();
     private final AtomicBoolean stop = new AtomicBoolean();
     private final ExecutorService threads = Executors.newFixedThreadPool(2);
     private final Future<Integer> writing;
@@ -59,14 +60,16 @@ final class LiveRows implements AutoCloseable {
         try (Connection connection = DriverManager.getConnection(jdbcUrl);
                 PreparedStatement insert = connection.prepareStatement("insert into " + TABLE + " values (?)")) {
             long begin = System.nanoTime();
+            long due = begin;
             int written = 0;
             while (!stop.get()) {
                 long now = System.nanoTime();
+                lateNanos.put(now, Math.max(0, now - due));
                 insert.setLong(1, now);
                 insert.executeUpdate();
                 committedNanos.put(now, System.nanoTime());
                 written++;
-                long due = begin + written * TimeUnit.SECONDS.toNanos(1) / perSecond;
+                due = begin + written * TimeUnit.SECONDS.toNanos(1) / perSecond;
                 TimeUnit.NANOSECONDS.sleep(due - System.nanoTime());
             }
             return written;
@@ -113,6 +116,11 @@ final class LiveRows implements AutoCloseable {
     /** When the writer heard of each row's commit, by when it was written. */
     Map<Long, Long> committed() {
         return committedNanos;
+    }
+
+    /** How long after its turn a row was written. */
+    long lateNanos(long row) {
+        return lateNanos.getOrDefault(row, 0L);
     }
 
     @Override

@@ -47,8 +47,9 @@ final class Peer implements AutoCloseable {
             Watchdog watchdog)
             throws IOException {
         Path log = directory.resolve(name + ".log");
+        Files.deleteIfExists(log);
         List<String> command = new ArrayList<>(
-                List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx512m"));
+                List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
         command.addAll(options);
         command.addAll(List.of("-cp", jar().toString(), mainClass));
         command.addAll(arguments);

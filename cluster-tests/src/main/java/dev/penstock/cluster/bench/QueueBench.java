@@ -1,6 +1,5 @@
 package dev.penstock.cluster.bench;
 
-import dev.penstock.cluster.api.Json;
 import dev.penstock.cluster.postgres.DemoDatabase;
 import dev.penstock.cluster.rig.ClusterRig;
 import java.io.IOException;
@@ -8,15 +7,8 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Random;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -24,14 +16,18 @@ import java.util.concurrent.atomic.AtomicInteger;
  * quorum, and by ElasticMQ, which keeps them in the memory of one process. Both get the same requests, in turn. Confined to
  * one thread.
  */
-public final class QueueBench {
+public final class QueueBench implements Benchmark {
     private static final int SENDERS = 64;
     private static final int BODY_BYTES = 600;
     private static final int BODIES = 1_000;
+
+    /** With the usual number of messages the JVMs of both compile for so long. */
+    private static final int WARM_UP_ROUNDS = 8;
+
+    private static final String PEER = "ElasticMQ";
     private static final String READY = "=== ElasticMQ server";
 
     private final Options options;
-    private final PrintStream data;
     private final PrintStream talk;
     private final List<String> bodies = bodies();
 
@@ -42,14 +38,8 @@ public final class QueueBench {
      */
     public record Options(int messages, List<Integer> connections, int rounds, int httpPort, int postgresPort) {}
 
-    /** A part of the work, done by several threads at once; returns how many messages it was. */
-    private interface Batch {
-        int run(int first) throws IOException;
-    }
-
-    public QueueBench(Options options, PrintStream data, PrintStream talk) {
+    public QueueBench(Options options, PrintStream talk) {
         this.options = options;
-        this.data = data;
         this.talk = talk;
     }
 
@@ -64,12 +54,11 @@ public final class QueueBench {
         return bodies;
     }
 
-    /** Returns the exit code. */
-    public int run() throws IOException, SQLException, InterruptedException, DemoDatabase.UnusableException {
+    @Override
+    public Report run() throws IOException, SQLException, InterruptedException, DemoDatabase.UnusableException {
         Peer.jar();
-        Map<String, Object> result = new LinkedHashMap<>();
-        result.put("bench", "queue");
-        result.put("rounds", options.rounds());
+        Report report = new Report("queue");
+        report.put("rounds", options.rounds());
         try (BenchRun run = BenchRun.start(options.httpPort(), options.postgresPort(), talk);
                 ClusterRig rig = run.rig("penstock", List.of());
                 Peer peer = elasticMq(run)) {
@@ -80,27 +69,37 @@ public final class QueueBench {
                     rig.node(rig.leader()).url(), rig.plan().key().token(), "bench");
             SqsQueue theirs = SqsQueue.create("http://127.0.0.1:" + peerPort(), "none", "bench");
             run.step("warming up");
-            for (SqsQueue queue : List.of(ours, theirs)) {
-                fill(queue);
-                empty(queue, SENDERS);
-            }
-            Pairs sends = new Pairs();
-            for (int connections : options.connections()) {
-                Pairs receives = new Pairs();
-                for (int round = 0; round < options.rounds(); round++) {
-                    sends.add(fill(ours), fill(theirs));
-                    receives.add(empty(ours, connections), empty(theirs, connections));
+            for (int i = 0; i < WARM_UP_ROUNDS; i++) {
+                for (SqsQueue queue : List.of(ours, theirs)) {
+                    fill(queue);
+                    empty(
+                            queue,
+                            options.connections().get(i % options.connections().size()));
                 }
-                run.step(String.format(
-                        Locale.ROOT, "receive and delete, %d connections: %s", connections, receives.text()));
-                receives.put(result, "receive_" + connections);
             }
-            run.step(String.format(Locale.ROOT, "send, %d connections: %s", SENDERS, sends.text()));
-            sends.put(result, "send_" + SENDERS);
+            measure(run, ours, theirs, report);
+            ResidentMemory.put(rig, report);
         }
-        data.println(Json.line(result));
-        data.flush();
-        return 0;
+        return report;
+    }
+
+    private void measure(BenchRun run, SqsQueue ours, SqsQueue theirs, Report report) throws InterruptedException {
+        Rounds sends = new Rounds();
+        Rounds peerSends = new Rounds();
+        for (int connections : options.connections()) {
+            String what = "receive 10 and delete them, " + connections + " connections";
+            Rounds receives = new Rounds();
+            Rounds peerReceives = new Rounds();
+            for (int round = 1; round <= options.rounds(); round++) {
+                sends.add(fill(ours));
+                peerSends.add(fill(theirs));
+                receives.add(run.rate(round, options.rounds(), what, empty(ours, connections)));
+                peerReceives.add(run.rate(round, options.rounds(), PEER, empty(theirs, connections)));
+            }
+            report.compare("receive_" + connections, Figure.beside(what, receives, PEER, peerReceives));
+        }
+        report.compare(
+                "send_" + SENDERS, Figure.beside("send 10, " + SENDERS + " connections", sends, PEER, peerSends));
     }
 
     private int peerPort() {
@@ -118,42 +117,32 @@ public final class QueueBench {
     }
 
     /** Returns messages a second. */
-    private long fill(SqsQueue queue) throws InterruptedException {
-        return rate(SENDERS, first -> {
-            queue.send(bodies.subList(first % BODIES, first % BODIES + SqsQueue.BATCH));
-            return SqsQueue.BATCH;
-        });
-    }
-
-    private long empty(SqsQueue queue, int connections) throws InterruptedException {
-        return rate(connections, first -> queue.receiveAndDelete());
-    }
-
-    /** Runs the work until all messages were handled. */
-    private long rate(int connections, Batch batch) throws InterruptedException {
+    private double fill(SqsQueue queue) throws InterruptedException {
         AtomicInteger begun = new AtomicInteger();
-        AtomicInteger done = new AtomicInteger();
-        ExecutorService threads = Executors.newFixedThreadPool(connections);
-        try {
-            long begin = System.nanoTime();
-            List<Future<?>> running = new ArrayList<>();
-            for (int i = 0; i < connections; i++) {
-                running.add(threads.submit(() -> {
-                    while (done.get() < options.messages()) {
-                        int first = begun.getAndAdd(SqsQueue.BATCH);
-                        done.addAndGet(batch.run(first));
+        return Clients.run(SENDERS, () -> {
+                    long sent = 0;
+                    for (int first = begun.getAndAdd(SqsQueue.BATCH);
+                            first < options.messages();
+                            first = begun.getAndAdd(SqsQueue.BATCH)) {
+                        queue.send(bodies.subList(first % BODIES, first % BODIES + SqsQueue.BATCH));
+                        sent += SqsQueue.BATCH;
                     }
-                    return done;
-                }));
-            }
-            for (Future<?> each : running) {
-                each.get();
-            }
-            return done.get() * 1_000_000_000L / (System.nanoTime() - begin);
-        } catch (ExecutionException e) {
-            throw new IllegalStateException("a client failed: " + e.getCause(), e);
-        } finally {
-            threads.shutdownNow();
-        }
+                    return sent;
+                })
+                .perSecond();
+    }
+
+    private double empty(SqsQueue queue, int connections) throws InterruptedException {
+        AtomicInteger done = new AtomicInteger();
+        return Clients.run(connections, () -> {
+                    long received = 0;
+                    while (done.get() < options.messages()) {
+                        int more = queue.receiveAndDelete();
+                        done.addAndGet(more);
+                        received += more;
+                    }
+                    return received;
+                })
+                .perSecond();
     }
 }

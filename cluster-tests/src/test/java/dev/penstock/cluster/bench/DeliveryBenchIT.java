@@ -2,39 +2,57 @@ package dev.penstock.cluster.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.penstock.cluster.api.Json;
 import dev.penstock.cluster.process.FreePorts;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Runs both benchmarks with small numbers: checks that they measure, not what. */
+/** Runs the benchmarks with small numbers: checks that they measure, not what. */
 @Order(3)
 @Tag("benchmarks")
 class DeliveryBenchIT {
-    /** Each bench takes six ports in two rows of three. */
+    /** Each cluster takes six ports in two rows of three. */
     private static final int HTTP_PORT = 17_831;
 
-    private final ByteArrayOutputStream data = new ByteArrayOutputStream();
-    private final PrintStream out = new PrintStream(data, true, StandardCharsets.UTF_8);
+    private static String json(Benchmark benchmark) throws Exception {
+        Report report = benchmark.run();
+        assertThat(report.checkFailed()).isFalse();
+        return Json.line(report.members());
+    }
 
     @Test
     void shouldMeasureReceivesAndAcknowledgements() throws Exception {
-        new DeliveryBench(new DeliveryBench.Options(2_000, List.of(2), 1, HTTP_PORT, FreePorts.one()), out, System.err)
-                .run();
+        var options = new DeliveryBench.Options(2_000, List.of(2), 1, 2, HTTP_PORT, FreePorts.one());
 
-        assertThat(data.toString(StandardCharsets.UTF_8))
+        assertThat(json(new DeliveryBench(options, System.err)))
                 .containsPattern("\"sqs_messages_per_s_2\":[1-9]")
                 .containsPattern("\"native_messages_per_s\":[1-9]");
     }
 
     @Test
     void shouldMeasureFromCommitToConsumer() throws Exception {
-        new LatencyBench(new LatencyBench.Options(List.of(20), 1, HTTP_PORT, FreePorts.one()), out, System.err).run();
+        var options = new LatencyBench.Options(List.of(20), 1, 2, HTTP_PORT, FreePorts.one());
 
-        assertThat(data.toString(StandardCharsets.UTF_8)).containsPattern("\"median_us_20\":[1-9]");
+        assertThat(json(new LatencyBench(options, System.err))).containsPattern("\"median_us_20\":[1-9]");
+    }
+
+    @Test
+    void shouldMeasureIngestionInEachRound() throws Exception {
+        var options = new IngestBench.Options(2_000, 100, 2, HTTP_PORT, FreePorts.one(), false);
+
+        assertThat(json(new IngestBench(options, System.err)))
+                .containsPattern("\"events_per_s\":[1-9]")
+                .contains("\"log_events\":2000");
+    }
+
+    @Test
+    void shouldMeasureBesideALargeClusterAndDuringIngestion() throws Exception {
+        var options = new BacklogBench.Options(4_000, 3, 2_000, 1, 2, HTTP_PORT, HTTP_PORT + 20);
+
+        assertThat(json(new BacklogBench(options, System.err)))
+                .containsPattern("\"large_per_s\":\\[[1-9]\\d*,[1-9]")
+                .containsPattern("\"during_ingest_per_s\":\\[[1-9]\\d*,[1-9]");
     }
 }
