@@ -22,31 +22,21 @@ record OverlayReader(Overlay overlay, KeyReader stored) implements KeyReader {
         return new OverlayCursor(overlay, family, range, stored.cursor(family, range), onClose);
     }
 
+    /** Walks down both, no further than to the row: a trim leaves thousands of deletes below it. */
     @Override
     public @Nullable Row floor(ColumnFamily family, byte[] key, byte[] lowest) {
-        Row changed = changedFloor(family, key, lowest);
-        Row unchanged = unchangedFloor(family, key, changed == null ? lowest : changed.key());
-        return unchanged != null ? unchanged : changed;
-    }
-
-    private @Nullable Row changedFloor(ColumnFamily family, byte[] key, byte[] lowest) {
+        Row row = stored.floor(family, key, lowest);
         Change exact = overlay.at(family, key);
         for (Change change = exact != null ? exact : overlay.before(family, key);
-                change != null && Arrays.compareUnsigned(change.key(), lowest) >= 0;
+                change != null && Keys.compare(change.key(), row != null ? row.key() : lowest) >= 0;
                 change = overlay.before(family, change.key())) {
             byte[] value = change.value();
             if (value != null) {
                 return new Row(change.key(), value);
             }
-        }
-        return null;
-    }
-
-    private @Nullable Row unchangedFloor(ColumnFamily family, byte[] key, byte[] lowest) {
-        Row row = stored.floor(family, key, lowest);
-        while (row != null && overlay.at(family, row.key()) != null) {
-            boolean isLast = Arrays.compareUnsigned(row.key(), lowest) <= 0;
-            row = isLast ? null : stored.floor(family, below(row.key()), lowest);
+            if (row != null && Arrays.equals(row.key(), change.key())) {
+                row = Arrays.equals(row.key(), lowest) ? null : stored.floor(family, below(row.key()), lowest);
+            }
         }
         return row;
     }
