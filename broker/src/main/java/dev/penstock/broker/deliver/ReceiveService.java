@@ -317,9 +317,7 @@ final class ReceiveService implements AutoCloseable {
                             refuseGrants(waitingGroup, served, CommandExecutor.refusalOf(failure));
                             return;
                         }
-                        // At the end of the stream a new event should not wait.
-                        waitingGroup.linger.begin(
-                                waitingGroup.atEnd ? 0 : requests, endedNanos - plannedNanos, endedNanos);
+                        waitingGroup.linger.begin(requests, endedNanos - plannedNanos, endedNanos);
                         endRound(waitingGroup, round, result, plannedNanos);
                     });
                 });

@@ -192,6 +192,7 @@ final class RoundPlanner {
             }
             ReceiveRequest request = waiting.request;
             GrantPlan plan = planner.next(request.max(), request.maxBytes());
+            waitingGroup.hasBacklog = plan.more();
             if (plan.notBeforeMillis() != GrantPlan.NOW) {
                 waitingGroup.wakes = true;
                 waitingGroup.wakeNanos =

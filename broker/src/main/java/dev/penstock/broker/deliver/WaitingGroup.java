@@ -51,6 +51,9 @@ final class WaitingGroup {
     /** The last plan found nothing, and has read to the end. */
     boolean atEnd;
 
+    /** The last receive that was planned has left messages for the next one. */
+    boolean hasBacklog;
+
     /** No empty grant before {@code retryNanos}: the log refused one. */
     boolean backsOff;
 
@@ -76,9 +79,9 @@ final class WaitingGroup {
         this.name = name;
     }
 
-    /** Whether it has requests, and its next round may be planned. */
+    /** Whether it has requests, and its next round may be planned. A new event at the stream's end does not linger. */
     boolean isPlannable() {
-        return !isBusy() && !(receives.isEmpty() && acks.isEmpty());
+        return !granting && !(linger.isOn() && hasBacklog) && !(receives.isEmpty() && acks.isEmpty());
     }
 
     /** A round is on its way, or the next one waits for more requests. */
@@ -86,9 +89,9 @@ final class WaitingGroup {
         return granting || linger.isOn();
     }
 
-    /** Whether the acknowledgements wait for the grant of a new event. In an ordered group events wait for them. */
+    /** Whether the acknowledgements wait for other requests, or for a new event. In an ordered group events wait for them. */
     boolean holdsAcks(long nowNanos) {
-        return !acks.isEmpty() && atEnd && !hasBlocked() && acksDueNanos - nowNanos > 0;
+        return linger.isOn() || (atEnd && !hasBlocked() && acksDueNanos - nowNanos > 0);
     }
 
     void addAcks(HeldAcknowledgements more, long dueNanos) {

@@ -84,7 +84,7 @@ final class WaitingGroups {
         wake(waitingGroup);
     }
 
-    /** Messages may be available: the group is planned as soon as it has a request and is not busy. */
+    /** Messages may be available: the group is planned as soon as it has a request, and its next round is due. */
     void wake(WaitingGroup waitingGroup) {
         ends.leave(waitingGroup);
         waitingGroup.needsPlan = true;

@@ -126,18 +126,18 @@ class SharedEntriesTest {
     }
 
     @Test
-    void shouldNotWaitAtTheEndOfTheStream() {
-        create(GroupConfig.Ordering.NONE, 2);
-        serve(2, 2);
-        CompletableFuture<ReceiveResult> empty = groups.receive(request(0));
-        after(6);
-        assertThat(empty.getNow(null).deliveries()).isEmpty();
+    void shouldNotLetANewEventWaitAtTheEndOfTheStream() {
+        create(GroupConfig.Ordering.NONE, 3);
+        CompletableFuture<ReceiptResults> ack = groups.ack("g", serve(3, 2));
+        CompletableFuture<ReceiveResult> next = groups.receive(request(20_000));
+        after(0);
+        assertThat(ack).isNotDone();
 
         events.insert(Events.ORDERS, 1);
-        CompletableFuture<ReceiveResult> next = groups.receive(request(0));
         after(0);
 
         assertThat(next.getNow(null).deliveries()).hasSize(1);
+        assertThat(ack.getNow(null).logIndex()).isEqualTo(next.join().logIndex());
     }
 
     @Test
