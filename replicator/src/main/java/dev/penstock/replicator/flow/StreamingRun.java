@@ -159,8 +159,8 @@ final class StreamingRun {
                 changes.valuesAsText(),
                 changes.largestEventBytes());
         if (taken > 0) {
-            // What follows waits for the outcome of these appends, which wakes this thread.
-            boolean gathers = !pendingAppends.isEmpty() || batches.restNanos(nowNanos) != Long.MAX_VALUE;
+            // What follows waits for the outcome of these appends, which wakes this thread, or for its batch's turn.
+            boolean gathers = !pendingAppends.isEmpty() || batches.isCollecting();
             return drained && gotData && gathers ? GATHERING_NANOS : 0;
         }
         // With too many pending appends only an outcome helps, and outcomes wake this thread.

@@ -1,6 +1,7 @@
 package dev.penstock.replicator.log;
 
 import dev.penstock.replicator.SourceConfig;
+import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.EventBatch;
 import dev.penstock.storage.model.Lsn;
@@ -52,16 +53,24 @@ public final class BatchAssembler {
         if (held == null) {
             return;
         }
+        // Senders wait until their messages are in the log.
+        if (held.action() != Action.MESSAGE) {
+            pace.transactionEnded();
+        }
         EventBatch.Builder into = put(held, nowNanos);
         held = null;
         into.endTransaction(end);
-        pace.transactionEnded();
         closeIfFull(into, nowNanos);
     }
 
     /** True if no event is collected or held back. */
     public boolean isEmpty() {
         return held == null && builder == null;
+    }
+
+    /** True if a batch is open. */
+    public boolean isCollecting() {
+        return builder != null;
     }
 
     /**
@@ -83,7 +92,7 @@ public final class BatchAssembler {
         }
     }
 
-    /** Time until the collected events are closed though an earlier batch is being stored; long if there are none. */
+    /** Time until the collected events are closed at the latest; long if there are none. */
     public long restNanos(long nowNanos) {
         if (builder == null) {
             return Long.MAX_VALUE;
