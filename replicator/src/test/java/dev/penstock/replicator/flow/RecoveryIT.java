@@ -113,9 +113,10 @@ class RecoveryIT {
         try (Connection slow = source.connect();
                 Statement second = slow.createStatement()) {
             slow.setAutoCommit(false);
-            second.execute("insert into x.t select g, repeat('t2', 1000) from generate_series(1000, 21000) g");
+            // Before T2's WAL, which has the replicator raise the bound: the status would learn of that a moment later.
             transport.mode = Switchable.Mode.STUCK;
-            stored = replicator.status().durable();
+            second.execute("insert into x.t select g, repeat('t2', 1000) from generate_series(1000, 21000) g");
+            stored = source.log.state().orElseThrow().bound();
             awaitConfirmed(stored);
             source.sql("insert into t select 2");
             // when: T2 arrives, larger than the pending appends may be, with keepalives for longer than a time-out
