@@ -13,22 +13,32 @@ record SourceSlot(BenchRun run, ClusterRig rig) {
     /** Decoding restarts at a checkpoint that the nodes have confirmed: let it not be before the rows that they have. */
     void pause() throws SQLException, InterruptedException {
         run.execute("drop table if exists read_until; create table read_until as select pg_current_wal_lsn() as lsn");
-        run.execute("checkpoint");
-        await("the slot restarts behind the rows so far", "restart_lsn >= (select lsn from read_until)");
+        // A checkpoint is no candidate while an earlier one is not confirmed yet.
+        await("the slot restarts behind the rows so far", () -> {
+            run.execute("checkpoint; select pg_sleep(1)");
+            return is("restart_lsn >= (select lsn from read_until)");
+        });
         GroupsBench.client(rig).sources().pause(ClusterRig.STREAM);
-        await("the nodes have left their slot", "not active");
+        await("the nodes have left their slot", () -> is("not active"));
     }
 
     void resume() throws SQLException, InterruptedException {
         GroupsBench.client(rig).sources().resume(ClusterRig.STREAM);
-        await("the nodes read their slot", "active");
+        await("the nodes read their slot", () -> is("active"));
     }
 
-    private void await(String what, String condition) throws SQLException, InterruptedException {
-        String query = "select " + condition + " from pg_replication_slots where slot_name = '"
-                + rig.names().slot() + "'";
+    private boolean is(String condition) throws SQLException {
+        return run.isTrue("select " + condition + " from pg_replication_slots where slot_name = '"
+                + rig.names().slot() + "'");
+    }
+
+    private interface Look {
+        boolean isTrue() throws SQLException;
+    }
+
+    private static void await(String what, Look look) throws SQLException, InterruptedException {
         long deadline = System.nanoTime() + PATIENCE.toNanos();
-        while (!run.isTrue(query)) {
+        while (!look.isTrue()) {
             if (System.nanoTime() > deadline) {
                 throw new IllegalStateException("not after " + PATIENCE.toSeconds() + " s: " + what);
             }
