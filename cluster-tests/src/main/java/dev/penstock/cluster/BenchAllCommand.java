@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
         name = "all",
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        description = "Runs ingest, deliver, latency and backlog with their defaults: half an hour on two cores.",
+        description = "Runs ingest, deliver, latency and backlog with their defaults: some 20 minutes on two cores.",
         footer = {"", "Exit codes: 0 ok, 1 could not run, 2 usage, 8 the log does not hold what was written."})
 final class BenchAllCommand implements Callable<Integer> {
     @Option(

@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
         sortOptions = false,
         description = {
             "Measures what a long log, many groups and ingestion at full speed cost SQS consumers.",
-            "Runs a second cluster, on ports that are 3 higher. 20 million rows need 10 GB of disk for a while."
+            "Runs a second cluster, on ports that are 3 higher. 20 million rows need several GB of disk."
         },
         footer = {"", "Exit codes: 0 ok, 1 could not run, 2 usage."})
 final class BenchBacklogCommand implements Callable<Integer> {
