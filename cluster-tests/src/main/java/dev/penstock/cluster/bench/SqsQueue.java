@@ -8,19 +8,19 @@ import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** A queue of any server that speaks the JSON protocol of SQS. Each thread keeps a connection. */
 final class SqsQueue {
     /** Number of messages in a batch. */
     static final int BATCH = 10;
 
-    private static final Pattern RECEIPT = Pattern.compile("\"ReceiptHandle\":\"([^\"]+)\"");
+    private static final String RECEIPT = "\"ReceiptHandle\":\"";
 
     static {
         // The JDK keeps five connections to a server otherwise.
         System.setProperty("http.maxConnections", "1000");
+        // A request that is repeated in silence would count once.
+        System.setProperty("sun.net.http.retryPost", "false");
     }
 
     private final URL server;
@@ -51,9 +51,10 @@ final class SqsQueue {
     /** Returns how many messages were received and deleted; 0 if there are none. */
     int receiveAndDelete() throws IOException {
         List<String> entries = new ArrayList<>();
-        Matcher receipts = RECEIPT.matcher(requestOfQueue("ReceiveMessage", "\"MaxNumberOfMessages\":" + BATCH));
-        while (receipts.find()) {
-            entries.add("{\"Id\":\"" + entries.size() + "\",\"ReceiptHandle\":\"" + receipts.group(1) + "\"}");
+        String response = requestOfQueue("ReceiveMessage", "\"MaxNumberOfMessages\":" + BATCH);
+        for (int at = response.indexOf(RECEIPT); at >= 0; at = response.indexOf(RECEIPT, at + 1)) {
+            String member = response.substring(at, response.indexOf('"', at + RECEIPT.length()) + 1);
+            entries.add("{\"Id\":\"" + entries.size() + "\"," + member + "}");
         }
         if (!entries.isEmpty()) {
             requireAll(requestOfQueue("DeleteMessageBatch", "\"Entries\":[" + String.join(",", entries) + "]"));
@@ -78,9 +79,8 @@ final class SqsQueue {
         connection.setRequestProperty("Content-Type", "application/x-amz-json-1.0");
         connection.setRequestProperty("X-Amz-Target", "AmazonSQS." + operation);
         connection.setDoOutput(true);
-        byte[] body = ("{" + members + "}").getBytes(StandardCharsets.UTF_8);
-        connection.setFixedLengthStreamingMode(body.length);
-        connection.getOutputStream().write(body);
+        // Not streamed: the JDK would first test the connection by a read that takes a millisecond.
+        connection.getOutputStream().write(("{" + members + "}").getBytes(StandardCharsets.UTF_8));
         boolean ok = connection.getResponseCode() == HttpURLConnection.HTTP_OK;
         try (InputStream response = ok ? connection.getInputStream() : connection.getErrorStream()) {
             String text = response == null ? "" : new String(response.readAllBytes(), StandardCharsets.UTF_8);
