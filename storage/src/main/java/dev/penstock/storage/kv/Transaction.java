@@ -1,12 +1,11 @@
 package dev.penstock.storage.kv;
 
 import dev.penstock.storage.kv.Changes.Change;
+import dev.penstock.storage.kv.SortedRows.Overlaid;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Iterator;
-import java.util.Map;
-import java.util.NavigableMap;
-import java.util.TreeMap;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,32 +27,13 @@ public final class Transaction implements KeyReader {
         FULL
     }
 
-    /** Row as stored and as changed; null = absent. */
-    private static final class Overlaid {
-        final byte @Nullable [] before;
-        byte @Nullable [] now;
-
-        Overlaid(byte @Nullable [] before) {
-            this.before = before;
-            this.now = before;
-        }
-
-        boolean isChanged() {
-            return before == null ? now != null : !Arrays.equals(before, now);
-        }
-
-        Change change(ColumnFamily family, byte[] key) {
-            return new Change(family, key, now, before == null);
-        }
-    }
-
     /** Marks a value that exists but was not read. */
     private static final byte[] UNREAD = new byte[0];
 
     private final KeyReader base;
     private final Checks checks;
-    private final NavigableMap<byte[], Overlaid> state = new TreeMap<>(Keys::compare);
-    private final NavigableMap<byte[], Overlaid> log = new TreeMap<>(Keys::compare);
+    private final SortedRows state = new SortedRows();
+    private final SortedRows log = new SortedRows();
     private final KeyReader rows;
 
     public Transaction(KeyReader base, Checks checks) {
@@ -118,12 +98,7 @@ public final class Transaction implements KeyReader {
             deleteExisting(family, key);
             return;
         }
-        Overlaid row = overlay(family).get(key);
-        if (row == null) {
-            row = new Overlaid(UNREAD);
-            overlay(family).put(key, row);
-        }
-        row.now = null;
+        overlay(family).addIfAbsent(key, UNREAD).now = null;
     }
 
     @Override
@@ -145,10 +120,9 @@ public final class Transaction implements KeyReader {
     /** Contribution of the STATE changes to the state digest. */
     public long digestChange() {
         long sum = 0;
-        for (Map.Entry<byte[], Overlaid> entry : state.entrySet()) {
-            Overlaid row = entry.getValue();
+        for (Overlaid row = state.first(); row != null; row = row.next) {
             if (row.isChanged()) {
-                sum += hash(entry.getKey(), row.now) - hash(entry.getKey(), row.before);
+                sum += hash(row.key, row.now) - hash(row.key, row.before);
             }
         }
         return sum;
@@ -166,36 +140,28 @@ public final class Transaction implements KeyReader {
         return changes;
     }
 
-    private static void collect(ColumnFamily family, NavigableMap<byte[], Overlaid> overlay, Changes into) {
-        for (Map.Entry<byte[], Overlaid> entry : overlay.entrySet()) {
-            Overlaid row = entry.getValue();
+    private static void collect(ColumnFamily family, SortedRows overlay, Changes into) {
+        for (Overlaid row = overlay.first(); row != null; row = row.next) {
             if (row.isChanged()) {
-                into.add(row.change(family, entry.getKey()));
+                into.add(row.change(family));
             }
         }
     }
 
     private Overlaid row(ColumnFamily family, byte[] key) {
         Overlaid present = overlay(family).get(key);
-        return present != null ? present : laidOver(family, key, base.get(family, key));
+        return present != null ? present : overlay(family).addIfAbsent(key, base.get(family, key));
     }
 
     private Overlaid known(ColumnFamily family, byte[] key, byte @Nullable [] prior) {
-        Overlaid row = laidOver(family, key, checks == Checks.FULL ? base.get(family, key) : prior);
+        Overlaid row = overlay(family).addIfAbsent(key, checks == Checks.FULL ? base.get(family, key) : prior);
         if (!Arrays.equals(row.now, prior)) {
             throw broken(prior == null ? "expected no row" : "expected the row just read", family, key);
         }
         return row;
     }
 
-    /** The row in the overlay; laid over the store with this value if it was not there. */
-    private Overlaid laidOver(ColumnFamily family, byte[] key, byte @Nullable [] stored) {
-        Overlaid row = new Overlaid(stored);
-        Overlaid present = overlay(family).putIfAbsent(key, row);
-        return present != null ? present : row;
-    }
-
-    private NavigableMap<byte[], Overlaid> overlay(ColumnFamily family) {
+    private SortedRows overlay(ColumnFamily family) {
         return family == ColumnFamily.STATE ? state : log;
     }
 
@@ -208,29 +174,30 @@ public final class Transaction implements KeyReader {
         @Override
         public @Nullable Change at(ColumnFamily family, byte[] key) {
             Overlaid row = overlay(family).get(key);
-            return row == null ? null : row.change(family, key);
+            return row == null ? null : row.change(family);
         }
 
         @Override
         public @Nullable Change before(ColumnFamily family, byte[] key) {
-            Map.Entry<byte[], Overlaid> row = overlay(family).lowerEntry(key);
-            return row == null ? null : row.getValue().change(family, row.getKey());
+            Overlaid row = overlay(family).lower(key);
+            return row == null ? null : row.change(family);
         }
 
         @Override
         public Iterator<Change> within(ColumnFamily family, KeyRange range) {
-            Iterator<Map.Entry<byte[], Overlaid>> found =
-                    overlay(family).subMap(range.from(), range.to()).entrySet().iterator();
             return new Iterator<>() {
+                private @Nullable Overlaid next = overlay(family).ceiling(range.from());
+
                 @Override
                 public boolean hasNext() {
-                    return found.hasNext();
+                    return next != null && range.isBelowEnd(next.key);
                 }
 
                 @Override
                 public Change next() {
-                    Map.Entry<byte[], Overlaid> row = found.next();
-                    return row.getValue().change(family, row.getKey());
+                    Overlaid row = Objects.requireNonNull(next);
+                    next = row.next;
+                    return row.change(family);
                 }
             };
         }

@@ -16,6 +16,9 @@ final class WriteBuffer implements Overlay {
     private final int size;
     private final long bytes;
 
+    /** Place behind the last change that was found: most reads follow each other. Any value is right, so it has no lock. */
+    private int likely;
+
     private WriteBuffer(Change[] changes, int size, long bytes) {
         this.changes = changes;
         this.size = size;
@@ -66,8 +69,13 @@ final class WriteBuffer implements Overlay {
 
     @Override
     public @Nullable Change at(ColumnFamily family, byte[] key) {
-        int found = search(0, family, key);
-        return found < 0 ? null : changes[found];
+        int guess = likely;
+        int found = guess < size && compare(changes[guess], family, key) == 0 ? guess : search(0, family, key);
+        if (found < 0) {
+            return null;
+        }
+        likely = found + 1;
+        return changes[found];
     }
 
     @Override
