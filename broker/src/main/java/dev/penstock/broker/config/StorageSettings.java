@@ -4,7 +4,8 @@ package dev.penstock.broker.config;
 public record StorageSettings(
         @Setting(
                 key = "block_cache",
-                doc = "Memory for blocks read from disk. Raise it if many groups read old events.",
+                doc =
+                        "Memory for blocks read from disk, a quarter of it for events. Raise it if many groups read old events.",
                 fallback = "64MiB",
                 atLeast = "8MiB",
                 atMost = "64GiB")

@@ -15,7 +15,6 @@ import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
 import org.rocksdb.RocksDB;
 import org.rocksdb.SstPartitionerFixedPrefixFactory;
-import org.rocksdb.WriteBufferManager;
 
 /**
  * Native options of one store; closed after the database, in reverse order. docs/architecture.md, "State", describes
@@ -44,12 +43,16 @@ final class RocksOptions implements AutoCloseable {
     private static final long MIB = 1 << 20;
 
     private final Deque<AutoCloseable> owned = new ArrayDeque<>();
-    private final Cache cache;
+    private final Cache stateCache;
+    private final Cache logCache;
     private final DBOptions database;
     private final List<ColumnFamilyDescriptor> families;
 
     RocksOptions(RocksTuning tuning) {
-        cache = own(new LRUCache(tuning.blockCacheBytes() + tuning.writeBufferLimitBytes()));
+        // Most blocks of the log are read once, and would fill any cache. Not in shards: a filter may have megabytes.
+        long logCacheBytes = tuning.blockCacheBytes() / 4;
+        logCache = own(new LRUCache(logCacheBytes, 0));
+        stateCache = own(new LRUCache(tuning.blockCacheBytes() - logCacheBytes, 0));
         database = databaseOptions(tuning);
         families = List.of(
                 new ColumnFamilyDescriptor(STATE_FAMILY, stateOptions(tuning)),
@@ -64,19 +67,18 @@ final class RocksOptions implements AutoCloseable {
         return families;
     }
 
-    Cache cache() {
-        return cache;
+    long cachedBytes() {
+        return stateCache.getUsage() + logCache.getUsage();
     }
 
     private DBOptions databaseOptions(RocksTuning tuning) {
-        WriteBufferManager writeBuffers = own(new WriteBufferManager(tuning.writeBufferLimitBytes(), cache));
         return own(new DBOptions())
                 .setCreateIfMissing(true)
                 .setCreateMissingColumnFamilies(true)
                 // Both column families reach the disk together: there is no write-ahead log to repair a torn write.
                 .setAtomicFlush(true)
                 .setEnablePipelinedWrite(false)
-                .setWriteBufferManager(writeBuffers)
+                .setDbWriteBufferSize(tuning.writeBufferLimitBytes())
                 .setParanoidChecks(true)
                 // A failed write ends the process: RocksDB must not retry in the background.
                 .setMaxBgErrorResumeCount(0)
@@ -92,8 +94,9 @@ final class RocksOptions implements AutoCloseable {
     }
 
     private ColumnFamilyOptions stateOptions(RocksTuning tuning) {
-        BlockBasedTableConfig table =
-                tableConfig().setFilterPolicy(own(new BloomFilter(10))).setBlockSize(8 * KIB);
+        BlockBasedTableConfig table = tableConfig(stateCache)
+                .setFilterPolicy(own(new BloomFilter(10)))
+                .setBlockSize(8 * KIB);
         // An insert looks first beside the last one of its table, where most keys of an entry belong. There is no
         // setter.
         Properties hints = new Properties();
@@ -113,7 +116,7 @@ final class RocksOptions implements AutoCloseable {
      */
     private ColumnFamilyOptions logOptions(RocksTuning tuning) {
         return own(new ColumnFamilyOptions())
-                .setTableFormatConfig(tableConfig().setBlockSize(64 * KIB))
+                .setTableFormatConfig(tableConfig(logCache).setBlockSize(64 * KIB))
                 .setCompressionType(CompressionType.NO_COMPRESSION)
                 .setWriteBufferSize(tuning.logWriteBufferBytes())
                 .setMaxWriteBufferNumber(tuning.maxWriteBuffers())
@@ -132,7 +135,7 @@ final class RocksOptions implements AutoCloseable {
                 .setPeriodicCompactionSeconds(0);
     }
 
-    private BlockBasedTableConfig tableConfig() {
+    private static BlockBasedTableConfig tableConfig(Cache cache) {
         return new BlockBasedTableConfig()
                 .setFormatVersion(FORMAT_VERSION)
                 .setBlockCache(cache)

@@ -262,7 +262,7 @@ public final class RocksStore implements KeyValueStore {
      * Usage of memory and disk, for metrics.
      *
      * @param memtableBytes all memtables, the one being flushed included
-     * @param cacheBytes the shared cache, memtables charged to it included
+     * @param cacheBytes the block caches
      * @param diskBytes table files, obsolete ones in use included
      */
     public record Usage(long memtableBytes, long cacheBytes, long diskBytes, long runningCompactions) {}
@@ -272,7 +272,7 @@ public final class RocksStore implements KeyValueStore {
         try {
             return new Usage(
                     property("rocksdb.size-all-mem-tables"),
-                    options.cache().getUsage(),
+                    options.cachedBytes(),
                     property("rocksdb.total-sst-files-size"),
                     database.getLongProperty("rocksdb.num-running-compactions"));
         } catch (RocksDBException e) {

@@ -2,10 +2,9 @@ package dev.penstock.storage.kv.rocks;
 
 /**
  * Limits for memory and background work of a store. RocksDB uses at most about
- * {@code blockCacheBytes + writeBufferLimitBytes}: memtables, data, index and filter blocks are all charged to one
- * cache of that size.
+ * {@code blockCacheBytes + writeBufferLimitBytes}.
  *
- * @param blockCacheBytes for blocks read from disk
+ * @param blockCacheBytes for blocks read from disk: data, index and filters; a quarter is for the LOG column family
  * @param stateWriteBufferBytes one memtable of the STATE column family
  * @param logWriteBufferBytes one memtable of the LOG column family
  * @param maxWriteBuffers memtables per column family, the active one included

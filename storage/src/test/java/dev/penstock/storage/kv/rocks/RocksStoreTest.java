@@ -236,6 +236,21 @@ class RocksStoreTest extends StoreContract {
         assertThat(usage.cacheBytes()).isPositive();
     }
 
+    @Test
+    void shouldGiveTheLogAPartOfTheCacheOnly() {
+        for (int i = 0; i < 200; i++) {
+            store.write(new Changes().put(ColumnFamily.LOG, bytes(i), new byte[100_000]));
+        }
+        store.flush();
+
+        for (int i = 0; i < 200; i++) {
+            assertThat(store.get(ColumnFamily.LOG, bytes(i))).hasSize(100_000);
+        }
+
+        assertThat(((RocksStore) store).usage().cacheBytes())
+                .isLessThan(RocksTuning.small().blockCacheBytes() / 3);
+    }
+
     /** After any damage the node fetches another state, and does not start with this one. */
     @Test
     void shouldKnowDamageOfATable() throws IOException {
