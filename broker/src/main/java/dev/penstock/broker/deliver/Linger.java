@@ -11,12 +11,18 @@ final class Linger {
     private static final long MAX_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final int MAX_COMMITS = 3;
 
+    /** Requests for more messages cost more than an entry. If they waited for each other, cores would be idle. */
+    private static final int SMALL_MESSAGES = 200;
+
     private int missing;
     private long untilNanos;
 
-    /** @param requests that the round has served; a single consumer has nobody to wait for */
-    void begin(int requests, long commitNanos, long nowNanos) {
-        missing = requests > 1 && commitNanos > 0 ? requests : 0;
+    /**
+     * @param requests that the round has served; a single consumer has nobody to wait for
+     * @param messages that it has granted
+     */
+    void begin(int requests, int messages, long commitNanos, long nowNanos) {
+        missing = requests > 1 && messages <= requests * SMALL_MESSAGES && commitNanos > 0 ? requests : 0;
         untilNanos = nowNanos + Math.min(commitNanos * MAX_COMMITS, MAX_NANOS);
     }
 
@@ -33,6 +39,10 @@ final class Linger {
 
     boolean isOn() {
         return missing > 0;
+    }
+
+    int missing() {
+        return missing;
     }
 
     long untilNanos() {

@@ -20,7 +20,6 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -58,7 +57,7 @@ final class ReceiveService implements AutoCloseable {
     private final GrantResponder responder;
     private final RoundPlanner planner;
     private final LongSupplier nanoTime;
-    private final LinkedBlockingQueue<Runnable> inbox = new LinkedBlockingQueue<>();
+    private final Inbox inbox = new Inbox();
     private final AppliedChanges changes = new AppliedChanges(() -> inbox.add(this::takeChanges));
     private final Thread thread;
     private volatile boolean closed;
@@ -122,7 +121,7 @@ final class ReceiveService implements AutoCloseable {
                 inbox.add(() -> forget(waiting));
             }
         });
-        inbox.add(() -> groups.add(request.group(), waiting, acks, nanoTime.getAsLong()));
+        add(request.group(), waiting, acks);
         return waiting.response;
     }
 
@@ -133,7 +132,15 @@ final class ReceiveService implements AutoCloseable {
 
     /** They go to the log with the group's next round. */
     void acknowledge(String group, HeldAcknowledgements acks) {
-        inbox.add(() -> groups.add(group, null, acks, nanoTime.getAsLong()));
+        add(group, null, acks);
+    }
+
+    private void add(String group, @Nullable PendingReceive waiting, HeldAcknowledgements acks) {
+        inbox.addWithoutWaking(() -> groups.add(group, waiting, acks, nanoTime.getAsLong()));
+        // In this order: the thread looks into its inbox after it has said which requests can wait.
+        if (!groups.letsRequestWait(group)) {
+            inbox.wake();
+        }
     }
 
     /** Drops what is planned ahead of the log for a deleted group. */
@@ -160,13 +167,10 @@ final class ReceiveService implements AutoCloseable {
     // ---- the thread ----
 
     private void run() {
-        while (!closed) {
+        while (!closed && !thread.isInterrupted()) {
             try {
-                long idleNanos = behind.isEmpty() ? groups.idleNanos(nanoTime.getAsLong()) : 0;
-                round(inbox.poll(idleNanos, TimeUnit.NANOSECONDS));
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                break;
+                inbox.await(behind.isEmpty() ? groups.idleNanos(nanoTime.getAsLong()) : 0);
+                round();
             } catch (RuntimeException | VirtualMachineError e) {
                 LOG.error("A round of receives failed; those waiting are refused and may be repeated", e);
                 refuseAll(new Refused(ErrorCode.OUTCOME_UNKNOWN, "the receive failed inside the node; repeat it"));
@@ -175,15 +179,9 @@ final class ReceiveService implements AutoCloseable {
         refuseAll(Refused.notLeading());
     }
 
-    /** One round of the thread's work without its waiting, for tests that step this service. */
+    /** One round of the thread's work without its waiting; tests step this service by it. */
     void round() {
-        round(inbox.poll());
-    }
-
-    private void round(@Nullable Runnable first) {
-        for (Runnable message = first; message != null; message = inbox.poll()) {
-            message.run();
-        }
+        inbox.runAll();
         long now = nanoTime.getAsLong();
         groups.takeDue(now);
         if (now - positionsNanos >= 0) {
@@ -317,10 +315,16 @@ final class ReceiveService implements AutoCloseable {
                             refuseGrants(waitingGroup, served, CommandExecutor.refusalOf(failure));
                             return;
                         }
-                        waitingGroup.linger.begin(requests, endedNanos - plannedNanos, endedNanos);
+                        waitingGroup.linger.begin(requests, messagesOf(result), endedNanos - plannedNanos, endedNanos);
                         endRound(waitingGroup, round, result, plannedNanos);
                     });
                 });
+    }
+
+    private static int messagesOf(SubmitResult result) {
+        return result.replies().stream()
+                .mapToInt(reply -> reply instanceof Reply.Granted granted ? granted.offsets().length : 0)
+                .sum();
     }
 
     private void endRound(WaitingGroup waitingGroup, GrantRound round, SubmitResult result, long plannedNanos) {

@@ -89,6 +89,14 @@ final class WaitingGroup {
         return granting || linger.isOn();
     }
 
+    /** So many more requests change nothing until the round on its way has ended, or the linger has. */
+    int requestsThatWait() {
+        if (granting) {
+            return onlyMovesPosition ? 0 : Integer.MAX_VALUE;
+        }
+        return hasBacklog ? linger.missing() - 1 : 0;
+    }
+
     /** Whether the acknowledgements wait for other requests, or for a new event. In an ordered group events wait for them. */
     boolean holdsAcks(long nowNanos) {
         return linger.isOn() || (atEnd && !hasBlocked() && acksDueNanos - nowNanos > 0);

@@ -17,12 +17,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The groups with pending receives, now or a moment ago, and which of them need a plan: those that got a receive, new
  * events or an expired timer. Nothing here iterates over all groups. Used by the thread of {@link ReceiveService}
- * alone, but for {@link #gathers}.
+ * alone, but for {@link #gathers} and {@link #letsRequestWait}.
  */
 final class WaitingGroups {
 
@@ -43,8 +44,8 @@ final class WaitingGroups {
     /** Groups that changed in this round. */
     private final Set<WaitingGroup> touched = new LinkedHashSet<>();
 
-    /** Names of the groups that have lingered, and have been busy since. */
-    private final Set<String> gathering = ConcurrentHashMap.newKeySet();
+    /** The groups that have lingered, and have been busy since, each with {@link WaitingGroup#requestsThatWait}. */
+    private final Map<String, AtomicInteger> gathering = new ConcurrentHashMap<>();
 
     WaitingGroups(AppliedState state, BatchCache batches) {
         this.state = state;
@@ -66,7 +67,13 @@ final class WaitingGroups {
 
     /** Whether acknowledgements should go to the log with the group's next round. Any thread may ask. */
     boolean gathers(String name) {
-        return gathering.contains(name);
+        return gathering.containsKey(name);
+    }
+
+    /** Counts a request; true if it has no effect before the thread wakes anyway. Any thread may ask. */
+    boolean letsRequestWait(String name) {
+        AtomicInteger left = gathering.get(name);
+        return left != null && left.getAndDecrement() > 0;
     }
 
     /** Takes one request: a receive, acknowledgements, or both. */
@@ -149,7 +156,7 @@ final class WaitingGroups {
     }
 
     long idleNanos(long nowNanos) {
-        return hasWork() ? 0 : timers.idleNanos(nowNanos);
+        return hasWork() || !touched.isEmpty() ? 0 : timers.idleNanos(nowNanos);
     }
 
     // ---- reading ----
@@ -211,12 +218,16 @@ final class WaitingGroups {
 
     private void update(WaitingGroup waitingGroup, long nowNanos) {
         if (waitingGroup.linger.isOn()) {
-            gathering.add(waitingGroup.name);
+            gathering.computeIfAbsent(waitingGroup.name, name -> new AtomicInteger());
         } else if (!waitingGroup.granting) {
             gathering.remove(waitingGroup.name);
             if (!waitingGroup.holdsAcks(nowNanos)) {
                 waitingGroup.submitAcks(); // there was no plan for them to go with
             }
+        }
+        AtomicInteger requestsThatWait = gathering.get(waitingGroup.name);
+        if (requestsThatWait != null) {
+            requestsThatWait.set(waitingGroup.requestsThatWait());
         }
         completeOverdue(waitingGroup, nowNanos);
         if (!waitingGroup.receives.isEmpty() || waitingGroup.isBusy()) {

@@ -57,10 +57,13 @@ class SharedEntriesTest {
 
     /** One round with so many receives, whose commit takes so long; returns the receipts. */
     private List<String> serve(int receives, long commitMillis) {
+        return serve(request(0), receives, commitMillis);
+    }
+
+    private List<String> serve(ReceiveRequest request, int receives, long commitMillis) {
         log.hold();
-        List<CompletableFuture<ReceiveResult>> all = Stream.generate(() -> groups.receive(request(0)))
-                .limit(receives)
-                .toList();
+        List<CompletableFuture<ReceiveResult>> all =
+                Stream.generate(() -> groups.receive(request)).limit(receives).toList();
         after(0);
         after(commitMillis);
         log.stopHolding();
@@ -123,6 +126,17 @@ class SharedEntriesTest {
         create(GroupConfig.Ordering.NONE, 100);
 
         assertThat(groups.ack("g", serve(1, 2))).isCompleted();
+    }
+
+    @Test
+    void shouldNotLetConsumersOfHundredsWaitForEachOther() {
+        create(GroupConfig.Ordering.NONE, 1_000);
+        serve(new ReceiveRequest("g", 300, 0, OptionalLong.empty(), 4 << 20), 3, 2);
+
+        CompletableFuture<ReceiveResult> next = groups.receive(request(0));
+        after(0);
+
+        assertThat(next).isCompleted();
     }
 
     @Test
