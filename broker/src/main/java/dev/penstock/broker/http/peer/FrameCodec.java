@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageCodec;
+import io.netty.handler.flush.FlushConsolidationHandler;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
@@ -12,6 +13,8 @@ final class FrameCodec extends ByteToMessageCodec<Frame> {
 
     private static final int HEAD_BYTES = 1 + Long.BYTES;
     private static final int MIN_BYTES = HEAD_BYTES + PeerKeys.MAC_BYTES;
+
+    private static final int FRAMES_PER_WRITE = 16;
 
     private final FrameSeal outbound;
     private final FrameSeal inbound;
@@ -22,6 +25,13 @@ final class FrameCodec extends ByteToMessageCodec<Frame> {
         super(Frame.class);
         this.outbound = outbound;
         this.inbound = inbound;
+    }
+
+    /** Frames that are ready together leave by one write. */
+    @Override
+    public void handlerAdded(ChannelHandlerContext context) throws Exception {
+        super.handlerAdded(context);
+        context.pipeline().addBefore(context.name(), null, new FlushConsolidationHandler(FRAMES_PER_WRITE, true));
     }
 
     @Override

@@ -128,7 +128,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
                         : Optional.empty(),
                 Exchange.newRequestId(),
                 context.channel().eventLoop(),
-                response -> onLoop(context, request, response));
+                response -> respondSoon(context, request, response));
         exchange = opened;
         handler.handle(opened);
     }
@@ -148,11 +148,11 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         pipeline.remove(decoder);
     }
 
-    private void onLoop(ChannelHandlerContext context, Request request, Response response) {
-        if (context.channel().eventLoop().inEventLoop()) {
-            respond(context, request, response);
-            return;
-        }
+    /**
+     * Also from the event loop itself, which so finishes the responses that it has before it writes one: each write may
+     * hand the core to another process, and leaves the caches cold.
+     */
+    private void respondSoon(ChannelHandlerContext context, Request request, Response response) {
         try {
             counters.responseMemory()
                     .handOver(

@@ -99,6 +99,7 @@ class HttpConnectionTest {
 
     private void reply() {
         open.remove().reply(Response.text(200, "text/plain", "ok"));
+        channel.runPendingTasks();
     }
 
     @Test
@@ -287,6 +288,7 @@ class HttpConnectionTest {
         send(GET);
 
         open.remove().reply(Response.empty(200).with("Allow", "a\r\nSet-Cookie: b"));
+        channel.runPendingTasks();
 
         assertThat(channel.isOpen()).isFalse();
         assertThat(response()).isEmpty();
