@@ -56,6 +56,7 @@ public final class EventRenderer {
     private record CommitText(long lsn, long micros, int xid, byte[] before, byte[] after) {}
 
     private final String stream;
+    private final ByteWriter out = new ByteWriter(1_024);
     private @Nullable SubjectText lastSubject;
     private @Nullable CommitText lastCommit;
 
@@ -77,18 +78,18 @@ public final class EventRenderer {
         long commitMicros = columns.commitMicros(i);
         CommitText commit = commitText(position.commitLsn(), commitMicros, columns.xid(i));
 
-        Json json = new Json(events.bodies(), columns.bodyStart(i), columns.bodyLength(i) + ENVELOPE_BYTES);
-        json.out.raw(ID).raw(EventId.ulid(EventId.of(commitMicros, position.epoch(), event.offset())));
-        json.out.raw(OFFSET).raw(utf8(Offsets.format(event.offset())));
+        Json json = new Json(events.bodies(), columns.bodyStart(i));
+        out.raw(ID).raw(EventId.ulid(EventId.of(commitMicros, position.epoch(), event.offset())));
+        out.raw(OFFSET).raw(utf8(Offsets.format(event.offset())));
         json.fragment(Objects.requireNonNull(ACTIONS.get(columns.action(i))), NULL);
         json.fragment(CHANGES, EMPTY_OBJECT);
         json.fragment(UNCHANGED, EMPTY_ARRAY);
         json.fragment(subjectText(events.header().database(), subject), NULL);
-        json.out.raw(commit.before).raw(utf8(Long.toString(position.ordinal()))).raw(commit.after);
+        out.raw(commit.before).raw(utf8(Long.toString(position.ordinal()))).raw(commit.after);
         if (events.hasUnparsed(i)) {
             json.fragment(UNPARSED, EMPTY_ARRAY);
         }
-        return rendered(event, json.out.raw(END).toBytes());
+        return rendered(event, out.raw(END).take());
     }
 
     private byte[] subjectText(String database, EventSubject subject) {
@@ -180,15 +181,13 @@ public final class EventRenderer {
     }
 
     /** Puts text and the length-prefixed fragments of one body together. */
-    private static final class Json {
-        private final ByteWriter out;
+    private final class Json {
         private final byte[] bodies;
         private int at;
 
-        Json(byte[] bodies, int at, int expectedBytes) {
+        Json(byte[] bodies, int at) {
             this.bodies = bodies;
             this.at = at;
-            this.out = new ByteWriter(expectedBytes);
         }
 
         void fragment(byte[] before, byte[] whenAbsent) {

@@ -59,13 +59,24 @@ public final class Json {
 
     /** The bytes that the writer writes. */
     public static byte[] bytes(Writer writer) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream(512);
+        ExactBytes bytes = new ExactBytes();
         try (JsonGenerator out = MAPPER.getFactory().createGenerator(bytes)) {
             writer.write(out);
         } catch (IOException e) {
             throw new UncheckedIOException("writing JSON to memory", e);
         }
-        return bytes.toByteArray();
+        return bytes.all();
+    }
+
+    /** The generator has a buffer, and hands most values over in one piece: that is copied once. */
+    private static final class ExactBytes extends ByteArrayOutputStream {
+        ExactBytes() {
+            super(0);
+        }
+
+        byte[] all() {
+            return count == buf.length ? buf : toByteArray();
+        }
     }
 
     /** The text as a JSON string. */

@@ -13,9 +13,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Emits messages over a few connections, each with a thread of its own. Callers that wait for one share its next
- * transaction. Opens them on demand and closes them after an
- * idle time. The queue is bounded. While the server is unreachable, callers get a failure at once, not one after the
- * other after a connect time-out each. Thread-safe, never blocks the caller.
+ * transaction. Connections are opened on demand, and closed after an idle time. The queue is bounded. While the server is
+ * unreachable, callers get a failure at once, not one after the other after a connect time-out each. Thread-safe, never
+ * blocks the caller.
  */
 public final class MessageEmitter implements AutoCloseable {
 

@@ -59,17 +59,16 @@ final class JsonScanner {
     JsonString string() throws MalformedEnvelopeException {
         expect('"');
         int from = at;
-        boolean escaped = false;
+        int savedBytes = 0;
         while (true) {
             at = endOfPlainText(at);
             if (at >= end || (bytes[at] >= 0 && bytes[at] < 0x20)) {
                 throw malformed();
             }
             if (bytes[at++] == '"') {
-                return new JsonString(bytes, from, at - 1, escaped);
+                return new JsonString(bytes, from, at - 1, at - 1 - from - savedBytes);
             }
-            escaped = true;
-            skipEscape();
+            savedBytes += skipEscape();
         }
     }
 
@@ -82,23 +81,25 @@ final class JsonScanner {
         return i;
     }
 
-    private void skipEscape() throws MalformedEnvelopeException {
+    /** Returns by how many bytes the escape is longer than its character in UTF-8. */
+    private int skipEscape() throws MalformedEnvelopeException {
         char escape = at < end ? (char) bytes[at++] : 0;
         if (escape != 'u') {
             if (JsonString.unescaped(escape) == 0) {
                 throw malformed();
             }
-            return;
+            return 1;
         }
         char first = unicode();
         if (!Character.isSurrogate(first)) {
-            return;
+            return 6 - (first < 0x80 ? 1 : first < 0x800 ? 2 : 3);
         }
         boolean second = at + 1 < end && bytes[at] == '\\' && bytes[at + 1] == 'u';
         at += 2;
         if (!second || !Character.isSurrogatePair(first, unicode())) {
             throw new MalformedEnvelopeException("expected text without unpaired surrogates");
         }
+        return 12 - 4;
     }
 
     private char unicode() throws MalformedEnvelopeException {

@@ -8,12 +8,18 @@ import java.util.Arrays;
 /**
  * A well-formed JSON string in a buffer, between its quotation marks. It is copied only when it is asked for, and valid as long as
  * the buffer is unchanged.
+ *
+ * @param utf8Bytes size of its text; every escape is longer than its character
  */
-public record JsonString(byte[] buffer, int from, int to, boolean escaped) {
+public record JsonString(byte[] buffer, int from, int to, int utf8Bytes) {
+
+    private boolean isEscaped() {
+        return utf8Bytes != to - from;
+    }
 
     /** Compares without a copy. */
     boolean is(String ascii) {
-        if (escaped) {
+        if (isEscaped()) {
             return text().equals(ascii);
         }
         if (to - from != ascii.length()) {
@@ -28,26 +34,25 @@ public record JsonString(byte[] buffer, int from, int to, boolean escaped) {
     }
 
     public byte[] utf8() {
-        if (!escaped) {
+        if (!isEscaped()) {
             return Arrays.copyOfRange(buffer, from, to);
         }
-        // No character is longer than its escape.
-        ByteBuffer text = ByteBuffer.allocate(to - from);
+        ByteBuffer text = ByteBuffer.allocate(utf8Bytes);
         int at = from;
-        while (at < to) {
-            int plain = Utf8.endOfPlainAscii(buffer, at, to);
-            text.put(buffer, at, plain - at);
-            at = plain < to ? putOne(plain, text) : to;
+        // The rest has no escape if it is as long as what the text lacks.
+        while (to - at > text.remaining()) {
+            int escape = Utf8.endOfPlainAscii(buffer, at, to);
+            while (buffer[escape] != '\\') {
+                escape = Utf8.endOfPlainAscii(buffer, escape + 1, to);
+            }
+            text.put(buffer, at, escape - at);
+            at = putEscaped(escape, text);
         }
-        return Arrays.copyOf(text.array(), text.position());
+        return text.put(buffer, at, to - at).array();
     }
 
-    /** Puts one byte, or the character of one escape, and returns the place behind it. */
-    private int putOne(int at, ByteBuffer text) {
-        if (buffer[at] != '\\') {
-            text.put(buffer[at]);
-            return at + 1;
-        }
+    /** Puts the character of one escape, and returns the place behind it. */
+    private int putEscaped(int at, ByteBuffer text) {
         if (buffer[at + 1] != 'u') {
             text.put((byte) unescaped((char) buffer[at + 1]));
             return at + 2;
@@ -60,7 +65,7 @@ public record JsonString(byte[] buffer, int from, int to, boolean escaped) {
     }
 
     public String text() {
-        return escaped
+        return isEscaped()
                 ? new String(utf8(), StandardCharsets.UTF_8)
                 : new String(buffer, from, to - from, StandardCharsets.UTF_8);
     }

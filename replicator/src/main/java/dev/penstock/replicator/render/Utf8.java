@@ -41,21 +41,20 @@ public final class Utf8 {
     /** Place of the first byte that is not ASCII, or that JSON escapes; {@code to} if there is none. */
     public static int endOfPlainAscii(byte[] bytes, int from, int to) {
         int at = from;
-        while (to - at >= Long.BYTES && isPlainAscii((long) EIGHT_BYTES.get(bytes, at))) {
-            at += Long.BYTES;
+        for (; to - at >= Long.BYTES; at += Long.BYTES) {
+            // A subtraction sets the high bit of each byte that is smaller; exclusive or makes a zero of an equal one.
+            long eight = (long) EIGHT_BYTES.get(bytes, at);
+            long controls = eight - EACH_BYTE * 0x20;
+            long quotes = (eight ^ (EACH_BYTE * '"')) - EACH_BYTE;
+            long backslashes = (eight ^ (EACH_BYTE * '\\')) - EACH_BYTE;
+            if (((eight | controls | quotes | backslashes) & NOT_ASCII) != 0) {
+                break;
+            }
         }
         while (at < to && bytes[at] >= 0x20 && bytes[at] != '"' && bytes[at] != '\\') {
             at++;
         }
         return at;
-    }
-
-    /** A subtraction sets the high bit of each byte that is smaller; exclusive or makes a zero of an equal one. */
-    private static boolean isPlainAscii(long eight) {
-        long controls = eight - EACH_BYTE * 0x20;
-        long quotes = (eight ^ (EACH_BYTE * '"')) - EACH_BYTE;
-        long backslashes = (eight ^ (EACH_BYTE * '\\')) - EACH_BYTE;
-        return ((eight | controls | quotes | backslashes) & NOT_ASCII) == 0;
     }
 
     public static boolean isValid(byte[] bytes, int from, int to) {

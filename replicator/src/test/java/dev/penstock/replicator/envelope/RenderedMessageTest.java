@@ -23,6 +23,14 @@ class RenderedMessageTest {
     }
 
     @Test
+    void shouldReadEscapesAtTheLimitsOfEachLengthInUtf8() {
+        RenderedMessage message = of("""
+                {"content":"\\u007f\\u0080ö\\u07ff\\u0800\\uffff\\\\"}""");
+
+        assertThat(message.content()).asString(UTF_8).isEqualTo("\u007f\u0080ö\u07ff\u0800\uffff\\");
+    }
+
+    @Test
     void shouldNameTheEncodingOfContentThatIsNoText() {
         RenderedMessage message =
                 of("{\"prefix\":\"p\",\"content\":\"/w==\",\"transactional\":false,\"encoding\":\"base64\"}");

@@ -21,6 +21,13 @@ public final class ByteWriter {
         return size == bytes.length ? bytes : Arrays.copyOf(bytes, size);
     }
 
+    /** A copy of the bytes; the writer is empty again. */
+    public byte[] take() {
+        byte[] taken = Arrays.copyOf(bytes, size);
+        size = 0;
+        return taken;
+    }
+
     public ByteWriter u8(int value) {
         ensure(1);
         bytes[size++] = (byte) value;

@@ -25,11 +25,12 @@ import java.util.UUID;
 /**
  * A valid message from a client: {@link #of} throws {@link SqsFailure} for any other.
  *
+ * @param body UTF-8
  * @param attributes the sender's
  * @param system the only system attribute that can be sent
  */
 record SentMessage(
-        String body,
+        byte[] body,
         SortedMap<String, MessageAttribute> attributes,
         SortedMap<String, MessageAttribute> system,
         OptionalInt delaySeconds,
@@ -48,11 +49,11 @@ record SentMessage(
             "The request include parameter that is not valid for this queue type";
 
     static SentMessage of(SqsInput input, QueueConfig queue, boolean fifo) {
-        String body = input.text("MessageBody").orElse("");
-        if (body.isEmpty()) {
+        String text = input.text("MessageBody").orElse("");
+        if (text.isEmpty()) {
             throw SqsFailure.missing("MessageBody");
         }
-        if (!AttributeRules.areValidCharacters(body)) {
+        if (!AttributeRules.areValidCharacters(text)) {
             throw new SqsFailure(
                     SqsError.INVALID_CONTENTS,
                     "Invalid characters found. Valid unicode characters are " + AttributeRules.VALID_CHARACTERS);
@@ -61,6 +62,7 @@ record SentMessage(
         if (fifo) {
             requireIds(input, queue);
         }
+        byte[] body = text.getBytes(StandardCharsets.UTF_8);
         SentMessage message = new SentMessage(
                 body, attributes(input), system(input), delay(input, fifo), group, dedup(input, fifo, body));
         if (message.bytes() > queue.maxMessageBytes()) {
@@ -95,8 +97,8 @@ record SentMessage(
         return bytes(body, attributes);
     }
 
-    private static long bytes(String body, Map<String, MessageAttribute> attributes) {
-        long bytes = body.getBytes(StandardCharsets.UTF_8).length;
+    private static long bytes(byte[] body, Map<String, MessageAttribute> attributes) {
+        long bytes = body.length;
         for (Map.Entry<String, MessageAttribute> attribute : attributes.entrySet()) {
             bytes += attribute.getKey().getBytes(StandardCharsets.UTF_8).length
                     + attribute.getValue().dataType().length()
@@ -110,7 +112,7 @@ record SentMessage(
         TreeMap<String, MessageAttribute> attributes = new TreeMap<>();
         input.nodes("MessageAttributes")
                 .forEach((name, node) -> MessageAttributes.read(node).ifPresent(value -> attributes.put(name, value)));
-        return bytes(input.text("MessageBody").orElse(""), attributes);
+        return bytes(input.text("MessageBody").orElse("").getBytes(StandardCharsets.UTF_8), attributes);
     }
 
     private static SortedMap<String, MessageAttribute> attributes(SqsInput input) {
@@ -213,7 +215,7 @@ record SentMessage(
         }
     }
 
-    private static Optional<String> dedup(SqsInput input, boolean fifo, String body) {
+    private static Optional<String> dedup(SqsInput input, boolean fifo, byte[] body) {
         Optional<String> id = id(input, "MessageDeduplicationId");
         if (id.isPresent() && !fifo) {
             throw SqsFailure.invalidValue(id.get(), "MessageDeduplicationId", WRONG_QUEUE_TYPE);
@@ -221,11 +223,11 @@ record SentMessage(
         if (id.isPresent() || !fifo) {
             return id;
         }
-        return Optional.of(HexFormat.of().formatHex(Digests.sha256().digest(body.getBytes(StandardCharsets.UTF_8))));
+        return Optional.of(HexFormat.of().formatHex(Digests.sha256().digest(body)));
     }
 
     String md5OfBody() {
-        return HexFormat.of().formatHex(Digests.md5().digest(body.getBytes(StandardCharsets.UTF_8)));
+        return HexFormat.of().formatHex(Digests.md5().digest(body));
     }
 
     /** The JSON that {@link MessageEnvelope} parses. */
@@ -250,7 +252,8 @@ record SentMessage(
             if (dedup.isPresent()) {
                 out.writeStringField("dedup", dedup.get());
             }
-            out.writeStringField("body", body);
+            out.writeFieldName("body");
+            out.writeUTF8String(body, 0, body.length);
             out.writeEndObject();
         });
     }
