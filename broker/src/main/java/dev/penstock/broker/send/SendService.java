@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /**
  * Sends messages to queues: into the source's database, from which they return through the slot. On a ready leader
@@ -25,7 +26,7 @@ import java.util.concurrent.TimeUnit;
 public final class SendService {
 
     /** Wait for the arrival, so that a receive after the response finds the message. */
-    private static final long MAX_ARRIVAL_MILLIS = 1_000;
+    private static final long MAX_ARRIVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** Part of the request's time reserved for returning the response; of a short time a quarter. */
     private static final long WAY_BACK_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -35,6 +36,7 @@ public final class SendService {
     private final AppliedState state;
     private final LogArrivals arrivals;
     private final RepeatedMessages repeated;
+    private final Deadlines deadlines = new Deadlines();
 
     public SendService(
             MessageWriter source,
@@ -126,10 +128,11 @@ public final class SendService {
     }
 
     /** A send that is still running at the deadline may yet be committed. */
-    private static CompletableFuture<Emitted> inTime(CompletableFuture<Emitted> emitted, long untilNanos) {
-        return emitted.copy()
-                .orTimeout(Math.max(0, untilNanos - System.nanoTime()), TimeUnit.NANOSECONDS)
-                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(refusalOf(failure)));
+    private CompletableFuture<Emitted> inTime(CompletableFuture<Emitted> emitted, long untilNanos) {
+        CompletableFuture<Emitted> inTime = emitted.copy();
+        deadlines.unlessDone(
+                inTime, untilNanos - System.nanoTime(), () -> inTime.completeExceptionally(new TimeoutException()));
+        return inTime.exceptionallyCompose(failure -> CompletableFuture.failedFuture(refusalOf(failure)));
     }
 
     private static Refused refusalOf(Throwable failure) {
@@ -142,10 +145,13 @@ public final class SendService {
                         "Postgres did not answer in time; whether the messages were committed is not known");
     }
 
-    private static CompletableFuture<List<Long>> arrived(
+    private CompletableFuture<List<Long>> arrived(
             LogArrivals.Ticket ticket, Emitted emitted, int count, long untilNanos) {
-        long waitMillis = Math.min(
-                MAX_ARRIVAL_MILLIS, TimeUnit.NANOSECONDS.toMillis(Math.max(0, untilNanos - System.nanoTime())));
-        return ticket.arrived(emitted, count).completeOnTimeout(List.of(), waitMillis, TimeUnit.MILLISECONDS);
+        CompletableFuture<List<Long>> arrived = ticket.arrived(emitted, count);
+        deadlines.unlessDone(
+                arrived,
+                Math.min(MAX_ARRIVAL_NANOS, untilNanos - System.nanoTime()),
+                () -> arrived.complete(List.of()));
+        return arrived;
     }
 }
