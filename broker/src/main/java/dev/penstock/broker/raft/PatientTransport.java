@@ -102,6 +102,7 @@ public final class PatientTransport implements RpcType {
 
         private final FollowerProgress progress = new FollowerProgress(nowMillis());
 
+        private final CommitNotice notice = new CommitNotice();
         private final KeptSignal signal = new KeptSignal(this);
 
         /** Written by the appender's own thread. */
@@ -226,7 +227,11 @@ public final class PatientTransport implements RpcType {
                 return super.getWaitTimeMs();
             }
             long wait = getHeartbeatWaitTimeMs();
-            return wait <= 0 || isSilent() ? Math.max(0, wait) : Math.max(wait, untilHeartbeatMillis());
+            return wait <= 0 || isSilent()
+                    ? Math.max(0, wait)
+                    : notice.shorten(
+                            Math.max(wait, untilHeartbeatMillis()),
+                            getFollower().getNextIndex() - 1);
         }
 
         /**
@@ -239,8 +244,8 @@ public final class PatientTransport implements RpcType {
         }
 
         /**
-         * Ratis wakes the appender after each response and each commit, although a follower learns of a commit only with
-         * the next request. A node that stops is not asked: its log may be closed.
+         * Ratis wakes the appender after each response and each commit, although it has nothing to send then.
+         * A node that stops is not asked: its log may be closed.
          */
         @Override
         public void notifyLogAppender() {
@@ -258,7 +263,21 @@ public final class PatientTransport implements RpcType {
         @Override
         public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
                 throws RaftLogIOException {
-            return super.newAppendEntriesRequest(callId, heartbeat || waiting);
+            AppendEntriesRequestProto request =
+                    super.newAppendEntriesRequest(callId, heartbeat || waiting || isNoticeDue());
+            if (request != null && request.hasPreviousLog()) {
+                notice.sent(request.getLeaderCommit(), request.getPreviousLog().getIndex() + request.getEntriesCount());
+            }
+            return request;
+        }
+
+        /** While entries are on their way a heartbeat names no entry, and so no commit. */
+        private boolean isNoticeDue() {
+            return !hasAppendEntries()
+                    && !hasPendingDataRequests()
+                    && notice.isDue(
+                            getRaftLog().getLastCommittedIndex(),
+                            getFollower().getLastRpcSendTime().elapsedTimeMs());
         }
     }
 }
