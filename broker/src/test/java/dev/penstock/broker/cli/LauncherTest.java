@@ -161,9 +161,10 @@ class LauncherTest {
                         "-XX:G1HeapRegionSize=4m",
                         "-XX:-G1UseAdaptiveIHOP",
                         "-XX:InitiatingHeapOccupancyPercent=65",
+                        "-XX:MinHeapFreeRatio=0",
                         "-XX:+ExitOnOutOfMemoryError",
                         "-Dorg.apache.ratis.thirdparty.io.netty.allocator.useCacheForAllThreads=false")
-                .doesNotContain("--sun-misc-unsafe-memory-access=allow")
+                .doesNotContain("--sun-misc-unsafe-memory-access=allow", "-XX:TrimNativeHeapInterval=10000")
                 .endsWith("-jar", home.resolve("penstock.jar").toString(), "start", "--config", "my file.yaml");
     }
 

@@ -1,0 +1,65 @@
+package dev.penstock.broker.boot;
+
+import com.sun.management.HotSpotDiagnosticMXBean;
+import java.lang.management.GarbageCollectorMXBean;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryPoolMXBean;
+import javax.management.NotificationEmitter;
+
+/**
+ * Lets G1 enlarge the heap only while it marks most of the time: docs/decisions.md#the-heap-grows-with-live-data. Used by
+ * the JVM's thread for notifications.
+ */
+final class HeapGrowth {
+    private static final String FREE_PERCENT = "MinHeapFreeRatio";
+
+    /** The JVM's default, with which the end of each marking enlarges the heap. */
+    private static final int GROWING_PERCENT = 40;
+
+    /** Collections over which the share is taken; a marking and its mixed collections last for some five. */
+    private static final int COLLECTIONS = 32;
+
+    private final int markingPercent;
+    private double markingShare;
+
+    /** @param markingPercent part of the heap that old regions have when G1 begins to mark */
+    HeapGrowth(int markingPercent) {
+        this.markingPercent = markingPercent;
+    }
+
+    /** Does nothing but with the options of the launcher: an operator may have chosen others. */
+    static void install() {
+        for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
+            if (pool.getName().equals("G1 Old Gen")) {
+                HotSpotDiagnosticMXBean jvm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+                if (option(jvm, FREE_PERCENT) == 0) {
+                    new HeapGrowth(option(jvm, "InitiatingHeapOccupancyPercent")).watch(jvm, pool);
+                }
+            }
+        }
+    }
+
+    private static int option(HotSpotDiagnosticMXBean jvm, String name) {
+        return Integer.parseInt(jvm.getVMOption(name).getValue());
+    }
+
+    private void watch(HotSpotDiagnosticMXBean jvm, MemoryPoolMXBean old) {
+        Runnable adjust = () -> {
+            int percent =
+                    collected(old.getUsage().getUsed(), Runtime.getRuntime().totalMemory());
+            jvm.setVMOption(FREE_PERCENT, Integer.toString(Math.min(percent, option(jvm, "MaxHeapFreeRatio"))));
+        };
+        for (GarbageCollectorMXBean collector : ManagementFactory.getGarbageCollectorMXBeans()) {
+            if (collector.getName().equals("G1 Young Generation") && collector instanceof NotificationEmitter events) {
+                events.addNotificationListener((event, unused) -> adjust.run(), null, null);
+            }
+        }
+    }
+
+    /** Takes the sizes after a collection; returns how much of the heap is to be free after a marking, in percent. */
+    int collected(long oldBytes, long heapBytes) {
+        boolean marks = oldBytes * 100 > heapBytes * markingPercent;
+        markingShare += ((marks ? 1 : 0) - markingShare) / COLLECTIONS;
+        return markingShare > 0.5 ? GROWING_PERCENT : 0;
+    }
+}
