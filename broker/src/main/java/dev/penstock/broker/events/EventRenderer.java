@@ -78,6 +78,7 @@ public final class EventRenderer {
         long commitMicros = columns.commitMicros(i);
         CommitText commit = commitText(position.commitLsn(), commitMicros, columns.xid(i));
 
+        out.ensure(columns.bodyLength(i) + ENVELOPE_BYTES);
         Json json = new Json(events.bodies(), columns.bodyStart(i));
         out.raw(ID).raw(EventId.ulid(EventId.of(commitMicros, position.epoch(), event.offset())));
         out.raw(OFFSET).raw(utf8(Offsets.format(event.offset())));

@@ -2,6 +2,7 @@ package dev.penstock.broker.events;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.management.ThreadMXBean;
 import dev.penstock.broker.plan.GroupEvent;
 import dev.penstock.broker.plan.LogBatch;
 import dev.penstock.storage.codec.BatchCodec;
@@ -12,6 +13,7 @@ import dev.penstock.storage.model.EventSubject;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.StoredBatch;
+import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -47,6 +49,24 @@ class EventRendererTest {
                                 + "\"unchanged\":[\"note\"],\"metadata\":{\"stream\":\"main\",\"database\":\"shop\","
                                 + "\"schema\":\"public\",\"table\":\"orders\",\"key\":{\"id\":42},\"commit_lsn\":\"0/16B3748\","
                                 + "\"commit_ordinal\":0,\"commit_timestamp\":\"2026-11-21T10:00:00.123456Z\",\"xid\":565}}");
+    }
+
+    @Test
+    void shouldNeedTwiceTheMemoryOfALargeEvent() {
+        int bytes = 4 << 20;
+        LogBatch batch = batch(new ChangeEvent.Builder(
+                        new SourcePosition(1, Lsn.parse("0/1"), 0),
+                        Action.INSERT,
+                        EventSubject.table("public", "orders", List.of("id")))
+                .record(utf8("{\"note\":\"" + "x".repeat(bytes) + "\"}"))
+                .build());
+        batch.decoded();
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long before = threads.getCurrentThreadAllocatedBytes();
+
+        new EventRenderer("main").render(batch, 4711);
+
+        assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(bytes * 5L / 2);
     }
 
     /** Each event differs from the one before in one thing. */

@@ -134,7 +134,8 @@ public final class ByteWriter {
         bytes[at + 3] = (byte) value;
     }
 
-    private void ensure(int more) {
+    /** Makes room for so many more bytes. */
+    public void ensure(int more) {
         if (bytes.length - size < more) {
             bytes = Arrays.copyOf(bytes, Math.max(size + more, bytes.length * 2));
         }
