@@ -47,6 +47,12 @@ final class SortedRows {
     private final @Nullable Overlaid[] lastOfTable = new Overlaid[SLOTS];
     private final NavigableMap<byte[], Overlaid> index = new TreeMap<>(Keys::compare);
 
+    private int size;
+
+    int size() {
+        return size;
+    }
+
     @Nullable
     Overlaid first() {
         return head.next;
@@ -81,6 +87,7 @@ final class SortedRows {
         Overlaid row = new Overlaid(key, stored);
         row.next = next;
         below.next = row;
+        size++;
         return row;
     }
 

@@ -3,6 +3,7 @@ package dev.penstock.storage.kv;
 import dev.penstock.storage.kv.Changes.Change;
 import dev.penstock.storage.kv.SortedRows.Overlaid;
 import java.util.Arrays;
+import java.util.ConcurrentModificationException;
 import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.Objects;
@@ -186,6 +187,7 @@ public final class Transaction implements KeyReader {
         @Override
         public Iterator<Change> within(ColumnFamily family, KeyRange range) {
             return new Iterator<>() {
+                private final int size = overlay(family).size();
                 private @Nullable Overlaid next = overlay(family).ceiling(range.from());
 
                 @Override
@@ -195,6 +197,9 @@ public final class Transaction implements KeyReader {
 
                 @Override
                 public Change next() {
+                    if (overlay(family).size() != size) {
+                        throw new ConcurrentModificationException("expected no new row while a cursor is open");
+                    }
                     Overlaid row = Objects.requireNonNull(next);
                     next = row.next;
                     return row.change(family);

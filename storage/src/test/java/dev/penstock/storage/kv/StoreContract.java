@@ -7,6 +7,7 @@ import dev.penstock.storage.kv.Transaction.Checks;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.ConcurrentModificationException;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -257,6 +258,19 @@ public abstract class StoreContract {
         byte[] target = bytes(3, random.nextInt(256), 1);
         KeyReader.@Nullable Row floor = reader.floor(ColumnFamily.STATE, target, bytes(3, 0, 0));
         assertThat(floor == null ? null : floor.key()).as(when).isEqualTo(model.floorKey(target));
+    }
+
+    @Test
+    void shouldFailIfARowIsAddedUnderACursor() {
+        Transaction tx = new Transaction(store, Checks.FULL);
+        tx.insert(ColumnFamily.STATE, bytes(1), bytes(1));
+        tx.insert(ColumnFamily.STATE, bytes(3), bytes(3));
+
+        try (Cursor cursor = tx.cursor(ColumnFamily.STATE, new KeyRange(bytes(0), bytes(9)))) {
+            tx.insert(ColumnFamily.STATE, bytes(2), bytes(2));
+
+            assertThatThrownBy(cursor::next).isInstanceOf(ConcurrentModificationException.class);
+        }
     }
 
     @Test
