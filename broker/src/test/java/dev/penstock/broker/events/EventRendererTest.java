@@ -64,7 +64,7 @@ class EventRendererTest {
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         long before = threads.getCurrentThreadAllocatedBytes();
 
-        new EventRenderer("main").render(batch, 4711);
+        new EventRenderer("main").render(batch, 0);
 
         assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(bytes * 5L / 2);
     }
