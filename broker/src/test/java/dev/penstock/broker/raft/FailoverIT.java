@@ -76,9 +76,7 @@ class FailoverIT {
         Timeouts patient = new Timeouts(8_000, 16_000, 2_000, 8_000);
         try (TestCluster cluster = new TestCluster(root)) {
             // given
-            for (String id : List.copyOf(cluster.peers.keySet())) {
-                cluster.start(id, config -> withTimeouts(config, patient));
-            }
+            cluster.startAll(patient);
             Member first = cluster.awaitLeader();
             cluster.append(CountingMachine.append(1, 1, 8));
             // when
@@ -120,18 +118,6 @@ class FailoverIT {
             assertThat(alone.machine().counts()).containsOnly(Map.entry(1L, 1), Map.entry(2L, 1));
             assertThat(cluster.halts).isEmpty();
         }
-    }
-
-    private static RaftConfig withTimeouts(RaftConfig config, Timeouts timeouts) {
-        return new RaftConfig(
-                config.clusterId(),
-                config.nodeId(),
-                config.bindHost(),
-                config.bindPort(),
-                config.peers(),
-                timeouts,
-                config.snapshots(),
-                config.proposer());
     }
 
     private static void proposeUntil(

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.penstock.broker.ports.CommandSubmitter.SubmitFailed;
 import dev.penstock.broker.ports.CommandSubmitter.SubmitResult;
 import dev.penstock.broker.ports.Refused;
+import dev.penstock.broker.raft.RaftConfig.Timeouts;
 import dev.penstock.broker.raft.TestCluster.Member;
 import dev.penstock.broker.raft.state.CountingMachine;
 import dev.penstock.storage.command.Reply;
@@ -14,6 +15,7 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.lang.reflect.Field;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.server.impl.AppendChain;
@@ -49,6 +51,26 @@ class RaftNodeIT {
                     .isInstanceOf(Refused.class)
                     .hasMessageContaining("ask another node");
             assertThat(cluster.halts).isEmpty();
+        }
+    }
+
+    @Test
+    void shouldReportACommitToFollowersBeforeTheNextHeartbeat() throws Exception {
+        try (TestCluster cluster = new TestCluster(root)) {
+            // given: a heartbeat eight seconds after the last response
+            cluster.startAll(new Timeouts(16_000, 32_000, 2_000, 8_000));
+            cluster.awaitLeader();
+            cluster.append(CountingMachine.append(1, 1, 8));
+            cluster.awaitSameState();
+            // Several: one of them may be followed by a mark, which comes every ten seconds.
+            for (long id : new long[] {2, 3, 4}) {
+                // when
+                cluster.append(CountingMachine.append(1, id, 8));
+                // then
+                await().atMost(Duration.ofSeconds(6))
+                        .until(() -> cluster.members.values().stream()
+                                .allMatch(member -> member.machine().counts().containsKey(id)));
+            }
         }
     }
 

@@ -170,6 +170,25 @@ final class TestCluster implements AutoCloseable {
         return this;
     }
 
+    /** With these time-outs; does not wait for an entry. */
+    void startAll(Timeouts timeouts) throws StartRefused {
+        for (String id : List.copyOf(peers.keySet())) {
+            start(id, config -> withTimeouts(config, timeouts));
+        }
+    }
+
+    private static RaftConfig withTimeouts(RaftConfig config, Timeouts timeouts) {
+        return new RaftConfig(
+                config.clusterId(),
+                config.nodeId(),
+                config.bindHost(),
+                config.bindPort(),
+                config.peers(),
+                timeouts,
+                config.snapshots(),
+                config.proposer());
+    }
+
     Member start(String id) throws StartRefused {
         return start(id, config -> config);
     }
