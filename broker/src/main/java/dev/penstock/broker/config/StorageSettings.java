@@ -5,7 +5,7 @@ public record StorageSettings(
         @Setting(
                 key = "block_cache",
                 doc =
-                        "Memory for blocks read from disk, a quarter of it for events. Raise it if many groups read old events.",
+                        "Memory for blocks read from disk, a quarter of it for events. Raise it for millions of leases, or if many groups read old events.",
                 fallback = "64MiB",
                 atLeast = "8MiB",
                 atMost = "64GiB")
