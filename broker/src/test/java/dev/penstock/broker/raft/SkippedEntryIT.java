@@ -33,6 +33,13 @@ class SkippedEntryIT {
         }
     }
 
+    /** Leaves the node as if it had not learnt of the commit: only a node that has failed asks what is skipped. */
+    private void forgetFailure(String node) throws Exception {
+        try (DataDirectory directory = DataDirectory.open(root.resolve(node))) {
+            new FailedEntries(directory, "c1").forgetFailure(Long.MAX_VALUE);
+        }
+    }
+
     private static List<String> endedAtAnEntry(TestCluster cluster) {
         return cluster.halts.stream()
                 .filter(halt -> halt.contains("penstock cluster skip-entry --term"))
@@ -44,18 +51,20 @@ class SkippedEntryIT {
     @Test
     void shouldGoOnBehindAnEntryThatStoppedAllNodes() throws Exception {
         try (TestCluster cluster = new TestCluster(root, SnapshotLimits.defaults(), true).startAll()) {
-            // given: each node that learns that it is committed ends at it; the last one has no majority to learn it
-            // from
+            // given: each node that learns that it is committed ends at it. That is a majority; whether the last one
+            // learns it before its leader has ended is a race.
             SourceLoad load = SourceLoad.open(cluster, "main");
             load.append(cluster, 1_000);
             var unanswered = cluster.awaitLeader().node.submitter().submit(List.of(new Command.RaiseFeatureLevel(999)));
-            List<String> ended =
-                    await().atMost(TestCluster.PATIENCE).until(() -> endedAtAnEntry(cluster), all -> all.size() == 2);
+            List<String> ended = await().atMost(TestCluster.PATIENCE)
+                    .until(() -> endedAtAnEntry(cluster), all -> all.size() >= 2)
+                    .subList(0, 2);
             String third = cluster.peers.keySet().stream()
                     .filter(id -> !ended.contains(id))
                     .findFirst()
                     .orElseThrow();
             cluster.killAll();
+            forgetFailure(third);
             cluster.halts.clear();
 
             // when: operators ask two of the three to skip it
