@@ -26,11 +26,14 @@ public record ProposerLimits(
         int calmTargetMillis,
         int deadlineMillis) {
 
-    /** Ratis' own. Once written with a larger limit, a log cannot be read with a smaller one: never lower it. */
-    public static final int ENTRY_BYTE_LIMIT = 32 << 20;
-
     /** An event of 16 MiB as rendered, and what batch, command and envelope put around it. */
     private static final int LARGEST_COMMAND_BYTES = (16 << 20) + (1 << 20);
+
+    /**
+     * Ratis' own, which keeps a buffer of this size resident, and cannot read a log with a larger entry. Every release has
+     * written commands of up to 17 MiB: never lower either limit.
+     */
+    public static final int ENTRY_BYTE_LIMIT = LARGEST_COMMAND_BYTES + (2 << 20);
 
     public static ProposerLimits defaults() {
         return new ProposerLimits(
