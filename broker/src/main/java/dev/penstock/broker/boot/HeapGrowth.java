@@ -7,7 +7,7 @@ import java.lang.management.MemoryPoolMXBean;
 import javax.management.NotificationEmitter;
 
 /**
- * Lets G1 enlarge the heap only while it marks most of the time: docs/decisions.md#the-heap-grows-with-live-data. Used by
+ * Lets G1 enlarge the heap only while it marks often: docs/decisions.md#the-heap-grows-with-live-data. Used by
  * the JVM's thread for notifications.
  */
 final class HeapGrowth {
@@ -18,6 +18,9 @@ final class HeapGrowth {
 
     /** Collections over which the share is taken; a marking and its mixed collections last for some five. */
     private static final int COLLECTIONS = 32;
+
+    /** Share of the collections. A node at full load has a tenth; near a half, marking takes a third of a core. */
+    private static final double MOST_MARKING = 0.3;
 
     private final int markingPercent;
     private double markingShare;
@@ -59,7 +62,8 @@ final class HeapGrowth {
     /** Takes the sizes after a collection; returns how much of the heap is to be free after a marking, in percent. */
     int collected(long oldBytes, long heapBytes) {
         boolean marks = oldBytes * 100 > heapBytes * markingPercent;
-        markingShare += ((marks ? 1 : 0) - markingShare) / COLLECTIONS;
-        return markingShare > 0.5 ? GROWING_PERCENT : 0;
+        // Bounded, so that growth ends soon once there is room.
+        markingShare = Math.min(0.5, markingShare + ((marks ? 1 : 0) - markingShare) / COLLECTIONS);
+        return markingShare > MOST_MARKING ? GROWING_PERCENT : 0;
     }
 }

@@ -25,6 +25,11 @@ class HeapGrowthTest {
     }
 
     @Test
+    void shouldEnlargeItWhenTwoOfFiveCollectionsMark() {
+        assertThat(cycles(200, 60, 69).skip(100)).containsOnly(40);
+    }
+
+    @Test
     void shouldStopOnceThereIsRoom() {
         assertThat(cycles(100, 80, 80)).endsWith(40);
 

@@ -161,6 +161,7 @@ class LauncherTest {
                         "-XX:G1HeapRegionSize=4m",
                         "-XX:-G1UseAdaptiveIHOP",
                         "-XX:InitiatingHeapOccupancyPercent=65",
+                        "-XX:GCTimeRatio=1",
                         "-XX:MinHeapFreeRatio=0",
                         "-XX:+ExitOnOutOfMemoryError",
                         "-Dorg.apache.ratis.thirdparty.io.netty.allocator.useCacheForAllThreads=false")
