@@ -3,6 +3,7 @@ package dev.penstock.broker.cli;
 import dev.penstock.client.ClientContext;
 import dev.penstock.client.ClientOptions;
 import dev.penstock.client.PenstockClient;
+import dev.penstock.client.PenstockException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.URI;
@@ -28,6 +29,8 @@ final class Session {
 
     /** Longer than an election, and short enough for a user who waits. */
     private static final Duration RETRY_FOR = Duration.ofSeconds(3);
+
+    private static final String LIVE = "{\"status\":\"ok\"}";
 
     /** Output formats. */
     enum Form {
@@ -118,8 +121,26 @@ final class Session {
         return target().url();
     }
 
+    /** True if {@code --url} is given, and what responds there is not a node. It does not get the key. */
+    boolean urlIsOfNoNode() {
+        if (shared.url.isEmpty()) {
+            return false;
+        }
+        try {
+            return !client(new Target(shared.url, "")).json("/health/live").equals(LIVE);
+        } catch (PenstockException e) {
+            if (Failures.exitCodeOf(e) == ExitCode.UNAVAILABLE) {
+                throw e;
+            }
+            return true;
+        }
+    }
+
     PenstockClient client() {
-        Target target = target();
+        return client(target());
+    }
+
+    private PenstockClient client(Target target) {
         try {
             return new PenstockClient(urls(target.url()), target.token(), options());
         } catch (IllegalArgumentException e) {

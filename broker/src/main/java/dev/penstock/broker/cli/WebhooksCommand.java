@@ -169,6 +169,9 @@ final class WebhooksCommand extends ParentCommand {
             footer = {"", "Example: ./penstock webhooks update orders --endpoint https://example.com/new --timeout 5s"})
     static final class Update extends OfWebhook implements Runnable {
 
+        private static final String WHICH_URL =
+                "--endpoint is the new URL of the endpoint, --url that of a node; see: penstock webhooks update --help";
+
         @Option(names = "--endpoint", paramLabel = "URL", description = "New URL of the endpoint.")
         private @Nullable String url;
 
@@ -179,11 +182,11 @@ final class WebhooksCommand extends ParentCommand {
         public void run() {
             Webhooks.Settings settings = endpoint.settings(url);
             if (settings.isNone()) {
-                throw new CommandFailed(
-                        ExitCode.USAGE,
-                        "nothing to change was given",
-                        "--endpoint is the new URL of the endpoint, --url that of a node; see: penstock webhooks update"
-                                + " --help");
+                throw new CommandFailed(ExitCode.USAGE, "nothing to change was given", WHICH_URL);
+            }
+            // An endpoint that is given as --url by mistake would get the key.
+            if (url == null && session.urlIsOfNoNode()) {
+                throw new CommandFailed(ExitCode.USAGE, "no node of Penstock responds at --url", WHICH_URL);
             }
             WebhooksCommand.show(session, session.client().webhooks().update(webhook, settings));
         }

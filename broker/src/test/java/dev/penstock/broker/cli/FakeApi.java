@@ -20,6 +20,7 @@ final class FakeApi implements AutoCloseable {
     private final HttpServer server;
     private final Map<String, String> responses = new ConcurrentHashMap<>();
     private final List<String> asked = new CopyOnWriteArrayList<>();
+    private final List<String> askedWithKey = new CopyOnWriteArrayList<>();
 
     FakeApi() {
         try {
@@ -45,12 +46,18 @@ final class FakeApi implements AutoCloseable {
         return asked;
     }
 
+    List<String> askedWithKey() {
+        return askedWithKey;
+    }
+
     private void handle(HttpExchange exchange) throws IOException {
         String request = exchange.getRequestMethod() + " " + exchange.getRequestURI();
         String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
         asked.add((request + " " + body).strip());
         String response = responses.getOrDefault(request, "404{\"code\":\"NOT_FOUND\",\"detail\":\"nothing here\"}");
-        if (!("Bearer " + TOKEN).equals(exchange.getRequestHeaders().getFirst("Authorization"))) {
+        if (("Bearer " + TOKEN).equals(exchange.getRequestHeaders().getFirst("Authorization"))) {
+            askedWithKey.add(request);
+        } else if (!request.endsWith("/health/live")) {
             response = "401{\"code\":\"UNAUTHENTICATED\",\"detail\":\"a valid key is needed\",\"request_id\":\"q7\"}";
         }
         boolean named = response.matches("(?s)[0-9]{3}.*");

@@ -3,6 +3,8 @@ package dev.penstock.broker.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class WebhooksCommandTest extends OnFakeApi {
 
@@ -35,6 +37,28 @@ class WebhooksCommandTest extends OnFakeApi {
 
         assertThat(run.exitCode()).isEqualTo(ExitCode.USAGE);
         assertThat(run.err()).contains("nothing to change was given", "--endpoint is the new URL");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"thanks", "204", "404<h1>Not found</h1>", "405{\"error\":\"POST only\"}"})
+    void shouldNotSendTheKeyToAnEndpointThatIsGivenAsTheUrlOfANode(String responseOfEndpoint) {
+        api.responses("GET /health/live", responseOfEndpoint);
+
+        CliRun run = run("webhooks", "update", "orders", "--timeout", "5s");
+
+        assertThat(api.askedWithKey()).isEmpty();
+        assertThat(run.exitCode()).isEqualTo(ExitCode.USAGE);
+        assertThat(run.err()).contains("no node of Penstock responds at --url", "--endpoint is the new URL");
+    }
+
+    @Test
+    void shouldUpdateAWebhookAtTheUrlOfANode() {
+        api.responses("GET /health/live", "{\"status\":\"ok\"}").responses("PATCH /v1/webhooks/orders", WEBHOOK);
+
+        CliRun run = run("webhooks", "update", "orders", "--timeout", "5s");
+
+        assertThat(run.exitCode()).isZero();
+        assertThat(api.askedWithKey()).containsExactly("PATCH /v1/webhooks/orders");
     }
 
     @Test
