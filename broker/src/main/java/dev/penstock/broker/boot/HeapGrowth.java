@@ -19,7 +19,7 @@ final class HeapGrowth {
     /** Collections over which the share is taken; a marking and its mixed collections last for some five. */
     private static final int COLLECTIONS = 32;
 
-    /** Share of the collections. A node at full load has a tenth; near a half, marking takes a third of a core. */
+    /** Share of the collections. A node at full load has under a tenth; near a half, marking takes a third of a core. */
     private static final double MOST_MARKING = 0.3;
 
     private final int markingPercent;
