@@ -80,10 +80,10 @@ class RaftNodeIT {
         try (TestCluster cluster = new TestCluster(root).startAll()) {
             Member leader = cluster.awaitLeader();
             long term = leader.node.leaderView().leadership().term();
-            // when
+            // when: as large as a command of any release
             SubmitResult result = leader.node
                     .submitter()
-                    .append(CountingMachine.append(1, 7, 16 * MIB + 4_000))
+                    .append(CountingMachine.append(1, 7, 17 * MIB - 100))
                     .get(60, TimeUnit.SECONDS);
             CompletableFuture<SubmitResult> larger =
                     leader.node.submitter().append(CountingMachine.append(1, 8, 18 * MIB));
