@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A stored batch with its header and index decoded; bodies are decoded when first asked for, so that reading past
- * unwanted events never decompresses one. Thread-safe: a race decodes twice, to equal values.
+ * unwanted events never decompresses one. Thread-safe.
  */
 public final class LogBatch {
 
@@ -70,8 +70,14 @@ public final class LogBatch {
 
     public EventBatch decoded() {
         EventBatch batch = decoded;
+        return batch != null ? batch : decodeOnce();
+    }
+
+    /** The readers of one round come to a new batch together. */
+    private synchronized EventBatch decodeOnce() {
+        EventBatch batch = decoded;
         if (batch == null) {
-            batch = BatchCodec.decode(stored.encoded());
+            batch = new EventBatch(header, columns, BatchCodec.bodies(stored.encoded(), columns));
             decoded = batch;
         }
         return batch;

@@ -8,8 +8,8 @@ import dev.penstock.storage.model.EventBatch;
  * compressed bodies. Nothing that only apply knows, such as the base offset, is part of it: the replicator's bytes are
  * stored unchanged. Stateless.
  *
- * <p>{@link #header} and {@link #columns} trust no length but do not check the checksum; {@link #verify} and
- * {@link #decode} do.
+ * <p>{@link #header} and {@link #columns} trust no length but do not check the checksum; {@link #verify},
+ * {@link #decode} and {@link #bodies} do.
  */
 public final class BatchCodec {
 
@@ -74,13 +74,21 @@ public final class BatchCodec {
     }
 
     public static EventBatch decode(byte[] bytes) {
-        Frame frame = frame(bytes);
+        Verified verified = verify(bytes);
+        return new EventBatch(verified.header(), verified.columns(), unpack(bytes, verified.columns()));
+    }
+
+    /** The bodies, for a reader that has the batch's {@link #columns} already. */
+    public static byte[] bodies(byte[] bytes, EventBatch.Columns columns) {
         Checksums.check("batch", bytes, CHECKSUM_AT);
-        BatchHeader header = header(bytes, frame);
-        EventBatch.Columns columns = columns(bytes, frame, header);
+        return unpack(bytes, columns);
+    }
+
+    private static byte[] unpack(byte[] bytes, EventBatch.Columns columns) {
+        Frame frame = frame(bytes);
         byte[] bodies = frame.compression().unpack(bytes, frame.indexEnd(), frame.bodyBytes(), frame.unpackedBytes());
         checkBodies(bodies, columns);
-        return new EventBatch(header, columns, bodies);
+        return bodies;
     }
 
     /** Stored checksum; with the base offset it identifies a batch in the stream's chain. */

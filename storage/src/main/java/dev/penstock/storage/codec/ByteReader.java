@@ -1,9 +1,6 @@
 package dev.penstock.storage.codec;
 
 import dev.penstock.storage.model.Coded;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -15,6 +12,9 @@ import java.util.function.Supplier;
  * bytes. Every failure is a {@link CorruptDataException} that names the part being read. Not thread-safe.
  */
 public final class ByteReader {
+
+    /** What malformed bytes become in a string. A text may have it too. */
+    private static final char REPLACEMENT = 0xfffd;
 
     private final String what;
     private final byte[] bytes;
@@ -197,17 +197,14 @@ public final class ByteReader {
 
     public String text() {
         int length = count("the length of a text", 1);
+        int from = at;
         at += length;
-        try {
-            return StandardCharsets.UTF_8
-                    .newDecoder()
-                    .onMalformedInput(CodingErrorAction.REPORT)
-                    .onUnmappableCharacter(CodingErrorAction.REPORT)
-                    .decode(ByteBuffer.wrap(bytes, at - length, length))
-                    .toString();
-        } catch (CharacterCodingException e) {
+        String text = new String(bytes, from, length, StandardCharsets.UTF_8);
+        if (text.indexOf(REPLACEMENT) >= 0
+                && !Arrays.equals(text.getBytes(StandardCharsets.UTF_8), Arrays.copyOfRange(bytes, from, at))) {
             throw failure("expected UTF-8");
         }
+        return text;
     }
 
     /** Fails unless everything was read. */

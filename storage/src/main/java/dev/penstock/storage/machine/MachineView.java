@@ -415,7 +415,9 @@ public final class MachineView implements AutoCloseable {
         if (stream == null || offset < stream.earliest() || offset >= stream.end()) {
             return Optional.empty();
         }
-        return BatchMetadata.floor(view, streamId, offset)
+        // Most readers go on where the batch before ends, and a look-up costs less than a search.
+        return BatchMetadata.get(view, streamId, offset)
+                .or(() -> BatchMetadata.floor(view, streamId, offset))
                 .filter(metadata -> offset < metadata.endOffset())
                 .map(metadata -> metadata.withBatch(view, streamId));
     }

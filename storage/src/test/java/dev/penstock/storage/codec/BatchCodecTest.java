@@ -236,6 +236,9 @@ class BatchCodecTest {
         for (int bit = 0; bit < encoded.length * 8; bit++) {
             byte[] flipped = encoded.clone();
             flipped[bit / 8] ^= (byte) (1 << (bit % 8));
+            assertThatThrownBy(() -> BatchCodec.bodies(flipped, BatchCodec.columns(encoded)))
+                    .as("bit " + bit + ", seed " + seed)
+                    .isInstanceOf(StoredFormatException.class);
             assertThatThrownBy(() -> BatchCodec.verify(flipped))
                     .as("bit " + bit + ", seed " + seed)
                     .isInstanceOf(StoredFormatException.class);
