@@ -7,12 +7,14 @@ import java.util.Optional;
  * One delivered message.
  *
  * @param receipt opaque text naming its lease
+ * @param lease what the receipt names
  * @param firstDeliveredWallMillis wall clock, milliseconds since 1970 UTC
  * @param filterError why the group's filter failed on the event, which is delivered therefore; usually empty
  * @param deadLetterOrigin origin of a dead letter that came from another group; usually empty
  */
 public record DeliveredMessage(
         String receipt,
+        ReceiptHandles.Opened lease,
         int deliveryCount,
         long firstDeliveredWallMillis,
         RenderedEvent event,
@@ -24,18 +26,4 @@ public record DeliveredMessage(
      * @param deliveries all before it came to this group
      */
     public record DeadLetterOrigin(String group, int deliveries) {}
-
-    public DeliveredMessage(
-            String receipt,
-            int deliveryCount,
-            long firstDeliveredWallMillis,
-            RenderedEvent event,
-            Optional<String> filterError) {
-        this(receipt, deliveryCount, firstDeliveredWallMillis, event, filterError, Optional.empty());
-    }
-
-    /** A delivery of an event that matches the filter. */
-    public DeliveredMessage(String receipt, int deliveryCount, long firstDeliveredWallMillis, RenderedEvent event) {
-        this(receipt, deliveryCount, firstDeliveredWallMillis, event, Optional.empty());
-    }
 }

@@ -89,13 +89,15 @@ final class GrantResponder {
                 if (events.get(i).isEmpty()) {
                     continue;
                 }
-                LeaseRef lease = leaseAt(granted, i);
+                ReceiptHandles.Opened lease =
+                        new ReceiptHandles.Opened(group.id(), group.generation(), leaseAt(granted, i));
                 MessageReader.Evaluated evaluated = events.get(i).get();
                 if (evaluated.filterError().isPresent() && granted.deliveries()[i] == 1) {
                     failures.count(group.id());
                 }
                 deliveries.add(new DeliveredMessage(
-                        receiptHandles.seal(group.id(), group.generation(), lease),
+                        receiptHandles.seal(group.id(), group.generation(), lease.lease()),
+                        lease,
                         granted.deliveries()[i],
                         granted.firstDeliveredWallMillis()[i],
                         evaluated.event(),

@@ -28,7 +28,6 @@ public final class MessageDelivery implements AutoCloseable {
     private static final int MAX_HELD_RECEIPTS = 100;
 
     private final CommandSubmitter submitter;
-    private final ReceiptHandles receiptHandles;
     private final Clock wallClock;
     private final FilterFailures filterFailures = new FilterFailures();
     private final Function<CommandSubmitter, Acknowledgements> acknowledgementsBy;
@@ -50,7 +49,6 @@ public final class MessageDelivery implements AutoCloseable {
             int maxInFlightPerGroup,
             LongSupplier nanoTime) {
         this.submitter = submitter;
-        this.receiptHandles = receiptHandles;
         this.wallClock = wallClock;
         GroupCommandExecutor commands = new GroupCommandExecutor(submitter, leader, state);
         this.acknowledgementsBy = log -> new Acknowledgements(
@@ -120,9 +118,8 @@ public final class MessageDelivery implements AutoCloseable {
         if (received.deliveries().isEmpty() || deadlineMillis == ReceiveResult.KEPT) {
             return () -> {};
         }
-        PackedLeases leases = new PackedLeases(received.deliveries().stream()
-                .map(delivery -> receiptHandles.own(delivery.receipt()))
-                .toList());
+        PackedLeases leases = new PackedLeases(
+                received.deliveries().stream().map(DeliveredMessage::lease).toList());
         return () -> responder.release(
                 new Command.Release(leases.groupId(), leases.generation(), leases.leases()), deadlineMillis);
     }

@@ -99,11 +99,6 @@ public final class ReceiptHandles {
         return Optional.of(content(bytes));
     }
 
-    /** Opens a receipt that this process has sealed itself: not for receipts from outside. */
-    Opened own(String receipt) {
-        return content(Base64.getUrlDecoder().decode(receipt));
-    }
-
     private static Opened content(byte[] bytes) {
         ByteBuffer in = ByteBuffer.wrap(bytes, 1, CONTENT_BYTES - 1);
         int groupId = in.getInt();

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.penstock.broker.deliver.DeliveredMessage;
+import dev.penstock.broker.deliver.ReceiptHandles;
 import dev.penstock.broker.events.RenderedEvent;
 import dev.penstock.storage.model.Action;
+import dev.penstock.storage.model.LeaseRef;
 import dev.penstock.storage.model.Lsn;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -43,7 +45,17 @@ class SequinMessageTest {
     private static String message(RenderedEvent event) {
         List<byte[]> body = new ArrayList<>();
         new SequinMessage(stream -> Optional.of("db.internal"))
-                .addTo(body, "orders", new DeliveredMessage("r", 1, 1, event));
+                .addTo(
+                        body,
+                        "orders",
+                        new DeliveredMessage(
+                                "r",
+                                new ReceiptHandles.Opened(1, 1, new LeaseRef(event.offset(), 1, 0)),
+                                1,
+                                1,
+                                event,
+                                Optional.empty(),
+                                Optional.empty()));
         StringBuilder text = new StringBuilder();
         body.forEach(part -> text.append(new String(part, StandardCharsets.UTF_8)));
         return text.toString();
