@@ -10,7 +10,6 @@ import io.netty.handler.codec.http.HttpVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.regex.Pattern;
 
 /** Rules for a head beyond those of Netty's decoder: one Host, one way to give the length of the body. Stateless. */
@@ -27,9 +26,10 @@ final class HeadRules {
     /** The head as sent, also of a request that cannot be decoded: as far as Netty came. Nothing is checked. */
     static RequestHead read(HttpRequest request) {
         List<Headers.Header> fields = new ArrayList<>(request.headers().size());
-        for (Map.Entry<String, String> field : request.headers().entries()) {
-            fields.add(new Headers.Header(field.getKey(), field.getValue()));
-        }
+        request.headers()
+                .iteratorCharSequence()
+                .forEachRemaining(field -> fields.add(new Headers.Header(
+                        field.getKey().toString(), field.getValue().toString())));
         return new RequestHead(
                 request.method().name(),
                 request.uri(),

@@ -218,7 +218,9 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         if (phase != Phase.ANSWER) {
             return;
         }
-        context.channel().config().setAutoRead(true);
+        if (!context.channel().config().isAutoRead()) {
+            context.channel().config().setAutoRead(true);
+        }
         if (goOn) {
             enter(Phase.RECEIVE);
             decoder.next(context.pipeline());

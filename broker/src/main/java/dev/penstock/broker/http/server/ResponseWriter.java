@@ -5,9 +5,7 @@ import dev.penstock.broker.http.HttpCounters;
 import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.peer.Ignored;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.handler.codec.DateFormatter;
 import io.netty.handler.codec.http.DefaultHttpContent;
 import io.netty.handler.codec.http.DefaultHttpResponse;
 import io.netty.handler.codec.http.DefaultLastHttpContent;
@@ -17,8 +15,9 @@ import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.util.AsciiString;
 import java.time.Duration;
-import java.util.Date;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -32,12 +31,15 @@ final class ResponseWriter {
     /** Large enough to fill a socket buffer, small enough that a piece comes from the allocator's caches. */
     private static final int PIECE_BYTES = 64 * 1024;
 
+    private static final AsciiString DATE = AsciiString.cached("Date");
+    private static final AsciiString CONTENT_LENGTH = AsciiString.cached("Content-Length");
+
     private final ChannelHandlerContext context;
     private final Response response;
     /** The response to HEAD has no body and no feed. */
     private final Optional<Response.Feed> feed;
 
-    private ByteBuf rest;
+    private BodyPieces rest;
     private final HttpCounters counters;
     private final Runnable written;
     private final boolean tls;
@@ -59,9 +61,7 @@ final class ResponseWriter {
             Runnable written) {
         this.context = context;
         this.response = response;
-        this.rest = bodyless
-                ? Unpooled.EMPTY_BUFFER
-                : Unpooled.wrappedBuffer(response.body().toArray(byte[][]::new));
+        this.rest = new BodyPieces(bodyless ? List.of() : response.body());
         this.feed = bodyless ? Optional.empty() : response.feed();
         this.counters = counters;
         this.written = written;
@@ -93,7 +93,6 @@ final class ResponseWriter {
     }
 
     /** Throws {@link IllegalArgumentException} if a header field cannot be sent; nothing is written then. */
-    @SuppressWarnings("JavaUtilDate") // it is what the formatter takes
     void start(boolean keepAlive, boolean http11) {
         HttpResponse head =
                 new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(response.status()));
@@ -101,11 +100,11 @@ final class ResponseWriter {
         for (Headers.Header field : response.headers()) {
             fields.add(field.name(), field.value());
         }
-        fields.set("Date", DateFormatter.format(new Date()));
+        fields.set(DATE, DateField.of(Instant.now()));
         if (response.status() >= 200
                 && response.status() != 204
                 && response.feed().isEmpty()) {
-            fields.set("Content-Length", response.bodyBytes());
+            fields.set(CONTENT_LENGTH, response.bodyBytes());
         }
         if (response.status() >= 200 && !keepAlive) {
             fields.set("Connection", "close");
@@ -119,8 +118,8 @@ final class ResponseWriter {
     /** Goes on writing while the client takes it. */
     void pump() {
         while (!lastIssued && !awaitsFeed && context.channel().isWritable()) {
-            ByteBuf piece = rest.readRetainedSlice(Math.min(PIECE_BYTES, rest.readableBytes()));
-            if (rest.isReadable()) {
+            ByteBuf piece = rest.take(context.alloc(), PIECE_BYTES);
+            if (rest.remaining() > 0) {
                 Ignored.outcome(context.write(new DefaultHttpContent(piece)));
                 if (tls) {
                     // Until it is flushed TLS keeps it to itself, and the connection would look writable for ever.
@@ -164,8 +163,8 @@ final class ResponseWriter {
             Ignored.outcome(context.close());
             return;
         }
-        rest = Unpooled.wrappedBuffer(fed.toArray(byte[][]::new));
-        count(rest.readableBytes());
+        rest = new BodyPieces(fed);
+        count(rest.remaining());
         pump();
     }
 }
