@@ -106,12 +106,14 @@ final class PgConnections {
         Properties properties = properties(settings);
         connectWithin(properties, EMIT_CONNECT_SECONDS, settings);
         PGProperty.SOCKET_TIMEOUT.set(properties, EMIT_SOCKET_SECONDS);
-        PGProperty.PREPARE_THRESHOLD.set(properties, 0);
+        PGProperty.PREPARE_THRESHOLD.set(properties, 1);
         return open(
                 settings,
                 properties,
                 "connecting",
                 "SET statement_timeout='3s'; SET idle_session_timeout=0; SET search_path='';"
+                        // A plan for the values at hand would copy all messages.
+                        + " SET plan_cache_mode=force_generic_plan;"
                         // A message reported as sent must survive a crash of the server.
                         + " SELECT set_config('synchronous_commit', 'on', false)"
                         + " WHERE current_setting('synchronous_commit') = 'off'");
