@@ -4,6 +4,7 @@ import com.sun.management.HotSpotDiagnosticMXBean;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
+import java.util.List;
 import javax.management.NotificationEmitter;
 
 /**
@@ -24,6 +25,7 @@ final class HeapGrowth {
 
     private final int markingPercent;
     private double markingShare;
+    private long markingPauses;
 
     /** @param markingPercent part of the heap that old regions have when G1 begins to mark */
     HeapGrowth(int markingPercent) {
@@ -47,23 +49,40 @@ final class HeapGrowth {
     }
 
     private void watch(HotSpotDiagnosticMXBean jvm, MemoryPoolMXBean old) {
+        // Since Java 20.
+        List<GarbageCollectorMXBean> marking = collectors("G1 Concurrent GC");
         Runnable adjust = () -> {
+            long pauses = marking.stream()
+                    .mapToLong(GarbageCollectorMXBean::getCollectionCount)
+                    .sum();
             int percent =
-                    collected(old.getUsage().getUsed(), Runtime.getRuntime().totalMemory());
+                    collected(old.getUsage().getUsed(), Runtime.getRuntime().totalMemory(), pauses);
             jvm.setVMOption(FREE_PERCENT, Integer.toString(Math.min(percent, option(jvm, "MaxHeapFreeRatio"))));
         };
-        for (GarbageCollectorMXBean collector : ManagementFactory.getGarbageCollectorMXBeans()) {
-            if (collector.getName().equals("G1 Young Generation") && collector instanceof NotificationEmitter events) {
+        for (GarbageCollectorMXBean collector : collectors("G1 Young Generation")) {
+            if (collector instanceof NotificationEmitter events) {
                 events.addNotificationListener((event, unused) -> adjust.run(), null, null);
             }
         }
     }
 
-    /** Takes the sizes after a collection; returns how much of the heap is to be free after a marking, in percent. */
-    int collected(long oldBytes, long heapBytes) {
-        boolean marks = oldBytes * 100 > heapBytes * markingPercent;
+    private static List<GarbageCollectorMXBean> collectors(String name) {
+        return ManagementFactory.getGarbageCollectorMXBeans().stream()
+                .filter(collector -> collector.getName().equals(name))
+                .toList();
+    }
+
+    /**
+     * Takes the sizes after a collection; returns how much of the heap is to be free after a marking, in percent.
+     *
+     * @param pauses of all markings so far, two each. G1 counts whole regions, and so can mark without end while the bytes
+     *     are below the threshold
+     */
+    int collected(long oldBytes, long heapBytes, long pauses) {
+        long marks = Math.max(oldBytes * 100 > heapBytes * markingPercent ? 1 : 0, pauses - markingPauses);
+        markingPauses = pauses;
         // Bounded, so that growth ends soon once there is room.
-        markingShare = Math.min(0.5, markingShare + ((marks ? 1 : 0) - markingShare) / COLLECTIONS);
+        markingShare = Math.min(0.5, markingShare + (marks - markingShare) / COLLECTIONS);
         return markingShare > MOST_MARKING ? GROWING_PERCENT : 0;
     }
 }

@@ -11,7 +11,7 @@ class HeapGrowthTest {
 
     /** The free percent after each collection, of old regions that fill a heap of 100 by one and then fall back. */
     private IntStream cycles(int collections, int live, int highest) {
-        return IntStream.range(0, collections).map(i -> growth.collected(live + i % (highest - live + 1), 100));
+        return IntStream.range(0, collections).map(i -> growth.collected(live + i % (highest - live + 1), 100, 0));
     }
 
     @Test
@@ -27,6 +27,21 @@ class HeapGrowthTest {
     @Test
     void shouldEnlargeItWhenTwoOfFiveCollectionsMark() {
         assertThat(cycles(200, 60, 69).skip(100)).containsOnly(40);
+    }
+
+    /** The same below the threshold, with a marking after each so many collections. */
+    private IntStream markings(int collections, int every) {
+        return IntStream.range(0, collections).map(i -> growth.collected(62, 100, i / every * 2L));
+    }
+
+    @Test
+    void shouldEnlargeItWhenOnlyWholeRegionsExceedTheThreshold() {
+        assertThat(markings(100, 2).skip(15)).containsOnly(40);
+    }
+
+    @Test
+    void shouldKeepItWhileMarkingsAreRare() {
+        assertThat(markings(1_000, 10)).containsOnly(0);
     }
 
     @Test
