@@ -14,7 +14,7 @@ public record StorageSettings(
         @Setting(
                 key = "write_buffers",
                 doc = "Memory for events that are not in table files yet. Limits what a restart replays.",
-                fallback = "64MiB",
+                fallback = "40MiB",
                 atLeast = "8MiB",
                 atMost = "4GiB")
         long writeBufferBytes,

@@ -86,7 +86,7 @@ class SettingsDefaultsTest {
     @Test
     void shouldDefaultStorage() {
         assertThat(config.storage())
-                .isEqualTo(new StorageSettings(64 << 20, 64 << 20, 256 << 20, 300_000, 1 << 30, 1 << 30));
+                .isEqualTo(new StorageSettings(64 << 20, 40 << 20, 256 << 20, 300_000, 1 << 30, 1 << 30));
     }
 
     @Test

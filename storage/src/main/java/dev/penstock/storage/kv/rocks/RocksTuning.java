@@ -23,7 +23,7 @@ public record RocksTuning(
 
     /** For a node below 1 GiB in all, on two cores. */
     public static RocksTuning defaults() {
-        return new RocksTuning(64 * MIB, 32 * MIB, 32 * MIB, 2, 128 * MIB, 2);
+        return new RocksTuning(64 * MIB, 20 * MIB, 20 * MIB, 2, 80 * MIB, 2);
     }
 
     /** For tests and tools that open many stores: a few MiB each. */

@@ -18,7 +18,7 @@ final class SmallFiles {
     /** Limit per merge: the thousands of files of an earlier version must not need as many descriptors. */
     private static final int MOST = 100;
 
-    /** Size above which files are not merged any more: half of a full memtable's file. */
+    /** Size above which files are not merged any more: a little less than a full memtable's file. */
     static final long LARGE_BYTES = 16 << 20;
 
     static final long MAX_BYTES = 128 << 20;
