@@ -81,7 +81,7 @@ public final class EventRenderer {
         out.ensure(columns.bodyLength(i) + ENVELOPE_BYTES);
         Json json = new Json(events.bodies(), columns.bodyStart(i));
         out.raw(ID).raw(EventId.ulid(EventId.of(commitMicros, position.epoch(), event.offset())));
-        out.raw(OFFSET).raw(utf8(Offsets.format(event.offset())));
+        out.raw(OFFSET).raw(Offsets.ascii(event.offset()));
         json.fragment(Objects.requireNonNull(ACTIONS.get(columns.action(i))), NULL);
         json.fragment(CHANGES, EMPTY_OBJECT);
         json.fragment(UNCHANGED, EMPTY_ARRAY);

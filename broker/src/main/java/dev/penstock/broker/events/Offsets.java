@@ -1,15 +1,27 @@
 package dev.penstock.broker.events;
 
+import java.nio.charset.StandardCharsets;
+
 /** The outside form of an offset: 16-digit zero-padded decimal; unpadded input is accepted. */
 public final class Offsets {
 
     private static final int DIGITS = 16;
+    private static final byte[] ZEROS = "0".repeat(DIGITS).getBytes(StandardCharsets.US_ASCII);
 
     private Offsets() {}
 
     public static String format(long offset) {
-        String digits = Long.toString(offset);
-        return digits.length() >= DIGITS ? digits : "0".repeat(DIGITS - digits.length()) + digits;
+        return new String(ascii(offset), StandardCharsets.US_ASCII);
+    }
+
+    static byte[] ascii(long offset) {
+        byte[] digits = Long.toString(offset).getBytes(StandardCharsets.US_ASCII);
+        if (digits.length >= DIGITS) {
+            return digits;
+        }
+        byte[] padded = ZEROS.clone();
+        System.arraycopy(digits, 0, padded, DIGITS - digits.length, digits.length);
+        return padded;
     }
 
     /** Throws {@link IllegalArgumentException} naming the text when it is not an offset. */

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.SerializableString;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
@@ -77,6 +78,13 @@ public final class Json {
         byte[] all() {
             return count == buf.length ? buf : toByteArray();
         }
+    }
+
+    /** Writes a member whose text is ASCII without anything to escape, such as an id that this node made. */
+    public static void writePlain(JsonGenerator out, SerializableString name, String ascii) throws IOException {
+        byte[] bytes = ascii.getBytes(StandardCharsets.ISO_8859_1);
+        out.writeFieldName(name);
+        out.writeRawUTF8String(bytes, 0, bytes.length);
     }
 
     /** The text as a JSON string. */

@@ -135,18 +135,20 @@ public final class AttributeRules {
 
     /** Whether XML 1.0 can carry the text: no control characters but white space, no unpaired surrogates, no U+FFFE and U+FFFF. */
     public static boolean areValidCharacters(String text) {
-        for (int i = 0; i < text.length(); i++) {
+        int length = text.length();
+        for (int i = 0; i < length; i++) {
             char c = text.charAt(i);
-            if (c >= 0x20 && c < Character.MIN_SURROGATE) {
-                continue;
-            }
-            int codePoint = text.codePointAt(i);
-            if (!isValidCharacter(codePoint)) {
+            if ((c < 0x20 || c >= Character.MIN_SURROGATE)
+                    && !endsPair(text, i)
+                    && !isValidCharacter(text.codePointAt(i))) {
                 return false;
             }
-            i += Character.charCount(codePoint) - 1;
         }
         return true;
+    }
+
+    private static boolean endsPair(String text, int i) {
+        return i > 0 && Character.isSurrogatePair(text.charAt(i - 1), text.charAt(i));
     }
 
     public static boolean isValidCharacter(int c) {

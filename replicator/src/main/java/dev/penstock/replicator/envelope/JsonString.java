@@ -1,7 +1,6 @@
 package dev.penstock.replicator.envelope;
 
 import dev.penstock.replicator.render.Utf8;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
@@ -12,6 +11,9 @@ import java.util.Arrays;
  * @param utf8Bytes size of its text; every escape is longer than its character
  */
 public record JsonString(byte[] buffer, int from, int to, int utf8Bytes) {
+
+    /** Length of an escape with four digits. */
+    private static final int UNICODE_ESCAPE = 6;
 
     private boolean isEscaped() {
         return utf8Bytes != to - from;
@@ -37,31 +39,37 @@ public record JsonString(byte[] buffer, int from, int to, int utf8Bytes) {
         if (!isEscaped()) {
             return Arrays.copyOfRange(buffer, from, to);
         }
-        ByteBuffer text = ByteBuffer.allocate(utf8Bytes);
+        byte[] text = new byte[utf8Bytes];
         int at = from;
+        int length = 0;
         // The rest has no escape if it is as long as what the text lacks.
-        while (to - at > text.remaining()) {
+        while (to - at > utf8Bytes - length) {
             int escape = Utf8.endOfPlainAscii(buffer, at, to);
             while (buffer[escape] != '\\') {
                 escape = Utf8.endOfPlainAscii(buffer, escape + 1, to);
             }
-            text.put(buffer, at, escape - at);
-            at = putEscaped(escape, text);
+            System.arraycopy(buffer, at, text, length, escape - at);
+            length += escape - at;
+            if (buffer[escape + 1] == 'u') {
+                int codePoint = codePointAt(escape);
+                byte[] character = Character.toString(codePoint).getBytes(StandardCharsets.UTF_8);
+                System.arraycopy(character, 0, text, length, character.length);
+                length += character.length;
+                at = escape + UNICODE_ESCAPE * Character.charCount(codePoint);
+            } else {
+                text[length++] = (byte) unescaped((char) buffer[escape + 1]);
+                at = escape + 2;
+            }
         }
-        return text.put(buffer, at, to - at).array();
+        System.arraycopy(buffer, at, text, length, to - at);
+        return text;
     }
 
-    /** Puts the character of one escape, and returns the place behind it. */
-    private int putEscaped(int at, ByteBuffer text) {
-        if (buffer[at + 1] != 'u') {
-            text.put((byte) unescaped((char) buffer[at + 1]));
-            return at + 2;
-        }
-        char first = (char) hex(buffer, at + 2);
-        boolean isPair = Character.isHighSurrogate(first);
-        int codePoint = isPair ? Character.toCodePoint(first, (char) hex(buffer, at + 8)) : first;
-        text.put(Character.toString(codePoint).getBytes(StandardCharsets.UTF_8));
-        return at + (isPair ? 12 : 6);
+    private int codePointAt(int escape) {
+        char first = (char) hex(buffer, escape + 2);
+        return Character.isHighSurrogate(first)
+                ? Character.toCodePoint(first, (char) hex(buffer, escape + UNICODE_ESCAPE + 2))
+                : first;
     }
 
     public String text() {

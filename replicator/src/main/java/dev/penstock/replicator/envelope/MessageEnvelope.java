@@ -2,7 +2,6 @@ package dev.penstock.replicator.envelope;
 
 import dev.penstock.replicator.render.Utf8;
 import dev.penstock.storage.model.SendOptions;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -92,7 +91,8 @@ public record MessageEnvelope(
         for (int i = 0; i < text.length() && valid; i++) {
             char c = text.charAt(i);
             boolean dash = i == 8 || i == 13 || i == 18 || i == 23;
-            valid = dash ? c == '-' : HexFormat.isHexDigit(c);
+            // A look-up in a table: a processor cannot predict comparisons of random digits.
+            valid = dash ? c == '-' : (c < 0x80 && Character.digit(c, 16) >= 0);
         }
         return valid;
     }

@@ -5,10 +5,9 @@ import java.util.Optional;
 /**
  * A logical message, read back from its event.
  *
- * @param content UTF-8
  * @param encoding of content that is not text
  */
-public record RenderedMessage(String prefix, byte[] content, Optional<String> encoding) {
+public record RenderedMessage(String prefix, JsonString content, Optional<String> encoding) {
 
     /** @param event JSON that this program has rendered; nothing behind its record is read */
     public static RenderedMessage of(byte[] event) {
@@ -28,14 +27,14 @@ public record RenderedMessage(String prefix, byte[] content, Optional<String> en
 
     private static RenderedMessage ofRecord(JsonScanner json) throws MalformedEnvelopeException {
         String prefix = "";
-        byte[] content = {};
+        JsonString content = new JsonString(new byte[0], 0, 0, 0);
         Optional<String> encoding = Optional.empty();
         for (boolean more = json.begin('{', '}'); more; more = json.next('}')) {
             JsonString name = json.name();
             if (name.is("prefix")) {
                 prefix = json.string().text();
             } else if (name.is("content")) {
-                content = json.string().utf8();
+                content = json.string();
             } else if (name.is("encoding")) {
                 encoding = Optional.of(json.string().text());
             } else {

@@ -8,7 +8,7 @@ import java.nio.ByteOrder;
 public final class Utf8 {
 
     private static final VarHandle EIGHT_BYTES =
-            MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.nativeOrder());
+            MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
     private static final long NOT_ASCII = 0x8080808080808080L;
     private static final long EACH_BYTE = 0x0101010101010101L;
@@ -47,8 +47,10 @@ public final class Utf8 {
             long controls = eight - EACH_BYTE * 0x20;
             long quotes = (eight ^ (EACH_BYTE * '"')) - EACH_BYTE;
             long backslashes = (eight ^ (EACH_BYTE * '\\')) - EACH_BYTE;
-            if (((eight | controls | quotes | backslashes) & NOT_ASCII) != 0) {
-                break;
+            long found = (eight | controls | quotes | backslashes) & NOT_ASCII;
+            if (found != 0) {
+                // A borrow marks further bytes, but only behind a true find.
+                return at + Long.numberOfTrailingZeros(found) / Byte.SIZE;
             }
         }
         while (at < to && bytes[at] >= 0x20 && bytes[at] != '"' && bytes[at] != '\\') {

@@ -2,6 +2,7 @@ package dev.penstock.storage.codec;
 
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
 
 public final class Digests {
 
@@ -19,6 +20,10 @@ public final class Digests {
     /** MD5, which the SQS protocol prescribes; it protects nothing. */
     public static MessageDigest md5() {
         return copy(MD5);
+    }
+
+    public static String md5Hex(byte[] bytes) {
+        return HexFormat.of().formatHex(md5().digest(bytes));
     }
 
     /** A digest that has hashed what this one has. */

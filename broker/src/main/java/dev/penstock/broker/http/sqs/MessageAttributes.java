@@ -52,6 +52,9 @@ public final class MessageAttributes {
     /** Selects attributes by {@code All}, {@code *}, {@code .*}, {@code prefix.*} or a name. */
     public static SortedMap<String, MessageAttribute> selected(
             SortedMap<String, MessageAttribute> all, List<String> names) {
+        if (all.isEmpty()) {
+            return all;
+        }
         TreeMap<String, MessageAttribute> selected = new TreeMap<>(all);
         selected.keySet().removeIf(name -> !isAskedFor(name, names));
         return selected;

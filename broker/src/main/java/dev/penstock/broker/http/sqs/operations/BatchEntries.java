@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The entries of a batch. What is wrong with the batch as a whole is refused before any entry is carried out. Stateless. */
@@ -20,16 +21,15 @@ final class BatchEntries {
 
     record Entry(String id, String handle, OptionalInt visibilitySeconds) {}
 
-    /** @param place such as {@code DeleteMessageBatchRequestEntry.1.}: as AWS names it, also where the request is JSON */
-    record Structure(String id, String place, SqsInput members) {}
+    record Structure(String id, SqsInput members) {}
 
     /** @param kind of the entries, as AWS' messages name it */
     static List<Entry> of(SqsInput input, String kind) {
         List<Entry> entries = new ArrayList<>();
         for (Structure structure : structures(input, kind)) {
             SqsInput members = structure.members();
-            String handle = members.text("ReceiptHandle")
-                    .orElseThrow(() -> SqsFailure.missing(structure.place() + "ReceiptHandle"));
+            String handle =
+                    members.text("ReceiptHandle").orElseThrow(() -> missing(kind, entries.size(), "ReceiptHandle"));
             entries.add(new Entry(structure.id(), handle, members.integer("VisibilityTimeout")));
         }
         return entries;
@@ -48,10 +48,10 @@ final class BatchEntries {
         }
         List<Structure> structures = new ArrayList<>();
         Set<String> ids = new HashSet<>();
-        for (int i = 0; i < all.size(); i++) {
-            String place = kind + "." + (i + 1) + ".";
-            String id = all.get(i).text("Id").orElseThrow(() -> SqsFailure.missing(place + "Id"));
-            if (!ID.matcher(id).matches()) {
+        Matcher validId = ID.matcher("");
+        for (SqsInput members : all) {
+            String id = members.text("Id").orElseThrow(() -> missing(kind, structures.size(), "Id"));
+            if (!validId.reset(id).matches()) {
                 throw new SqsFailure(
                         SqsError.INVALID_ENTRY_ID,
                         "A batch entry id can only contain alphanumeric characters, hyphens and underscores."
@@ -60,8 +60,13 @@ final class BatchEntries {
             if (!ids.add(id)) {
                 throw new SqsFailure(SqsError.IDS_NOT_DISTINCT, "Id " + id + " repeated.");
             }
-            structures.add(new Structure(id, place, all.get(i)));
+            structures.add(new Structure(id, members));
         }
         return structures;
+    }
+
+    /** Names the member as AWS does, also where the request is JSON: {@code DeleteMessageBatchRequestEntry.1.Id}. */
+    private static SqsFailure missing(String kind, int index, String member) {
+        return SqsFailure.missing(kind + "." + (index + 1) + "." + member);
     }
 }

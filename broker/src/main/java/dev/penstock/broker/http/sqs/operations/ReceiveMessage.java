@@ -1,11 +1,13 @@
 package dev.penstock.broker.http.sqs.operations;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.io.SerializedString;
 import dev.penstock.broker.deliver.DeliveredMessage;
 import dev.penstock.broker.deliver.ReceiveRequest;
 import dev.penstock.broker.deliver.ReceiveResult;
 import dev.penstock.broker.events.ResponseMemory;
 import dev.penstock.broker.groups.GroupService;
+import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.groups.ReceiveResponses;
 import dev.penstock.broker.http.route.Exchange;
@@ -15,11 +17,11 @@ import dev.penstock.broker.http.sqs.SqsFailure;
 import dev.penstock.broker.http.sqs.SqsInput;
 import dev.penstock.broker.http.sqs.SqsResponses;
 import dev.penstock.broker.http.sqs.attributes.RequestedAttributes;
+import dev.penstock.replicator.envelope.JsonString;
 import dev.penstock.replicator.envelope.MessageAttribute;
 import dev.penstock.storage.codec.Digests;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,6 +37,11 @@ final class ReceiveMessage implements RouteHandler {
     static final String VISIBILITY_RANGE = "Must be between 0 and 43200, if provided.";
     private static final long WAY_BACK_MILLIS = 500;
     private static final Pattern ATTEMPT = Pattern.compile("[\\x21-\\x7e]{1,128}");
+
+    private static final SerializedString MESSAGE_ID = new SerializedString("MessageId");
+    private static final SerializedString RECEIPT_HANDLE = new SerializedString("ReceiptHandle");
+    private static final SerializedString MD5_OF_BODY = new SerializedString("MD5OfBody");
+    private static final SerializedString BODY = new SerializedString("Body");
 
     private final Queues queues;
     private final GroupService groups;
@@ -152,11 +159,16 @@ final class ReceiveMessage implements RouteHandler {
                 ReceivedMessage.of(delivery, queue, !parameters.attributeNames().isEmpty());
         byte[] body = message.body();
         out.writeStartObject();
-        out.writeStringField("MessageId", message.id());
-        out.writeStringField("ReceiptHandle", delivery.receipt());
-        out.writeStringField("MD5OfBody", HexFormat.of().formatHex(Digests.md5().digest(body)));
-        out.writeFieldName("Body");
-        out.writeUTF8String(body, 0, body.length);
+        Json.writePlain(out, MESSAGE_ID, message.id());
+        Json.writePlain(out, RECEIPT_HANDLE, delivery.receipt());
+        Json.writePlain(out, MD5_OF_BODY, Digests.md5Hex(body));
+        out.writeFieldName(BODY);
+        if (message.quotedBody().isPresent()) {
+            JsonString quoted = message.quotedBody().get();
+            out.writeRawUTF8String(quoted.buffer(), quoted.from(), quoted.to() - quoted.from());
+        } else {
+            out.writeUTF8String(body, 0, body.length);
+        }
         Map<String, String> system =
                 SystemAttributes.selected(delivery, message, queues, queue.fifo(), parameters.systemNames());
         if (!system.isEmpty()) {

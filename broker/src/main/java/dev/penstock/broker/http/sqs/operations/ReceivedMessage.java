@@ -3,6 +3,7 @@ package dev.penstock.broker.http.sqs.operations;
 import dev.penstock.broker.deliver.DeliveredMessage;
 import dev.penstock.broker.events.RenderedEvent;
 import dev.penstock.broker.http.sqs.MessageAttributes;
+import dev.penstock.replicator.envelope.JsonString;
 import dev.penstock.replicator.envelope.MalformedEnvelopeException;
 import dev.penstock.replicator.envelope.MessageAttribute;
 import dev.penstock.replicator.envelope.MessageEnvelope;
@@ -19,12 +20,14 @@ import java.util.TreeMap;
  * delivered for ever.
  *
  * @param body UTF-8
+ * @param quotedBody the same in JSON, where the log has it so
  * @param groupId empty where the queue is not ordered and the sender named none
  * @param dedupId empty where the queue is not ordered
  */
 record ReceivedMessage(
         String id,
         byte[] body,
+        Optional<JsonString> quotedBody,
         SortedMap<String, MessageAttribute> attributes,
         Optional<String> groupId,
         Optional<String> dedupId,
@@ -53,6 +56,7 @@ record ReceivedMessage(
         return new ReceivedMessage(
                 event.id().toString(),
                 event.json(),
+                Optional.empty(),
                 withAttributes ? MessageAttributes.ofEvent(delivery) : new TreeMap<>(),
                 fifo ? Optional.of(MessageGroupId.of(event, queue.group().keyColumns())) : Optional.empty(),
                 fifo ? Optional.of(event.id().toString()) : Optional.empty(),
@@ -61,7 +65,7 @@ record ReceivedMessage(
 
     private static ReceivedMessage ofMessage(RenderedEvent event, boolean fifo) {
         RenderedMessage message = RenderedMessage.of(event.json());
-        byte[] content = message.content();
+        JsonString content = message.content();
         TreeMap<String, MessageAttribute> marks = new TreeMap<>();
         message.encoding().ifPresent(encoding -> marks.put(ENCODING, MessageAttribute.ofText(encoding)));
         if (!QueueConfig.isEnvelopePrefix(message.prefix())) {
@@ -72,7 +76,8 @@ record ReceivedMessage(
             return raw(event, content, marks, fifo);
         }
         try {
-            return opened(event, MessageEnvelope.parse(content, 0, content.length), fifo);
+            byte[] envelope = content.utf8();
+            return opened(event, MessageEnvelope.parse(envelope, 0, envelope.length), fifo);
         } catch (MalformedEnvelopeException malformed) {
             marks.put(MALFORMED, MessageAttribute.ofText(malformed.reason()));
             return raw(event, content, marks, fifo);
@@ -80,11 +85,12 @@ record ReceivedMessage(
     }
 
     private static ReceivedMessage raw(
-            RenderedEvent event, byte[] content, SortedMap<String, MessageAttribute> marks, boolean fifo) {
+            RenderedEvent event, JsonString content, SortedMap<String, MessageAttribute> marks, boolean fifo) {
         String id = event.id().toString();
         return new ReceivedMessage(
                 id,
-                content,
+                content.utf8(),
+                Optional.of(content),
                 marks,
                 fifo ? Optional.of(MessageEnvelope.DEFAULT_GROUP) : Optional.empty(),
                 fifo ? Optional.of(id) : Optional.empty(),
@@ -93,11 +99,12 @@ record ReceivedMessage(
 
     private static ReceivedMessage opened(RenderedEvent event, MessageEnvelope envelope, boolean fifo) {
         String id = envelope.uuid().orElseGet(() -> event.id().toString());
-        TreeMap<String, MessageAttribute> attributes = new TreeMap<>(envelope.attributes());
+        SortedMap<String, MessageAttribute> attributes = new TreeMap<>(envelope.attributes());
         MessageAttribute trace = attributes.remove(MessageEnvelope.TRACE_HEADER);
         return new ReceivedMessage(
                 id,
                 envelope.body().utf8(),
+                Optional.of(envelope.body()),
                 attributes,
                 envelope.group().or(() -> fifo ? Optional.of(MessageEnvelope.DEFAULT_GROUP) : Optional.empty()),
                 fifo ? Optional.of(envelope.dedup().orElse(id)) : envelope.dedup(),

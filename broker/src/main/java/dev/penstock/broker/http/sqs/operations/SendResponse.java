@@ -1,9 +1,12 @@
 package dev.penstock.broker.http.sqs.operations;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.io.SerializedString;
 import dev.penstock.broker.events.RenderedEvent;
+import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.sqs.MessageAttributes;
 import dev.penstock.broker.send.SendService.Sent;
+import dev.penstock.storage.codec.Digests;
 import java.io.IOException;
 import java.util.Locale;
 import java.util.OptionalLong;
@@ -16,6 +19,9 @@ import java.util.UUID;
  * @param offset of that message in the log; empty if it was not there in time
  */
 record SendResponse(SentMessage message, String id, boolean fifo, OptionalLong offset) {
+
+    private static final SerializedString MESSAGE_ID = new SerializedString("MessageId");
+    private static final SerializedString MD5_OF_BODY = new SerializedString("MD5OfMessageBody");
 
     /**
      * @param ownId with which the message went out
@@ -33,8 +39,8 @@ record SendResponse(SentMessage message, String id, boolean fifo, OptionalLong o
 
     /** The members, into an object that is open. */
     void write(JsonGenerator out) throws IOException {
-        out.writeStringField("MessageId", id);
-        out.writeStringField("MD5OfMessageBody", message.md5OfBody());
+        Json.writePlain(out, MESSAGE_ID, id);
+        Json.writePlain(out, MD5_OF_BODY, Digests.md5Hex(message.body()));
         if (!message.attributes().isEmpty()) {
             out.writeStringField("MD5OfMessageAttributes", MessageAttributes.md5(message.attributes()));
         }

@@ -226,10 +226,6 @@ record SentMessage(
         return Optional.of(HexFormat.of().formatHex(Digests.sha256().digest(body)));
     }
 
-    String md5OfBody() {
-        return HexFormat.of().formatHex(Digests.md5().digest(body));
-    }
-
     /** The JSON that {@link MessageEnvelope} parses. */
     byte[] envelope(UUID id) {
         TreeMap<String, MessageAttribute> all = new TreeMap<>(attributes);

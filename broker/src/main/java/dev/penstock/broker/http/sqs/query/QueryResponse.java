@@ -13,7 +13,6 @@ import dev.penstock.storage.codec.Digests;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -180,7 +179,7 @@ final class QueryResponse {
     }
 
     private static String md5(String text) {
-        return HexFormat.of().formatHex(Digests.md5().digest(text.getBytes(StandardCharsets.UTF_8)));
+        return Digests.md5Hex(text.getBytes(StandardCharsets.UTF_8));
     }
 
     private static boolean isCarried(JsonNode attributes) {

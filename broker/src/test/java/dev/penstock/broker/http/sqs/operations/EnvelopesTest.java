@@ -51,6 +51,19 @@ class EnvelopesTest extends OnTestNode {
         return Stream.of(attributes(10), attributes(10).replaceFirst("}$", trace));
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{\"body\":\"\\u00e4\\/\\\"\\\\\\n😀\\ud83d\\ude00\"}",
+                "{ \"body\" : \"ä/\\u0022\\u005c\\u000a😀😀\" , \"group\" : \"g\" }"
+            })
+    void shouldDeliverTheSameBodyHoweverItIsEscaped(String content) throws IOException {
+        JsonNode message = received(content);
+
+        assertThat(message.get("Body").textValue()).isEqualTo("ä/\"\\\n😀😀");
+        assertThat(message.get("MD5OfBody").textValue()).isEqualTo("d476315662a32cd4e927231f7f7dd202");
+    }
+
     static Stream<String> elevenAttributes() {
         return Stream.of(attributes(11));
     }
@@ -111,6 +124,9 @@ class EnvelopesTest extends OnTestNode {
                 "\"group\":\"h\"",
                 "\"delay\":5",
                 "\"more\":1",
+                "\"uuid\":\"6f9619ff-8b86-d011-b42d-00c04fc964fg\"",
+                "\"uuid\":\"6f9619ff-8b86-d011-b42d-00c04fc964f\uff11\"",
+                "\"uuid\":\"6f9619ff08b86-d011-b42d-00c04fc964ff\"",
                 "\"uuid\":\"1\""
             })
     void shouldDeliverAMalformedEnvelopeAsItIsInTheDefaultGroup(String members) throws IOException {
