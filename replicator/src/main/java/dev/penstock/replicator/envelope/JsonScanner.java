@@ -3,17 +3,17 @@ package dev.penstock.replicator.envelope;
 import dev.penstock.replicator.render.Utf8;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Reads JSON (RFC 8259) from UTF-8, strictly: no object has a member twice, no string an unpaired surrogate. One thread; one use. */
 final class JsonScanner {
-
-    static final String NO_OBJECT = "expected a JSON object";
 
     private static final int MAX_DEPTH = 32;
 
     private final byte[] bytes;
     private final int end;
     private int at;
+    private @Nullable Unescaper unescaper;
 
     JsonScanner(byte[] bytes, int start, int end) {
         this.bytes = bytes;
@@ -43,7 +43,7 @@ final class JsonScanner {
     boolean next(char closing) throws MalformedEnvelopeException {
         int next = peek();
         if (next != ',' && next != closing) {
-            throw malformed();
+            throw MalformedEnvelopeException.notJson();
         }
         at++;
         return next == ',';
@@ -59,56 +59,17 @@ final class JsonScanner {
     JsonString string() throws MalformedEnvelopeException {
         expect('"');
         int from = at;
-        int savedBytes = 0;
-        while (true) {
-            at = endOfPlainText(at);
-            if (at >= end || (bytes[at] >= 0 && bytes[at] < 0x20)) {
-                throw malformed();
-            }
-            if (bytes[at++] == '"') {
-                return new JsonString(bytes, from, at - 1, at - 1 - from - savedBytes);
-            }
-            savedBytes += skipEscape();
+        at = Utf8.endOfPlainAscii(bytes, from, end);
+        if (at < end && bytes[at] == '"') {
+            JsonString.Range plain = new JsonString.Range(bytes, from, at++);
+            return new JsonString(plain, plain);
         }
-    }
-
-    /** The next quotation mark, backslash or control character. */
-    private int endOfPlainText(int from) {
-        int i = Utf8.endOfPlainAscii(bytes, from, end);
-        while (i < end && bytes[i] < 0) {
-            i = Utf8.endOfPlainAscii(bytes, i + 1, end);
+        if (unescaper == null) {
+            unescaper = new Unescaper(bytes, from, end);
         }
-        return i;
-    }
-
-    /** Returns by how many bytes the escape is longer than its character in UTF-8. */
-    private int skipEscape() throws MalformedEnvelopeException {
-        char escape = at < end ? (char) bytes[at++] : 0;
-        if (escape != 'u') {
-            if (JsonString.unescaped(escape) == 0) {
-                throw malformed();
-            }
-            return 1;
-        }
-        char first = unicode();
-        if (!Character.isSurrogate(first)) {
-            return 6 - (first < 0x80 ? 1 : first < 0x800 ? 2 : 3);
-        }
-        boolean second = at + 1 < end && bytes[at] == '\\' && bytes[at + 1] == 'u';
-        at += 2;
-        if (!second || !Character.isSurrogatePair(first, unicode())) {
-            throw new MalformedEnvelopeException("expected text without unpaired surrogates");
-        }
-        return 12 - 4;
-    }
-
-    private char unicode() throws MalformedEnvelopeException {
-        int value = at + 4 <= end ? JsonString.hex(bytes, at) : -1;
-        if (value < 0) {
-            throw malformed();
-        }
-        at += 4;
-        return (char) value;
+        JsonString string = unescaper.read(from);
+        at = string.escaped().to() + 1;
+        return string;
     }
 
     /** The number at this place as it is written; "" if there is none. */
@@ -123,7 +84,7 @@ final class JsonScanner {
     /** @param depth of the object or array that the value is in */
     void skipValue(int depth) throws MalformedEnvelopeException {
         if (depth > MAX_DEPTH) {
-            throw malformed();
+            throw MalformedEnvelopeException.notJson();
         }
         switch (peek()) {
             case '{' -> {
@@ -144,7 +105,7 @@ final class JsonScanner {
             case 'n' -> skipWord("null");
             default -> {
                 if (!number().matches("-?(0|[1-9][0-9]*)(\\.[0-9]+)?([eE][+-]?[0-9]+)?")) {
-                    throw malformed();
+                    throw MalformedEnvelopeException.notJson();
                 }
             }
         }
@@ -162,25 +123,21 @@ final class JsonScanner {
     private void skipWord(String word) throws MalformedEnvelopeException {
         for (int i = 0; i < word.length(); i++) {
             if (at >= end || bytes[at++] != word.charAt(i)) {
-                throw malformed();
+                throw MalformedEnvelopeException.notJson();
             }
         }
     }
 
     private void expect(char mark) throws MalformedEnvelopeException {
         if (peek() != mark) {
-            throw malformed();
+            throw MalformedEnvelopeException.notJson();
         }
         at++;
     }
 
     void expectEnd() throws MalformedEnvelopeException {
         if (peek() >= 0) {
-            throw malformed();
+            throw MalformedEnvelopeException.notJson();
         }
-    }
-
-    private static MalformedEnvelopeException malformed() {
-        return new MalformedEnvelopeException(NO_OBJECT);
     }
 }

@@ -32,7 +32,7 @@ final class MemberNames {
 
     static void requireNew(boolean isNew) throws MalformedEnvelopeException {
         if (!isNew) {
-            throw new MalformedEnvelopeException(JsonScanner.NO_OBJECT + " with each member once");
+            throw new MalformedEnvelopeException(MalformedEnvelopeException.NO_OBJECT + " with each member once");
         }
     }
 }

@@ -27,7 +27,7 @@ public record RenderedMessage(String prefix, JsonString content, Optional<String
 
     private static RenderedMessage ofRecord(JsonScanner json) throws MalformedEnvelopeException {
         String prefix = "";
-        JsonString content = new JsonString(new byte[0], 0, 0, 0);
+        JsonString content = JsonString.EMPTY;
         Optional<String> encoding = Optional.empty();
         for (boolean more = json.begin('{', '}'); more; more = json.next('}')) {
             JsonString name = json.name();

@@ -106,30 +106,62 @@ public final class JsonBytes {
         need((long) to - from + 2);
         bytes[length++] = '"';
         boolean exact = true;
-        int run = from;
-        for (int at = Utf8.endOfPlainAscii(source, from, to); at < to; at = Utf8.endOfPlainAscii(source, at, to)) {
-            byte b = source[at];
-            if (b >= 0) {
-                raw(source, run, at);
-                escape(b);
-                run = ++at;
-            } else {
-                int width = Utf8.width(source, at, to);
-                if (width > 0) {
-                    at += width;
-                } else {
-                    raw(source, run, at);
-                    raw(REPLACEMENT);
-                    run = ++at;
-                    exact = false;
-                }
+        int at = Utf8.endOfPlainAscii(source, from, to);
+        raw(source, from, at);
+        while (at < to) {
+            int end = Utf8.endOfValid(source, at, to);
+            escape(source, at, end);
+            if (end < to) {
+                raw(REPLACEMENT);
+                exact = false;
             }
+            at = end + 1;
         }
-        raw(source, run, to);
         write('"');
         if (!exact) {
             asText++;
         }
+    }
+
+    private void escape(byte[] source, int from, int to) throws EventTooLargeException {
+        for (int at = escapeByEights(source, from, to); at < to; at = escapeByEights(source, at + 1, to)) {
+            byte b = source[at];
+            if (b >= 0 && ESCAPES[b] != 0) {
+                escape(b);
+            } else {
+                need(1);
+                bytes[length++] = b;
+            }
+        }
+    }
+
+    /** Returns where it has stopped: near the end of the text or of the buffer, or at an escape of six characters. */
+    private int escapeByEights(byte[] source, int from, int to) {
+        byte[] out = bytes;
+        int room = Math.min(out.length, limitBytes) - Long.BYTES;
+        int written = length;
+        int at = from;
+        while (at <= to - Long.BYTES && written < room) {
+            long eight = EightBytes.get(source, at);
+            EightBytes.put(out, written, eight);
+            long marks = EightBytes.escaped(eight);
+            if (marks == 0) {
+                at += Long.BYTES;
+                written += Long.BYTES;
+                continue;
+            }
+            at += EightBytes.before(marks);
+            written += EightBytes.before(marks);
+            byte letter = ESCAPES[source[at]];
+            if (letter == 'u') {
+                break;
+            }
+            out[written++] = '\\';
+            out[written++] = letter;
+            at++;
+        }
+        length = written;
+        return at;
     }
 
     private void escape(byte b) throws EventTooLargeException {

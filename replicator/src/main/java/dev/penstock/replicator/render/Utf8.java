@@ -1,17 +1,7 @@
 package dev.penstock.replicator.render;
 
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
-
 /** Well-formed UTF-8, by table 3-7 of the Unicode standard. */
 public final class Utf8 {
-
-    private static final VarHandle EIGHT_BYTES =
-            MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
-
-    private static final long NOT_ASCII = 0x8080808080808080L;
-    private static final long EACH_BYTE = 0x0101010101010101L;
 
     private Utf8() {}
 
@@ -42,15 +32,10 @@ public final class Utf8 {
     public static int endOfPlainAscii(byte[] bytes, int from, int to) {
         int at = from;
         for (; to - at >= Long.BYTES; at += Long.BYTES) {
-            // A subtraction sets the high bit of each byte that is smaller; exclusive or makes a zero of an equal one.
-            long eight = (long) EIGHT_BYTES.get(bytes, at);
-            long controls = eight - EACH_BYTE * 0x20;
-            long quotes = (eight ^ (EACH_BYTE * '"')) - EACH_BYTE;
-            long backslashes = (eight ^ (EACH_BYTE * '\\')) - EACH_BYTE;
-            long found = (eight | controls | quotes | backslashes) & NOT_ASCII;
-            if (found != 0) {
-                // A borrow marks further bytes, but only behind a true find.
-                return at + Long.numberOfTrailingZeros(found) / Byte.SIZE;
+            long eight = EightBytes.get(bytes, at);
+            long marks = EightBytes.escaped(eight) | (eight & EightBytes.HIGH_BITS);
+            if (marks != 0) {
+                return at + EightBytes.before(marks);
             }
         }
         while (at < to && bytes[at] >= 0x20 && bytes[at] != '"' && bytes[at] != '\\') {
@@ -60,19 +45,24 @@ public final class Utf8 {
     }
 
     public static boolean isValid(byte[] bytes, int from, int to) {
+        return endOfValid(bytes, from, to) == to;
+    }
+
+    /** Place of the first byte that belongs to no well-formed character; {@code to} if there is none. */
+    static int endOfValid(byte[] bytes, int from, int to) {
         int at = from;
         while (at < to) {
-            if (to - at >= Long.BYTES && ((long) EIGHT_BYTES.get(bytes, at) & NOT_ASCII) == 0) {
+            if (to - at >= Long.BYTES && (EightBytes.get(bytes, at) & EightBytes.HIGH_BITS) == 0) {
                 at += Long.BYTES;
                 continue;
             }
             int width = bytes[at] >= 0 ? 1 : width(bytes, at, to);
             if (width == 0) {
-                return false;
+                break;
             }
             at += width;
         }
-        return true;
+        return at;
     }
 
     private static boolean follows(byte[] bytes, int at, int to, int low, int high) {

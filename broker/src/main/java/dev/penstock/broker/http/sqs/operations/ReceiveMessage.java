@@ -163,9 +163,9 @@ final class ReceiveMessage implements RouteHandler {
         Json.writePlain(out, RECEIPT_HANDLE, delivery.receipt());
         Json.writePlain(out, MD5_OF_BODY, Digests.md5Hex(body));
         out.writeFieldName(BODY);
-        if (message.quotedBody().isPresent()) {
-            JsonString quoted = message.quotedBody().get();
-            out.writeRawUTF8String(quoted.buffer(), quoted.from(), quoted.to() - quoted.from());
+        if (message.escapedBody().isPresent()) {
+            JsonString.Range escaped = message.escapedBody().get();
+            out.writeRawUTF8String(escaped.bytes(), escaped.from(), escaped.length());
         } else {
             out.writeUTF8String(body, 0, body.length);
         }

@@ -20,14 +20,14 @@ import java.util.TreeMap;
  * delivered for ever.
  *
  * @param body UTF-8
- * @param quotedBody the same in JSON, where the log has it so
+ * @param escapedBody the same with the escapes of JSON, where the log has it so
  * @param groupId empty where the queue is not ordered and the sender named none
  * @param dedupId empty where the queue is not ordered
  */
 record ReceivedMessage(
         String id,
         byte[] body,
-        Optional<JsonString> quotedBody,
+        Optional<JsonString.Range> escapedBody,
         SortedMap<String, MessageAttribute> attributes,
         Optional<String> groupId,
         Optional<String> dedupId,
@@ -76,8 +76,8 @@ record ReceivedMessage(
             return raw(event, content, marks, fifo);
         }
         try {
-            byte[] envelope = content.utf8();
-            return opened(event, MessageEnvelope.parse(envelope, 0, envelope.length), fifo);
+            JsonString.Range envelope = content.unescaped();
+            return opened(event, MessageEnvelope.parse(envelope.bytes(), envelope.from(), envelope.to()), fifo);
         } catch (MalformedEnvelopeException malformed) {
             marks.put(MALFORMED, MessageAttribute.ofText(malformed.reason()));
             return raw(event, content, marks, fifo);
@@ -90,7 +90,7 @@ record ReceivedMessage(
         return new ReceivedMessage(
                 id,
                 content.utf8(),
-                Optional.of(content),
+                Optional.of(content.escaped()),
                 marks,
                 fifo ? Optional.of(MessageEnvelope.DEFAULT_GROUP) : Optional.empty(),
                 fifo ? Optional.of(id) : Optional.empty(),
@@ -104,7 +104,7 @@ record ReceivedMessage(
         return new ReceivedMessage(
                 id,
                 envelope.body().utf8(),
-                Optional.of(envelope.body()),
+                Optional.of(envelope.body().escaped()),
                 attributes,
                 envelope.group().or(() -> fifo ? Optional.of(MessageEnvelope.DEFAULT_GROUP) : Optional.empty()),
                 fifo ? Optional.of(envelope.dedup().orElse(id)) : envelope.dedup(),
