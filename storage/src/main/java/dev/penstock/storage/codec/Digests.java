@@ -27,7 +27,7 @@ public final class Digests {
     }
 
     /** A digest that has hashed what this one has. */
-    public static MessageDigest copy(MessageDigest digest) {
+    static MessageDigest copy(MessageDigest digest) {
         try {
             return (MessageDigest) digest.clone();
         } catch (CloneNotSupportedException e) {

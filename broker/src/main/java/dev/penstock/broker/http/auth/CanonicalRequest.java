@@ -17,13 +17,14 @@ final class CanonicalRequest {
      * @param path in the encoding that is tried
      */
     static String of(Request request, Headers headers, Signature signature, String path, String payloadHash) {
-        StringBuilder text = new StringBuilder(512);
+        StringBuilder text = new StringBuilder(1_024);
         text.append(request.method()).append('\n');
         text.append(path).append('\n');
         text.append(query(request.head().rawQuery(), signature.presigned())).append('\n');
         for (String name : signature.signedHeaders()) {
             text.append(name).append(':');
-            text.append(value(headers.all(name))).append('\n');
+            appendValues(text, headers, name);
+            text.append('\n');
         }
         text.append('\n');
         text.append(String.join(";", signature.signedHeaders())).append('\n');
@@ -31,6 +32,9 @@ final class CanonicalRequest {
     }
 
     private static String query(String rawQuery, boolean withoutSignature) {
+        if (rawQuery.isEmpty()) {
+            return "";
+        }
         List<PercentCoding.Parameter> encoded = new ArrayList<>();
         for (PercentCoding.Parameter parameter : PercentCoding.parameters(rawQuery)) {
             if (!withoutSignature || !parameter.name().equals("X-Amz-Signature")) {
@@ -44,10 +48,11 @@ final class CanonicalRequest {
         return String.join("&", pairs);
     }
 
-    private static String value(List<String> values) {
-        List<String> trimmed = new ArrayList<>();
-        values.forEach(
-                value -> trimmed.add(value.contains("  ") ? value.strip().replaceAll(" +", " ") : value.strip()));
-        return String.join(",", trimmed);
+    private static void appendValues(StringBuilder text, Headers headers, String name) {
+        String separator = "";
+        for (String value : headers.all(name)) {
+            text.append(separator).append(value.contains("  ") ? value.strip().replaceAll(" +", " ") : value.strip());
+            separator = ",";
+        }
     }
 }

@@ -10,6 +10,7 @@ import dev.penstock.broker.http.auth.Authenticator.Granted;
 import dev.penstock.broker.http.auth.Authenticator.Outcome;
 import dev.penstock.broker.http.auth.Authenticator.Reason;
 import dev.penstock.storage.codec.Digests;
+import dev.penstock.storage.codec.Hmac;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.Clock;
@@ -197,7 +198,7 @@ final class SigV4 {
     }
 
     private boolean matches(Request request, Signature signature, String time, ApiKey key, String payloadHash) {
-        byte[] signingKey = signingKeys.get(key, signature.date(), signature.region(), signature.service());
+        Hmac signingKey = signingKeys.get(key, signature.date(), signature.region(), signature.service());
         byte[] given;
         try {
             given = HexFormat.of().parseHex(signature.value());
@@ -213,7 +214,7 @@ final class SigV4 {
                 // ISO-8859-1 turns the header values back into the bytes that came.
                 String hash = HexFormat.of().formatHex(sha256(canonical.getBytes(StandardCharsets.ISO_8859_1)));
                 String toSign = ALGORITHM + "\n" + time + "\n" + signature.scope() + "\n" + hash;
-                byte[] expected = SigningKeys.hmac(signingKey, toSign.getBytes(StandardCharsets.UTF_8));
+                byte[] expected = signingKey.of(toSign.getBytes(StandardCharsets.UTF_8));
                 any |= MessageDigest.isEqual(expected, given);
             }
         }

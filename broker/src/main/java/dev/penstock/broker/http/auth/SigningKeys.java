@@ -1,12 +1,10 @@
 package dev.penstock.broker.http.auth;
 
+import dev.penstock.storage.codec.Hmac;
 import java.nio.charset.StandardCharsets;
-import java.security.InvalidKeyException;
-import java.security.NoSuchAlgorithmException;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * Keys derived from secrets for a day, region and service: four of the five HMACs of a signature. Kept for known keys only;
@@ -15,7 +13,6 @@ import javax.crypto.spec.SecretKeySpec;
 final class SigningKeys {
 
     private static final int MAX_KEPT = 1_000;
-    private static final String ALGORITHM = "HmacSHA256";
 
     /** @param secret two may be good at a time, while a key is rotated */
     private record Name(String keyId, String secret, String date, String region, String service) {
@@ -25,32 +22,23 @@ final class SigningKeys {
         }
     }
 
-    private final Map<Name, byte[]> kept = new ConcurrentHashMap<>();
+    private final Map<Name, Hmac> kept = new ConcurrentHashMap<>();
 
-    byte[] get(ApiKey key, String date, String region, String service) {
+    Hmac get(ApiKey key, String date, String region, String service) {
         Name name = new Name(key.id(), key.secret(), date, region, service);
-        byte[] known = kept.get(name);
+        Hmac known = kept.get(name);
         if (known != null) {
             return known;
         }
-        byte[] secret = ("AWS4" + key.secret()).getBytes(StandardCharsets.UTF_8);
-        byte[] derived =
-                hmac(hmac(hmac(hmac(secret, bytes(date)), bytes(region)), bytes(service)), bytes("aws4_request"));
+        Hmac derived = new Hmac(bytes("AWS4" + key.secret()));
+        for (String part : List.of(date, region, service, "aws4_request")) {
+            derived = new Hmac(derived.of(bytes(part)));
+        }
         if (kept.size() >= MAX_KEPT) {
             kept.clear();
         }
         kept.put(name, derived);
         return derived;
-    }
-
-    static byte[] hmac(byte[] key, byte[] content) {
-        try {
-            Mac mac = Mac.getInstance(ALGORITHM);
-            mac.init(new SecretKeySpec(key, ALGORITHM));
-            return mac.doFinal(content);
-        } catch (NoSuchAlgorithmException | InvalidKeyException e) {
-            throw new IllegalStateException("every Java platform has " + ALGORITHM, e);
-        }
     }
 
     private static byte[] bytes(String text) {

@@ -8,6 +8,7 @@ import dev.penstock.broker.http.auth.Authenticator.Denied;
 import dev.penstock.broker.http.auth.Authenticator.Granted;
 import dev.penstock.broker.http.auth.Authenticator.Outcome;
 import dev.penstock.broker.http.auth.Authenticator.Reason;
+import dev.penstock.storage.codec.Hmac;
 import dev.penstock.storage.model.EventFilter;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -34,11 +35,11 @@ public final class StreamTokens {
 
     private static final Base64.Encoder ENCODER = Base64.getUrlEncoder().withoutPadding();
 
-    private final byte[] sealingKey;
+    private final Hmac sealingKey;
     private final Clock clock;
 
     public StreamTokens(byte[] clusterSecret, Clock clock) {
-        this.sealingKey = SigningKeys.hmac(clusterSecret, ascii("penstock stream token 1"));
+        this.sealingKey = new Hmac(new Hmac(clusterSecret).of(ascii("penstock stream token 1")));
         this.clock = clock;
     }
 
@@ -62,8 +63,8 @@ public final class StreamTokens {
     }
 
     private String seal(ApiKey maker, String content) {
-        return ENCODER.encodeToString(SigningKeys.hmac(
-                sealingKey, (maker.id() + "." + content + "." + maker.secret()).getBytes(StandardCharsets.UTF_8)));
+        return ENCODER.encodeToString(
+                sealingKey.of((maker.id() + "." + content + "." + maker.secret()).getBytes(StandardCharsets.UTF_8)));
     }
 
     /** The one in the query; empty if there is none that can be read. */

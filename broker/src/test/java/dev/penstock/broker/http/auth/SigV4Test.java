@@ -14,6 +14,7 @@ import dev.penstock.broker.keys.KeyCatchUp;
 import dev.penstock.broker.keys.KeyRing;
 import dev.penstock.broker.ports.LocalLog;
 import dev.penstock.storage.codec.Digests;
+import dev.penstock.storage.codec.Hmac;
 import dev.penstock.storage.kv.InMemoryStore;
 import dev.penstock.storage.machine.Machine;
 import java.nio.charset.StandardCharsets;
@@ -276,9 +277,9 @@ class SigV4Test {
                 + hex.formatHex(Digests.sha256().digest(canonical.getBytes(StandardCharsets.UTF_8)));
         byte[] key = "AWS4SECRET".getBytes(StandardCharsets.UTF_8);
         for (String part : scope.split("/", -1)) {
-            key = SigningKeys.hmac(key, part.getBytes(StandardCharsets.UTF_8));
+            key = new Hmac(key).of(part.getBytes(StandardCharsets.UTF_8));
         }
-        return hex.formatHex(SigningKeys.hmac(key, toSign.getBytes(StandardCharsets.UTF_8)));
+        return hex.formatHex(new Hmac(key).of(toSign.getBytes(StandardCharsets.UTF_8)));
     }
 
     /** Signs a canonical request of the boto3 time, straight from the description. */
@@ -289,9 +290,9 @@ class SigV4Test {
                 + hex.formatHex(Digests.sha256().digest(canonical.getBytes(StandardCharsets.ISO_8859_1)));
         byte[] key = "AWS4SECRET".getBytes(StandardCharsets.UTF_8);
         for (String part : scope.split("/", -1)) {
-            key = SigningKeys.hmac(key, part.getBytes(StandardCharsets.UTF_8));
+            key = new Hmac(key).of(part.getBytes(StandardCharsets.UTF_8));
         }
-        return hex.formatHex(SigningKeys.hmac(key, toSign.getBytes(StandardCharsets.UTF_8)));
+        return hex.formatHex(new Hmac(key).of(toSign.getBytes(StandardCharsets.UTF_8)));
     }
 
     private static String hash(String body) {
@@ -437,9 +438,9 @@ class SigV4Test {
                 + hex.formatHex(Digests.sha256().digest(canonical.getBytes(StandardCharsets.UTF_8)));
         byte[] key = "AWS4SECRET".getBytes(StandardCharsets.UTF_8);
         for (String part : scope.split("/", -1)) {
-            key = SigningKeys.hmac(key, part.getBytes(StandardCharsets.UTF_8));
+            key = new Hmac(key).of(part.getBytes(StandardCharsets.UTF_8));
         }
-        String signature = hex.formatHex(SigningKeys.hmac(key, toSign.getBytes(StandardCharsets.UTF_8)));
+        String signature = hex.formatHex(new Hmac(key).of(toSign.getBytes(StandardCharsets.UTF_8)));
         Request request = new Request(
                 new RequestHead(
                         "GET",

@@ -8,7 +8,6 @@ import dev.penstock.broker.http.sqs.MessageAttributes;
 import dev.penstock.broker.send.SendService.Sent;
 import dev.penstock.storage.codec.Digests;
 import java.io.IOException;
-import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.UUID;
 
@@ -20,6 +19,7 @@ import java.util.UUID;
  */
 record SendResponse(SentMessage message, String id, boolean fifo, OptionalLong offset) {
 
+    private static final int SEQUENCE_DIGITS = 20;
     private static final SerializedString MESSAGE_ID = new SerializedString("MessageId");
     private static final SerializedString MD5_OF_BODY = new SerializedString("MD5OfMessageBody");
 
@@ -54,6 +54,7 @@ record SendResponse(SentMessage message, String id, boolean fifo, OptionalLong o
 
     /** Rising, and of one width: clients compare it as text. */
     static String sequenceNumber(long offset) {
-        return String.format(Locale.ROOT, "%020d", offset);
+        String digits = Long.toString(offset);
+        return "0".repeat(SEQUENCE_DIGITS - digits.length()) + digits;
     }
 }
