@@ -4,12 +4,8 @@ import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.KeyOrder;
 import dev.penstock.storage.model.RedrivenOffset;
-import dev.penstock.storage.model.UnsettledMessage;
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether a message of an ordered group is blocked: an earlier one with a key in common is blocked, unsettled,
@@ -20,15 +16,15 @@ final class KeyBlocking {
     private final MachineView view;
     private final GroupState group;
     private final BlockedEvents blocked;
+    private final UnsettledKeys unsettled;
     private final Set<Long> keysOut = new HashSet<>();
     private final Set<Long> subjectsOut = new HashSet<>();
-    /** Counted for the first barrier only: a statement may truncate a thousand tables. */
-    private @Nullable Map<Long, Integer> unsettledOfSubjects;
 
     KeyBlocking(MachineView view, GroupState group, BlockedEvents blocked) {
         this.view = view;
         this.group = group;
         this.blocked = blocked;
+        this.unsettled = new UnsettledKeys(view, group);
     }
 
     /** The picked messages go to a receive of their own. */
@@ -70,7 +66,7 @@ final class KeyBlocking {
             return true;
         }
         long from = redriven ? RedrivenOffset.BASE : picks.outBelow.getOrDefault(key, 0L);
-        for (long before : view.unsettledOfKey(group, key, from, offset, picks.retries.size() + 1)) {
+        for (long before : unsettled.ofKey(key, from, offset, picks.retries.size() + 1)) {
             if (!picks.retries.containsKey(before)) {
                 return true;
             }
@@ -82,8 +78,7 @@ final class KeyBlocking {
     }
 
     private boolean isRedrivenUnsettled(long key) {
-        return !view.unsettledOfKey(group, key, RedrivenOffset.BASE, Long.MAX_VALUE, 1)
-                .isEmpty();
+        return !unsettled.ofKey(key, RedrivenOffset.BASE, Long.MAX_VALUE, 1).isEmpty();
     }
 
     /** A redriven truncate waits only for messages redriven before it: those of the log wait for it. */
@@ -98,15 +93,7 @@ final class KeyBlocking {
     }
 
     private boolean isSubjectUnsettled(KeyOrder barrier, long offset) {
-        Map<Long, Integer> counts = unsettledOfSubjects;
-        if (counts == null) {
-            counts = new HashMap<>();
-            for (UnsettledMessage message : view.unsettled(group, 0, Integer.MAX_VALUE, message -> true)) {
-                counts.merge(message.order().subject(), 1, Integer::sum);
-            }
-            unsettledOfSubjects = counts;
-        }
         int itself = view.unsettled(group, offset).isPresent() ? 1 : 0;
-        return counts.getOrDefault(barrier.subject(), 0) > itself;
+        return unsettled.countOfSubject(barrier.subject()) > itself;
     }
 }

@@ -2,14 +2,12 @@ package dev.penstock.broker.plan;
 
 import dev.penstock.storage.model.KeyOrder;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
-import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.BooleanSupplier;
+import java.util.function.BiPredicate;
 
 /**
  * The new messages of a FIFO queue that one receive may choose from. As with SQS, the messages of one message group come before
@@ -22,46 +20,47 @@ final class MessageGroupOrder {
 
     private static final int MAX_LOOK_AHEAD = 1_000;
 
-    private final Map<Long, List<Long>> offsetsOfGroup = new LinkedHashMap<>();
-    private final Set<Long> blocked = new HashSet<>();
+    /** @param order of its first message */
+    private record MessageGroup(KeyOrder order, List<Long> offsets) {}
+
+    private final Map<Long, MessageGroup> groups = new LinkedHashMap<>();
 
     static int lookAhead(int wanted) {
         return Math.min(wanted * LOOK_AHEAD, MAX_LOOK_AHEAD);
     }
 
-    /**
-     * In order of offsets.
-     *
-     * @param isBlocked asked for the first message of a group only: what blocks that one blocks all
-     */
-    void add(KeyOrder order, long offset, BooleanSupplier isBlocked) {
-        long key = order.key();
-        if (!offsetsOfGroup.containsKey(key) && (blocked.contains(key) || isBlocked.getAsBoolean())) {
-            blocked.add(key);
-            return;
-        }
-        offsetsOfGroup.computeIfAbsent(key, of -> new ArrayList<>()).add(offset);
+    /** In order of offsets. */
+    void add(KeyOrder order, long offset) {
+        groups.computeIfAbsent(order.key(), key -> new MessageGroup(order, new ArrayList<>(1)))
+                .offsets
+                .add(offset);
     }
 
     /**
      * Messages left to other receives if this one takes so many: up to the last message of each skipped group, so that
      * the next receive finds all of them.
+     *
+     * @param isBlocked asked for the first message of a group only: what blocks that one blocks all. Not asked for groups
+     *     that begin behind all that is taken or left
      */
-    NavigableSet<Long> leftBy(int wanted) {
+    NavigableSet<Long> leftBy(int wanted, BiPredicate<KeyOrder, Long> isBlocked) {
         TreeSet<Long> left = new TreeSet<>();
         long lastTaken = -1;
+        long end = -1;
         int taken = 0;
-        for (List<Long> offsets : offsetsOfGroup.values()) {
+        for (MessageGroup group : groups.values()) {
+            List<Long> offsets = group.offsets;
+            if (taken == wanted && offsets.get(0) > end) {
+                break;
+            }
+            if (isBlocked.test(group.order, offsets.get(0))) {
+                continue;
+            }
             int of = Math.min(offsets.size(), wanted - taken);
             taken += of;
             lastTaken = of == 0 ? lastTaken : Math.max(lastTaken, offsets.get(of - 1));
             left.addAll(offsets.subList(of, offsets.size()));
-        }
-        long end = lastTaken;
-        for (List<Long> offsets : offsetsOfGroup.values()) {
-            if (offsets.get(0) < lastTaken) {
-                end = Math.max(end, offsets.get(offsets.size() - 1));
-            }
+            end = Math.max(end, offsets.get(0) < lastTaken ? offsets.get(offsets.size() - 1) : lastTaken);
         }
         return left.headSet(end, true);
     }

@@ -268,13 +268,11 @@ public final class OrderedGrantPlanner implements GrantPlanner {
             for (; due && at < Math.min(to, batch.endOffset()); at++) {
                 int i = (int) (at - batch.baseOffset());
                 if (matches(batch, i, wanted)) {
-                    long offset = at;
-                    KeyOrder order = orders.at(batch, i, subjects);
-                    messageGroups.add(order, offset, () -> blocking.isBlocked(order, offset, picks));
+                    messageGroups.add(orders.at(batch, i, subjects), at);
                 }
             }
         }
-        return messageGroups.leftBy(picks.room());
+        return messageGroups.leftBy(picks.room(), (order, offset) -> blocking.isBlocked(order, offset, picks));
     }
 
     private void pickFresh(KeyedPicks picks, LogBatch batch, long to, NavigableSet<Long> leftToOthers) {

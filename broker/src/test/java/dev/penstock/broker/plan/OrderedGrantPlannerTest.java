@@ -26,6 +26,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Random;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -180,6 +182,32 @@ class OrderedGrantPlannerTest {
         ack(first);
         assertThat(offsets(receive(10))).containsExactly(1L, 3L);
         assertThat(group().blocked()).isZero();
+    }
+
+    @Test
+    void shouldFindTheSameUnsettledMessagesBySearchingAndByReadingAll() {
+        append(LongStream.range(0, 400).map(i -> 1 + i * i % 7).toArray());
+        changeKey(2, 9);
+        List<LeaseRef> leases = receive(1_000);
+        ack(leases.subList(0, 20));
+        ack(leases.subList(100, 120));
+        Random random = new Random(1);
+
+        try (MachineView view = log.openView()) {
+            UnsettledKeys unsettled = new UnsettledKeys(view, group());
+            for (int question = 0; question < 2_000; question++) {
+                long key = 1L + random.nextInt(9);
+                long from = random.nextInt(410);
+                long below = random.nextInt(410);
+                int limit = 1 + random.nextInt(100);
+
+                assertThat(unsettled.ofKey(key, from, below, limit))
+                        .isEqualTo(view.unsettledOfKey(group(), key, from, below, limit));
+            }
+            assertThat(unsettled.ofKey(2, 400, 401, 2)).containsExactly(400L);
+            assertThat(unsettled.ofKey(9, 0, 401, 2)).containsExactly(400L);
+            assertThat(unsettled.countOfSubject(EventOrders.hash(ORDERS))).isEqualTo(361);
+        }
     }
 
     /** Promise 7: Ordered groups deliver each key in order. */
