@@ -114,6 +114,7 @@ public final class OrderedGrantPlanner implements GrantPlanner {
     @Override
     public void accept(GrantPlan plan) {
         blocked.proposed();
+        values.renew();
     }
 
     // ---- released or expired ----

@@ -118,6 +118,7 @@ public final class UnorderedGrantPlanner implements GrantPlanner {
     @Override
     public void accept(GrantPlan plan) {
         readPosition = plan.newReadPosition();
+        values.renew();
     }
 
     private void pickReady(Picked picked) {

@@ -12,6 +12,9 @@ final class ValueFilter {
     /** In bytes read and steps done: some milliseconds. */
     static final long BUDGET = 2 << 20;
 
+    /** A smaller budget is renewed up to this in all: other groups wait for the round. */
+    private static final long MAX_RENEWED = BUDGET / 2;
+
     /** Cost of each evaluated event beyond what it reads, about. */
     private static final long EVENT_COST = 64;
 
@@ -19,11 +22,22 @@ final class ValueFilter {
     private static final long KNOWN_COST = 8;
 
     private final GroupFilter filter;
+    private final long budget;
     private long left;
+    private long reserve;
 
     ValueFilter(GroupFilter filter, long budget) {
         this.filter = filter;
+        this.budget = budget;
         this.left = budget;
+        this.reserve = Math.max(0, MAX_RENEWED - budget);
+    }
+
+    /** A receive has got messages: the next one of the round has the whole budget again, while the reserve lasts. */
+    void renew() {
+        long more = Math.min(budget - left, reserve);
+        left += more;
+        reserve -= more;
     }
 
     /** No more events are to be evaluated in this round. Never so before the first. */

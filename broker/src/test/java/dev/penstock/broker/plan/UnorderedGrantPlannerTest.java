@@ -240,11 +240,43 @@ class UnorderedGrantPlannerTest {
         }
     }
 
+    @Test
+    void shouldRenewASmallBudgetForEachReceiveUpToALimit() {
+        // given: each receive reads a tenth of the budget
+        create(where("record.note == 'match'"));
+        String other = "{\"more\":\"" + "y".repeat(2_500) + "\",\"note\":\"x\"}";
+        for (int i = 0; i < 100; i++) {
+            String[] rows = new String[11];
+            Arrays.fill(rows, other);
+            rows[10] = "{\"note\":\"match\"}";
+            events.insert(Events.ORDERS, rows);
+        }
+
+        try (MachineView view = log.openView()) {
+            UnorderedGrantPlanner planner = planner(view, 0, 100, GrantPlanner.Effort.LOOK);
+
+            // when
+            int served = 0;
+            for (GrantPlan plan = planner.next(1, BYTES); plan.messages() > 0; plan = planner.next(1, BYTES)) {
+                planner.accept(plan);
+                served++;
+            }
+
+            // then
+            assertThat(served).isBetween(25, 45);
+        }
+    }
+
     private static GroupConfig where(String expression) {
         return new GroupConfig.Builder().where(expression).build();
     }
 
     private UnorderedGrantPlanner planner(MachineView view, long evaluatedTo, int maxInFlight) {
+        return planner(view, evaluatedTo, maxInFlight, GrantPlanner.Effort.SEARCH);
+    }
+
+    private UnorderedGrantPlanner planner(
+            MachineView view, long evaluatedTo, int maxInFlight, GrantPlanner.Effort effort) {
         GroupState group = view.group("g").orElseThrow();
         return new UnorderedGrantPlanner(
                 view,
@@ -254,7 +286,7 @@ class UnorderedGrantPlannerTest {
                 evaluatedTo,
                 maxInFlight,
                 view.clockMillis(),
-                GrantPlanner.Effort.SEARCH,
+                effort,
                 null);
     }
 
