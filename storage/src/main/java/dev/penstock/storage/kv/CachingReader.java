@@ -1,20 +1,30 @@
 package dev.penstock.storage.kv;
 
 import java.util.Arrays;
+import java.util.Map;
+import java.util.concurrent.ConcurrentNavigableMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers small rows and empty ranges of STATE, of a store that does not change. Each request reads its group, and most
- * entries look for a group's lowest message: in RocksDB that takes longer than their other work. As thread-safe as the
- * store: slots hold immutable values, and a lost update costs a read.
+ * Remembers small rows, floors and empty ranges of STATE, of a store that does not change. Each request reads its group, each
+ * append looks for the last batch, and most cursors begin among deleted rows: in RocksDB that takes longer than their other
+ * work. As thread-safe as the store: slots hold immutable values, and a lost update costs a read.
  */
 final class CachingReader implements KeyReader {
     private static final int SLOTS = 256;
     private static final int MAX_VALUE_BYTES = 4_096;
+    private static final int MAX_EMPTY_RANGES = 1_024;
+
+    private record Floor(
+            byte[] key, byte[] lowest, @Nullable Row row) {}
 
     private final KeyReader stored;
     private final @Nullable Row[] rows = new Row[SLOTS];
-    private final @Nullable KeyRange[] emptyRanges = new KeyRange[SLOTS];
+    private final @Nullable Floor[] floors = new Floor[SLOTS];
+
+    /** Ends of ranges without rows, by their starts. */
+    private final ConcurrentNavigableMap<byte[], byte[]> emptyRanges = new ConcurrentSkipListMap<>(Keys::compare);
 
     CachingReader(KeyReader stored) {
         this.stored = stored;
@@ -42,21 +52,40 @@ final class CachingReader implements KeyReader {
         if (family != ColumnFamily.STATE) {
             return stored.cursor(family, range);
         }
-        int slot = slotOf(range.to());
-        KeyRange empty = emptyRanges[slot];
-        if (empty != null && empty.contains(range)) {
+        Map.Entry<byte[], byte[]> empty = emptyRanges.floorEntry(range.from());
+        if (empty == null || Keys.compare(empty.getValue(), range.from()) < 0) {
+            empty = Map.entry(range.from(), range.from());
+        }
+        byte[] from = empty.getValue();
+        if (!range.isBelowEnd(from)) {
             return new NoRows();
         }
-        Cursor cursor = stored.cursor(family, range);
-        if (!cursor.isValid()) {
-            emptyRanges[slot] = range;
+        Cursor cursor = stored.cursor(family, new KeyRange(from, range.to()));
+        byte[] end = cursor.isValid() ? cursor.key() : range.to();
+        if (!Arrays.equals(from, end)) {
+            if (emptyRanges.size() >= MAX_EMPTY_RANGES) {
+                emptyRanges.clear();
+            }
+            emptyRanges.put(empty.getKey(), end);
         }
         return cursor;
     }
 
     @Override
     public @Nullable Row floor(ColumnFamily family, byte[] key, byte[] lowest) {
-        return stored.floor(family, key, lowest);
+        if (family != ColumnFamily.STATE) {
+            return stored.floor(family, key, lowest);
+        }
+        int slot = slotOf(key);
+        Floor known = floors[slot];
+        if (known != null && Arrays.equals(known.key, key) && Arrays.equals(known.lowest, lowest)) {
+            return known.row;
+        }
+        Row row = stored.floor(family, key, lowest);
+        if (row == null || row.value().length <= MAX_VALUE_BYTES) {
+            floors[slot] = new Floor(key, lowest, row);
+        }
+        return row;
     }
 
     private static int slotOf(byte[] key) {

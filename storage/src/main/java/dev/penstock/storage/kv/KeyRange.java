@@ -26,10 +26,6 @@ public record KeyRange(byte[] from, byte[] to) {
         throw new IllegalArgumentException("expected a prefix with a byte below 0xff");
     }
 
-    boolean contains(KeyRange other) {
-        return Arrays.compareUnsigned(from, other.from) <= 0 && Arrays.compareUnsigned(other.to, to) <= 0;
-    }
-
     public boolean isBelowEnd(byte[] key) {
         return Arrays.compareUnsigned(key, to) < 0;
     }

@@ -117,7 +117,7 @@ final class AppendHandler {
         long base = stream.end();
         long end = base + header.eventCount();
         long chain = StreamChain.next(stream.chain(), base, BatchCodec.checksum(batch));
-        long maxCommitMicros = BatchMetadata.floor(entry.tx, stream.id(), base)
+        long maxCommitMicros = BatchMetadata.last(entry.tx, stream.id())
                 .map(metadata -> Math.max(metadata.maxCommitMicros(), header.maxCommitMicros()))
                 .orElse(header.maxCommitMicros());
         LogTable.append(entry.tx, stream.id(), base, batch);

@@ -50,6 +50,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -209,18 +210,15 @@ public final class MachineView implements AutoCloseable {
 
     /** Ready messages of the group from {@code fromOffset} on, by rising offset; at most {@code limit}. */
     public List<UnsettledMessage> ready(GroupState group, long fromOffset, int limit) {
-        List<UnsettledMessage> found = new ArrayList<>();
-        if (group.ready() == 0 || limit <= 0) {
-            return found;
+        if (group.ready() == 0) {
+            return List.of();
         }
         // No row lies below the low watermark, only tombstones of acknowledged messages.
         long from = Math.max(fromOffset, lowWatermark(group));
-        try (Cursor cursor = view.cursor(ColumnFamily.STATE, ReadyTable.range(group.id(), group.generation(), from))) {
-            for (; cursor.isValid() && found.size() < limit; cursor.next()) {
-                found.add(unsettled(group, ReadyTable.offsetAt(cursor)).orElseThrow());
-            }
-        }
-        return found;
+        return first(
+                limit,
+                ReadyTable.range(group.id(), group.generation(), from),
+                cursor -> unsettled(group, ReadyTable.offsetAt(cursor)).orElseThrow());
     }
 
     public Optional<UnsettledMessage> unsettled(GroupState group, long offset) {
@@ -252,32 +250,19 @@ public final class MachineView implements AutoCloseable {
 
     /** Offsets of the key's unsettled messages in [from, below), rising; at most {@code limit}. Ordered groups only. */
     public List<Long> unsettledOfKey(GroupState group, long key, long fromOffset, long below, int limit) {
-        List<Long> found = new ArrayList<>();
         long from = Math.max(fromOffset, lowWatermark(group));
         if (group.unsettledRows() == 0 || from >= below) {
-            return found;
+            return List.of();
         }
-        try (Cursor cursor = view.cursor(
-                ColumnFamily.STATE, UnsettledKeyTable.range(group.id(), group.generation(), key, from, below))) {
-            for (; cursor.isValid() && found.size() < limit; cursor.next()) {
-                found.add(UnsettledKeyTable.offsetAt(cursor));
-            }
-        }
-        return found;
+        KeyRange range = UnsettledKeyTable.range(group.id(), group.generation(), key, from, below);
+        return first(limit, range, UnsettledKeyTable::offsetAt);
     }
 
     /** Blocked keys of an ordered group. */
     public List<BlockedKey> blocked(GroupState group) {
-        List<BlockedKey> found = new ArrayList<>();
-        if (group.blocked() > 0) {
-            try (Cursor cursor =
-                    view.cursor(ColumnFamily.STATE, BlockedKeyTable.range(group.id(), group.generation()))) {
-                for (; cursor.isValid(); cursor.next()) {
-                    found.add(BlockedKeyTable.at(cursor));
-                }
-            }
-        }
-        return found;
+        return group.blocked() > 0
+                ? first(Integer.MAX_VALUE, BlockedKeyTable.range(group.id(), group.generation()), BlockedKeyTable::at)
+                : List.of();
     }
 
     /** Unsettled messages from {@code fromOffset} on that pass the test, by rising offset; at most {@code limit}. */
@@ -311,14 +296,10 @@ public final class MachineView implements AutoCloseable {
     }
 
     private List<DeadLetter> deadLetters(GroupState group, DeadLetter.Place place, long fromDeadLetter, int limit) {
-        List<DeadLetter> found = new ArrayList<>();
-        try (Cursor cursor =
-                view.cursor(ColumnFamily.STATE, DeadLetterTable.range(group.id(), place, fromDeadLetter))) {
-            for (; cursor.isValid() && found.size() < limit; cursor.next()) {
-                found.add(DeadLetterTable.at(cursor).deadLetter());
-            }
-        }
-        return found;
+        return first(
+                limit,
+                DeadLetterTable.range(group.id(), place, fromDeadLetter),
+                cursor -> DeadLetterTable.at(cursor).deadLetter());
     }
 
     /** Dead letter that is kept, or whose message was redriven. */
@@ -353,22 +334,12 @@ public final class MachineView implements AutoCloseable {
 
     /** Exhausted messages of all groups, ended generations included; at most {@code limit}. */
     public List<ExhaustedTable.Exhausted> exhausted(int limit) {
-        return exhausted(ExhaustedTable.range(), limit);
+        return first(limit, ExhaustedTable.range(), ExhaustedTable::at);
     }
 
     /** Exhausted messages behind the given one; at most {@code limit}. */
     public List<ExhaustedTable.Exhausted> exhaustedAfter(ExhaustedTable.Exhausted last, int limit) {
-        return exhausted(ExhaustedTable.after(last), limit);
-    }
-
-    private List<ExhaustedTable.Exhausted> exhausted(KeyRange range, int limit) {
-        List<ExhaustedTable.Exhausted> found = new ArrayList<>();
-        try (Cursor cursor = view.cursor(ColumnFamily.STATE, range)) {
-            for (; cursor.isValid() && found.size() < limit; cursor.next()) {
-                found.add(ExhaustedTable.at(cursor));
-            }
-        }
-        return found;
+        return first(limit, ExhaustedTable.after(last), ExhaustedTable::at);
     }
 
     /** Log time at which the next lease or delay ends; {@link Long#MAX_VALUE} if there is none. */
@@ -425,6 +396,20 @@ public final class MachineView implements AutoCloseable {
     @Override
     public void close() {
         view.close();
+    }
+
+    /** Takes no step behind the last row that is wanted: it may lead over thousands of deleted ones. */
+    private <T> List<T> first(int limit, KeyRange range, Function<Cursor, T> row) {
+        List<T> found = new ArrayList<>();
+        try (Cursor cursor = view.cursor(ColumnFamily.STATE, range)) {
+            while (cursor.isValid() && found.size() < limit) {
+                found.add(row.apply(cursor));
+                if (found.size() < limit) {
+                    cursor.next();
+                }
+            }
+        }
+        return found;
     }
 
     private MetaTable.Counters counters() {

@@ -48,6 +48,11 @@ public record BatchMetadata(
         return Optional.ofNullable(row).map(found -> decode(RowKey.longAt(found.key(), 5), found.value()));
     }
 
+    /** Metadata of the stream's last batch. The question is always the same, so that a reader can remember the answer. */
+    public static Optional<BatchMetadata> last(KeyReader reader, int streamId) {
+        return floor(reader, streamId, Long.MAX_VALUE);
+    }
+
     public static Optional<BatchMetadata> get(KeyReader reader, int streamId, long baseOffset) {
         return Optional.ofNullable(reader.get(ColumnFamily.STATE, key(streamId, baseOffset)))
                 .map(value -> decode(baseOffset, value));
