@@ -42,6 +42,9 @@ final class RocksOptions implements AutoCloseable {
     private static final long KIB = 1 << 10;
     private static final long MIB = 1 << 20;
 
+    /** To read a small batch, RocksDB reads and checks its whole block. A larger batch is a block of its own. */
+    private static final long LOG_BLOCK_BYTES = 16 * KIB;
+
     private final Deque<AutoCloseable> owned = new ArrayDeque<>();
     private final Cache stateCache;
     private final Cache logCache;
@@ -116,7 +119,7 @@ final class RocksOptions implements AutoCloseable {
      */
     private ColumnFamilyOptions logOptions(RocksTuning tuning) {
         return own(new ColumnFamilyOptions())
-                .setTableFormatConfig(tableConfig(logCache).setBlockSize(64 * KIB))
+                .setTableFormatConfig(tableConfig(logCache).setBlockSize(LOG_BLOCK_BYTES))
                 .setCompressionType(CompressionType.NO_COMPRESSION)
                 .setWriteBufferSize(tuning.logWriteBufferBytes())
                 .setMaxWriteBufferNumber(tuning.maxWriteBuffers())
