@@ -67,15 +67,15 @@ public final class RecentTable {
         return new Recent(high, low, untilMillis, Arrays.copyOf(kept, count));
     }
 
-    /** @param before stored row of the same digest */
+    /** @param before stored row of the same digest, just read */
     public static void put(Transaction tx, @Nullable Recent before, Recent recent) {
         if (before == null) {
-            tx.insert(ColumnFamily.STATE, key(recent.high, recent.low), encode(recent));
+            tx.insertKnownAbsent(ColumnFamily.STATE, key(recent.high, recent.low), encode(recent));
         } else {
             tx.update(ColumnFamily.STATE, key(recent.high, recent.low), encode(recent));
             tx.deleteKnown(ColumnFamily.STATE, timeKey(before), RowKey.NOTHING);
         }
-        tx.insert(ColumnFamily.STATE, timeKey(recent), RowKey.NOTHING);
+        tx.insertKnownAbsent(ColumnFamily.STATE, timeKey(recent), RowKey.NOTHING);
     }
 
     public static void delete(Transaction tx, Recent recent) {
