@@ -18,12 +18,8 @@ public final class Digests {
     }
 
     /** MD5, which the SQS protocol prescribes; it protects nothing. */
-    public static MessageDigest md5() {
-        return copy(MD5);
-    }
-
     public static String md5Hex(byte[] bytes) {
-        return HexFormat.of().formatHex(md5().digest(bytes));
+        return HexFormat.of().formatHex(copy(MD5).digest(bytes));
     }
 
     /** A digest that has hashed what this one has. */

@@ -6,13 +6,11 @@ import dev.penstock.broker.deliver.DeliveredMessage;
 import dev.penstock.broker.events.Offsets;
 import dev.penstock.broker.events.RenderedEvent;
 import dev.penstock.replicator.envelope.MessageAttribute;
+import dev.penstock.storage.codec.ByteWriter;
 import dev.penstock.storage.codec.Digests;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
 import java.util.Base64;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -108,19 +106,17 @@ public final class MessageAttributes {
 
     /** The digest that clients compute: by name, each part after its length. */
     public static String md5(Map<String, MessageAttribute> attributes) {
-        MessageDigest digest = Digests.md5();
+        ByteWriter parts = new ByteWriter(256);
         for (Map.Entry<String, MessageAttribute> attribute : new TreeMap<>(attributes).entrySet()) {
             MessageAttribute value = attribute.getValue();
-            update(digest, attribute.getKey().getBytes(StandardCharsets.UTF_8));
-            update(digest, value.dataType().getBytes(StandardCharsets.UTF_8));
-            digest.update(value.isBinary() ? BINARY_VALUE : TEXT_VALUE);
-            update(digest, value.bytes());
+            add(parts, attribute.getKey().getBytes(StandardCharsets.UTF_8));
+            add(parts, value.dataType().getBytes(StandardCharsets.UTF_8));
+            add(parts.u8(value.isBinary() ? BINARY_VALUE : TEXT_VALUE), value.bytes());
         }
-        return HexFormat.of().formatHex(digest.digest());
+        return Digests.md5Hex(parts.toBytes());
     }
 
-    private static void update(MessageDigest digest, byte[] bytes) {
-        digest.update(ByteBuffer.allocate(Integer.BYTES).putInt(0, bytes.length));
-        digest.update(bytes);
+    private static void add(ByteWriter parts, byte[] part) {
+        parts.i32(part.length).raw(part);
     }
 }
