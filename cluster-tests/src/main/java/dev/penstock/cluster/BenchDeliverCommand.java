@@ -22,7 +22,9 @@ import picocli.CommandLine.Option;
         },
         footer = {"", "Exit codes: 0 ok, 1 could not run, 2 usage."})
 final class BenchDeliverCommand implements Callable<Integer> {
-    @Option(names = "--rows", description = "Messages in each run. Default: 500000, with --peers 50000.")
+    @Option(
+            names = "--rows",
+            description = "Messages in each run. Default: 500000, with --peers 50000, with --fifo 10000.")
     private @Nullable Integer rows;
 
     @Option(
@@ -37,19 +39,22 @@ final class BenchDeliverCommand implements Callable<Integer> {
     @Option(names = "--peers", description = "Compare with ElasticMQ. Build it first: mvn -Ppeers -Dquick package.")
     private boolean peers;
 
+    @Option(names = "--fifo", description = "As --peers, with a FIFO queue of 1000 message groups.")
+    private boolean fifo;
+
     @Mixin
     private ReportOptions common = new ReportOptions();
 
     Benchmark benchmark(ReportOptions options, boolean withPeers) {
         BenchOptions bench = options.bench;
-        int messages = rows != null ? rows : withPeers ? 50_000 : 500_000;
+        int messages = rows != null ? rows : defaultRows(withPeers);
         bench.atLeastOne("--rows and --seconds", messages, seconds);
         bench.atLeastOne(
                 "--connections", connections.stream().mapToLong(one -> one).toArray());
         return withPeers
                 ? new QueueBench(
                         new QueueBench.Options(
-                                messages, connections, options.rounds(), bench.httpPort, bench.postgresPort),
+                                messages, fifo, connections, options.rounds(), bench.httpPort, bench.postgresPort),
                         bench.talk())
                 : new DeliveryBench(
                         new DeliveryBench.Options(
@@ -57,8 +62,16 @@ final class BenchDeliverCommand implements Callable<Integer> {
                         bench.talk());
     }
 
+    /** ElasticMQ fills a FIFO queue so slowly that the usual number would take most of an hour. */
+    private int defaultRows(boolean withPeers) {
+        if (fifo) {
+            return 10_000;
+        }
+        return withPeers ? 50_000 : 500_000;
+    }
+
     @Override
     public Integer call() {
-        return common.run(benchmark(common, peers));
+        return common.run(benchmark(common, peers || fifo));
     }
 }

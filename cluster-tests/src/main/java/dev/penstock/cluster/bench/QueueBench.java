@@ -33,10 +33,12 @@ public final class QueueBench implements Benchmark {
 
     /**
      * @param messages sent and received in each round
+     * @param fifo whether the queues are FIFO queues
      * @param connections that receive, one measurement each
      * @param rounds of each measurement; the median counts
      */
-    public record Options(int messages, List<Integer> connections, int rounds, int httpPort, int postgresPort) {}
+    public record Options(
+            int messages, boolean fifo, List<Integer> connections, int rounds, int httpPort, int postgresPort) {}
 
     public QueueBench(Options options, PrintStream talk) {
         this.options = options;
@@ -59,15 +61,17 @@ public final class QueueBench implements Benchmark {
         Peer.jar();
         Report report = new Report("queue");
         report.put("rounds", options.rounds());
+        report.put("fifo", options.fifo());
         try (BenchRun run = BenchRun.start(options.httpPort(), options.postgresPort(), talk);
                 ClusterRig rig = run.rig("penstock", List.of());
                 Peer peer = elasticMq(run)) {
             run.step("starting three nodes and ElasticMQ");
             rig.start();
             peer.awaitLine(READY);
+            String name = options.fifo() ? "bench.fifo" : "bench";
             SqsQueue ours = SqsQueue.create(
-                    rig.node(rig.leader()).url(), rig.plan().key().token(), "bench");
-            SqsQueue theirs = SqsQueue.create("http://127.0.0.1:" + peerPort(), "none", "bench");
+                    rig.node(rig.leader()).url(), rig.plan().key().token(), name);
+            SqsQueue theirs = SqsQueue.create("http://127.0.0.1:" + peerPort(), "none", name);
             run.step("warming up");
             for (int i = 0; i < WARM_UP_ROUNDS; i++) {
                 for (SqsQueue queue : List.of(ours, theirs)) {

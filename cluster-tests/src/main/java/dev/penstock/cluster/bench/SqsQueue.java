@@ -8,12 +8,14 @@ import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
 
 /** A queue of any server that speaks the JSON protocol of SQS. Each thread keeps a connection. */
 final class SqsQueue {
     /** Number of messages in a batch. */
     static final int BATCH = 10;
 
+    private static final int MESSAGE_GROUPS = 1_000;
     private static final String RECEIPT = "\"ReceiptHandle\":\"";
 
     static {
@@ -26,16 +28,19 @@ final class SqsQueue {
     private final URL server;
     private final String token;
     private final String queueUrl;
+    private final boolean fifo;
 
     SqsQueue(String server, String token, String name) throws IOException {
         this.server = URI.create(server + "/").toURL();
         this.token = token;
         this.queueUrl = server + "/000000000000/" + name;
+        this.fifo = name.endsWith(".fifo");
     }
 
     static SqsQueue create(String server, String token, String name) throws IOException {
         SqsQueue queue = new SqsQueue(server, token, name);
-        queue.request("CreateQueue", "\"QueueName\":\"" + name + "\"");
+        String attributes = queue.fifo ? ",\"Attributes\":{\"FifoQueue\":\"true\"}" : "";
+        queue.request("CreateQueue", "\"QueueName\":\"" + name + "\"" + attributes);
         return queue;
     }
 
@@ -43,9 +48,18 @@ final class SqsQueue {
     void send(List<String> bodies) throws IOException {
         List<String> entries = new ArrayList<>();
         for (String body : bodies) {
-            entries.add("{\"Id\":\"" + entries.size() + "\",\"MessageBody\":\"" + body + "\"}");
+            entries.add("{\"Id\":\"" + entries.size() + "\",\"MessageBody\":\"" + body + "\"" + ids() + "}");
         }
         requireAll(requestOfQueue("SendMessageBatch", "\"Entries\":[" + String.join(",", entries) + "]"));
+    }
+
+    /** The members that a FIFO queue requires. */
+    private String ids() {
+        ThreadLocalRandom random = ThreadLocalRandom.current();
+        return fifo
+                ? ",\"MessageGroupId\":\"" + random.nextInt(MESSAGE_GROUPS) + "\",\"MessageDeduplicationId\":\""
+                        + random.nextLong() + "\""
+                : "";
     }
 
     /** Returns how many messages were received and deleted; 0 if there are none. */
