@@ -20,22 +20,27 @@ final class UnsettledKeys {
     /** Rows that are read in the time of one search. */
     private static final int ROWS_PER_SEARCH = 16;
 
+    /** The same for offsets above the low watermark, of which some have left tombstones among the rows. */
+    private static final int OFFSETS_PER_SEARCH = 256;
+
     /** @param offsetsOfKey rising */
     private record All(Map<Long, List<Long>> offsetsOfKey, Map<Long, Integer> countOfSubject) {}
 
     private final MachineView view;
     private final GroupState group;
-    private long searches;
+    private long searchesLeft;
     private @Nullable All all;
 
     UnsettledKeys(MachineView view, GroupState group) {
         this.view = view;
         this.group = group;
+        this.searchesLeft = group.unsettledRows() / ROWS_PER_SEARCH
+                + (group.readPosition() - view.lowWatermark(group)) / OFFSETS_PER_SEARCH;
     }
 
     /** As {@link MachineView#unsettledOfKey}. */
     List<Long> ofKey(long key, long from, long below, int limit) {
-        if (all == null && ++searches * ROWS_PER_SEARCH < group.unsettledRows()) {
+        if (all == null && searchesLeft-- > 0) {
             return view.unsettledOfKey(group, key, from, below, limit);
         }
         List<Long> offsets = all().offsetsOfKey.getOrDefault(key, List.of());
