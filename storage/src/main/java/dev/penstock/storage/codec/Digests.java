@@ -19,7 +19,13 @@ public final class Digests {
 
     /** MD5, which the SQS protocol prescribes; it protects nothing. */
     public static String md5Hex(byte[] bytes) {
-        return HexFormat.of().formatHex(copy(MD5).digest(bytes));
+        return md5Hex(bytes, 0, bytes.length);
+    }
+
+    public static String md5Hex(byte[] bytes, int from, int length) {
+        MessageDigest md5 = copy(MD5);
+        md5.update(bytes, from, length);
+        return HexFormat.of().formatHex(md5.digest());
     }
 
     /** A digest that has hashed what this one has. */

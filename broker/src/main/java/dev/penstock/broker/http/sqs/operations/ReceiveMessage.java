@@ -157,17 +157,17 @@ final class ReceiveMessage implements RouteHandler {
             throws IOException {
         ReceivedMessage message =
                 ReceivedMessage.of(delivery, queue, !parameters.attributeNames().isEmpty());
-        byte[] body = message.body();
+        JsonString.Range body = message.body();
         out.writeStartObject();
         Json.writePlain(out, MESSAGE_ID, message.id());
         Json.writePlain(out, RECEIPT_HANDLE, delivery.receipt());
-        Json.writePlain(out, MD5_OF_BODY, Digests.md5Hex(body));
+        Json.writePlain(out, MD5_OF_BODY, Digests.md5Hex(body.bytes(), body.from(), body.length()));
         out.writeFieldName(BODY);
         if (message.escapedBody().isPresent()) {
             JsonString.Range escaped = message.escapedBody().get();
             out.writeRawUTF8String(escaped.bytes(), escaped.from(), escaped.length());
         } else {
-            out.writeUTF8String(body, 0, body.length);
+            out.writeUTF8String(body.bytes(), body.from(), body.length());
         }
         Map<String, String> system =
                 SystemAttributes.selected(delivery, message, queues, queue.fifo(), parameters.systemNames());

@@ -26,7 +26,7 @@ import java.util.TreeMap;
  */
 record ReceivedMessage(
         String id,
-        byte[] body,
+        JsonString.Range body,
         Optional<JsonString.Range> escapedBody,
         SortedMap<String, MessageAttribute> attributes,
         Optional<String> groupId,
@@ -55,7 +55,7 @@ record ReceivedMessage(
         boolean fifo = queue.fifo();
         return new ReceivedMessage(
                 event.id().toString(),
-                event.json(),
+                new JsonString.Range(event.json(), 0, event.json().length),
                 Optional.empty(),
                 withAttributes ? MessageAttributes.ofEvent(delivery) : new TreeMap<>(),
                 fifo ? Optional.of(MessageGroupId.of(event, queue.group().keyColumns())) : Optional.empty(),
@@ -89,7 +89,7 @@ record ReceivedMessage(
         String id = event.id().toString();
         return new ReceivedMessage(
                 id,
-                content.utf8(),
+                content.unescaped(),
                 Optional.of(content.escaped()),
                 marks,
                 fifo ? Optional.of(MessageEnvelope.DEFAULT_GROUP) : Optional.empty(),
@@ -103,7 +103,7 @@ record ReceivedMessage(
         MessageAttribute trace = attributes.remove(MessageEnvelope.TRACE_HEADER);
         return new ReceivedMessage(
                 id,
-                envelope.body().utf8(),
+                envelope.body().unescaped(),
                 Optional.of(envelope.body().escaped()),
                 attributes,
                 envelope.group().or(() -> fifo ? Optional.of(MessageEnvelope.DEFAULT_GROUP) : Optional.empty()),
