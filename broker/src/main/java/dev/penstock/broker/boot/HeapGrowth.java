@@ -20,7 +20,10 @@ final class HeapGrowth {
     /** Collections over which the share is taken; a marking and its mixed collections last for some five. */
     private static final int COLLECTIONS = 32;
 
-    /** Share of the collections. A node at full load has under a tenth; near a half, marking takes a third of a core. */
+    /**
+     * Share of the collections; each pause of a marking counts as one. A node at full load has under a tenth; near a half,
+     * marking takes a third of a core.
+     */
     private static final double MOST_MARKING = 0.3;
 
     private final int markingPercent;
@@ -49,7 +52,7 @@ final class HeapGrowth {
     }
 
     private void watch(HotSpotDiagnosticMXBean jvm, MemoryPoolMXBean old) {
-        // Since Java 20.
+        // Empty before Java 20: only the bytes count there.
         List<GarbageCollectorMXBean> marking = collectors("G1 Concurrent GC");
         Runnable adjust = () -> {
             long pauses = marking.stream()

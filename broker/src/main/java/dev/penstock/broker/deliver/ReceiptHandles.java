@@ -63,15 +63,11 @@ public final class ReceiptHandles {
         if (!MessageDigest.isEqual(code(bytes), Arrays.copyOfRange(bytes, CONTENT_BYTES, bytes.length))) {
             return Optional.empty();
         }
-        return Optional.of(content(bytes));
-    }
-
-    private static Opened content(byte[] bytes) {
         ByteBuffer in = ByteBuffer.wrap(bytes, 1, CONTENT_BYTES - 1);
         int groupId = in.getInt();
         long generation = in.getLong();
         long leaseIndex = in.getLong();
         int leaseOrdinal = in.getInt();
-        return new Opened(groupId, generation, new LeaseRef(in.getLong(), leaseIndex, leaseOrdinal));
+        return Optional.of(new Opened(groupId, generation, new LeaseRef(in.getLong(), leaseIndex, leaseOrdinal)));
     }
 }

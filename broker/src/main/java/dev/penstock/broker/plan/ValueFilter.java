@@ -33,14 +33,14 @@ final class ValueFilter {
         this.reserve = Math.max(0, MAX_RENEWED - budget);
     }
 
-    /** A receive has got messages: the next one of the round has the whole budget again, while the reserve lasts. */
+    /** A plan is proposed: the next one of the round has the whole budget again, while the reserve lasts. */
     void renew() {
         long more = Math.min(budget - left, reserve);
         left += more;
         reserve -= more;
     }
 
-    /** No more events are to be evaluated in this round. Never so before the first. */
+    /** No more events are to be evaluated in this plan. Never so before the first. */
     boolean isSpent() {
         return left <= 0;
     }

@@ -60,6 +60,7 @@ final class CachingReader implements KeyReader {
         if (!range.isBelowEnd(from)) {
             return new NoRows();
         }
+        // A caller may seek back into the part that is left out: it has no rows, so the store ends up at the same one.
         Cursor cursor = stored.cursor(family, new KeyRange(from, range.to()));
         byte[] end = cursor.isValid() ? cursor.key() : range.to();
         if (!Arrays.equals(from, end)) {
