@@ -2,8 +2,8 @@ package dev.penstock.storage.kv;
 
 import java.util.Arrays;
 import java.util.Map;
-import java.util.concurrent.ConcurrentNavigableMap;
-import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,8 +23,8 @@ final class CachingReader implements KeyReader {
     private final @Nullable Row[] rows = new Row[SLOTS];
     private final @Nullable Floor[] floors = new Floor[SLOTS];
 
-    /** Ends of ranges without rows, by their starts. */
-    private final ConcurrentNavigableMap<byte[], byte[]> emptyRanges = new ConcurrentSkipListMap<>(Keys::compare);
+    /** Ends of ranges without rows, by their starts. Guarded by {@code this}. */
+    private final NavigableMap<byte[], byte[]> emptyRanges = new TreeMap<>(Keys::compare);
 
     CachingReader(KeyReader stored) {
         this.stored = stored;
@@ -52,11 +52,8 @@ final class CachingReader implements KeyReader {
         if (family != ColumnFamily.STATE) {
             return stored.cursor(family, range);
         }
-        Map.Entry<byte[], byte[]> empty = emptyRanges.floorEntry(range.from());
-        if (empty == null || Keys.compare(empty.getValue(), range.from()) < 0) {
-            empty = Map.entry(range.from(), range.from());
-        }
-        byte[] from = empty.getValue();
+        KeyRange empty = emptyAt(range.from());
+        byte[] from = empty.to();
         if (!range.isBelowEnd(from)) {
             return new NoRows();
         }
@@ -64,12 +61,24 @@ final class CachingReader implements KeyReader {
         Cursor cursor = stored.cursor(family, new KeyRange(from, range.to()));
         byte[] end = cursor.isValid() ? cursor.key() : range.to();
         if (!Arrays.equals(from, end)) {
-            if (emptyRanges.size() >= MAX_EMPTY_RANGES) {
-                emptyRanges.clear();
-            }
-            emptyRanges.put(empty.getKey(), end);
+            rememberEmpty(empty.from(), end);
         }
         return cursor;
+    }
+
+    /** A range without rows that reaches the key; it ends there if no more is known. */
+    private synchronized KeyRange emptyAt(byte[] key) {
+        Map.Entry<byte[], byte[]> known = emptyRanges.floorEntry(key);
+        return known == null || Keys.compare(known.getValue(), key) < 0
+                ? new KeyRange(key, key)
+                : new KeyRange(known.getKey(), known.getValue());
+    }
+
+    private synchronized void rememberEmpty(byte[] from, byte[] to) {
+        if (emptyRanges.size() >= MAX_EMPTY_RANGES) {
+            emptyRanges.clear();
+        }
+        emptyRanges.put(from, to);
     }
 
     @Override
