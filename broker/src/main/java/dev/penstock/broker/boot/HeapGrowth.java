@@ -20,10 +20,7 @@ final class HeapGrowth {
     /** Collections over which the share is taken; a marking and its mixed collections last for some five. */
     private static final int COLLECTIONS = 32;
 
-    /**
-     * Share of the collections; each pause of a marking counts as one. A node at full load has under a tenth; near a half,
-     * marking takes a third of a core.
-     */
+    /** Share of the collections. A node at full load has under a tenth; near a half, marking takes a third of a core. */
     private static final double MOST_MARKING = 0.3;
 
     private final int markingPercent;
@@ -78,14 +75,14 @@ final class HeapGrowth {
     /**
      * Takes the sizes after a collection; returns how much of the heap is to be free after a marking, in percent.
      *
-     * @param pauses of all markings so far, two each. G1 counts whole regions, and so can mark without end while the bytes
+     * @param pauses of all markings so far. G1 counts whole regions, and so can mark without end while the bytes
      *     are below the threshold
      */
     int collected(long oldBytes, long heapBytes, long pauses) {
-        long marks = Math.max(oldBytes * 100 > heapBytes * markingPercent ? 1 : 0, pauses - markingPauses);
+        boolean marks = oldBytes * 100 > heapBytes * markingPercent || pauses > markingPauses;
         markingPauses = pauses;
         // Bounded, so that growth ends soon once there is room.
-        markingShare = Math.min(0.5, markingShare + (marks - markingShare) / COLLECTIONS);
+        markingShare = Math.min(0.5, markingShare + ((marks ? 1 : 0) - markingShare) / COLLECTIONS);
         return markingShare > MOST_MARKING ? GROWING_PERCENT : 0;
     }
 }

@@ -36,7 +36,7 @@ class HeapGrowthTest {
 
     @Test
     void shouldEnlargeItWhenOnlyWholeRegionsExceedTheThreshold() {
-        assertThat(markings(100, 2).skip(15)).containsOnly(40);
+        assertThat(markings(100, 2).skip(40)).containsOnly(40);
     }
 
     @Test
