@@ -59,6 +59,12 @@ final class RaftPorts implements CommandSubmitter, LeaderView, AppliedState {
         return node == null ? notYet() : node.submitter().append(command, plannedTerm);
     }
 
+    @Override
+    public boolean areLeasesLate() {
+        RaftNode node = raft;
+        return node != null && node.submitter().areLeasesLate();
+    }
+
     private static CompletableFuture<SubmitResult> notYet() {
         return CompletableFuture.failedFuture(
                 new SubmitFailed(SubmitFailed.Reason.NOT_LEADER, "this node has not joined its cluster yet"));

@@ -162,6 +162,11 @@ final class RaftReplicatedLog implements ReplicatedLog {
                 .handle((result, failure) -> appendOutcomeOf(reply(result, failure)));
     }
 
+    @Override
+    public boolean delaysConsumers() {
+        return submitter.areLeasesLate();
+    }
+
     /** A source keeps its stream. */
     private int streamId() {
         if (streamId == UNKNOWN) {

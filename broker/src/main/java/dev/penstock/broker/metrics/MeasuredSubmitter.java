@@ -33,6 +33,11 @@ public final class MeasuredSubmitter implements CommandSubmitter {
         return measured(Lane.APPEND, System.nanoTime(), submitter.append(command, plannedTerm));
     }
 
+    @Override
+    public boolean areLeasesLate() {
+        return submitter.areLeasesLate();
+    }
+
     private CompletableFuture<SubmitResult> measured(Lane lane, long begun, CompletableFuture<SubmitResult> result) {
         // Returns the original future, so that a cancellation reaches it.
         CompletableFuture<SubmitResult> unused = result.whenComplete((decision, failure) -> {

@@ -31,6 +31,11 @@ public interface CommandSubmitter {
     /** Appends what the replicator of one leadership term found: refused unless this node still leads in that term. */
     CompletableFuture<SubmitResult> append(Command command, long plannedTerm);
 
+    /** True if an entry of {@link #submit} has just taken longer than it should. */
+    default boolean areLeasesLate() {
+        return false;
+    }
+
     /** @param index Raft index of the entry; the replies are from its application on this node */
     record SubmitResult(long index, List<Reply> replies) {}
 

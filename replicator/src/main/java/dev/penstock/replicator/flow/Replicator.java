@@ -25,6 +25,7 @@ public final class Replicator implements AutoCloseable {
     private static final long LONGEST_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final PgServer server;
+    private final ReplicatedLog log;
     private final SourceLoop loop;
     private final Thread thread;
     private final ExecutorService reading;
@@ -34,6 +35,7 @@ public final class Replicator implements AutoCloseable {
     /** @param term Raft term of this leader: a higher one takes over the slot from a lower one */
     public Replicator(SourceConfig config, ReplicatedLog log, long term) {
         this.server = new PgServer(settings(config, term));
+        this.log = log;
         this.thread = new Thread(this::run, "penstock-source-" + config.name());
         this.thread.setDaemon(true);
         this.reading = oneThread("penstock-rows-" + config.name());
@@ -113,11 +115,24 @@ public final class Replicator implements AutoCloseable {
     }
 
     private void run() {
+        ReadPace pace = new ReadPace();
         while (!closed) {
-            long waitNanos = loop.step(System.nanoTime());
-            if (waitNanos > 0 && !closed) {
+            long beganNanos = System.nanoTime();
+            long waitNanos = loop.step(beganNanos);
+            long pauseNanos = pace.pauseNanos(beganNanos, System.nanoTime(), log.delaysConsumers());
+            if (pauseNanos > 0) {
+                pause(pauseNanos);
+            } else if (waitNanos > 0 && !closed) {
                 LockSupport.parkNanos(this, Math.min(waitNanos, LONGEST_WAIT_NANOS));
             }
+        }
+    }
+
+    /** Replies of the log do not end it. */
+    private void pause(long nanos) {
+        long untilNanos = System.nanoTime() + nanos;
+        for (long left = nanos; left > 0 && !closed; left = untilNanos - System.nanoTime()) {
+            LockSupport.parkNanos(this, left);
         }
     }
 }

@@ -85,6 +85,9 @@ public interface ReplicatedLog {
     /** Marks the backfill as failed. */
     CompletableFuture<Outcome> failBackfill(long backfill, String reason);
 
+    /** True while consumers wait unusually long for the log: the source should leave them more of the machine. Cheap. */
+    boolean delaysConsumers();
+
     /** Certain refusal: nothing was applied and nothing will be. A later attempt may succeed. */
     final class RetryLater extends RuntimeException {
         private static final long serialVersionUID = 1L;

@@ -85,6 +85,11 @@ class FakeReplicatedLog implements ReplicatedLog {
         return endOffset;
     }
 
+    @Override
+    public boolean delaysConsumers() {
+        return false;
+    }
+
     synchronized int bounds() {
         return bounds;
     }

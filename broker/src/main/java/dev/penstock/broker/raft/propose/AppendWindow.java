@@ -41,6 +41,12 @@ final class AppendWindow {
         return (long) (recentLeases ? busyBytes : calmBytes);
     }
 
+    /** How long a commit should take at most. */
+    long targetNanos(boolean recentLeases) {
+        return Math.max(
+                recentLeases ? busyTargetNanos : calmTargetNanos, 2 * Math.min(shortestOfSpan, shortestOfLastSpan));
+    }
+
     /**
      * @param windowWasFull the window delayed appends when this one was submitted: only then a larger one would help
      * @param alone no other append was in flight when this one was submitted
@@ -51,8 +57,7 @@ final class AppendWindow {
         if (alone) {
             noteLone(latency, nowNanos);
         }
-        long target = Math.max(
-                recentLeases ? busyTargetNanos : calmTargetNanos, 2 * Math.min(shortestOfSpan, shortestOfLastSpan));
+        long target = targetNanos(recentLeases);
         double window = recentLeases ? busyBytes : calmBytes;
         if (latency > target) {
             // Once per round: the entries behind this one were sent under the same window.

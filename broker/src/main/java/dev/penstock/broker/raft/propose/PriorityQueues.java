@@ -21,6 +21,9 @@ final class PriorityQueues {
     /** How long after the last lease command the tight append window is kept: pollers come back within this. */
     private static final long RECENT_LEASES_NANOS = TimeUnit.SECONDS.toNanos(2);
 
+    /** How long leases count as late after one entry that was: a few rounds of a busy group. */
+    private static final long LATE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
     private final ProposerLimits limits;
     private final LongSupplier nanoTime;
     private final AppendWindow window;
@@ -39,6 +42,7 @@ final class PriorityQueues {
     private boolean appendInDoubt;
 
     private long lastLeaseNanos;
+    private long lateUntilNanos;
 
     PriorityQueues(ProposerLimits limits, LongSupplier nanoTime) {
         this.limits = limits;
@@ -46,6 +50,7 @@ final class PriorityQueues {
         this.window = new AppendWindow(
                 limits.leaseTargetMillis(), limits.calmTargetMillis(), limits.maxOutstandingAppendBytes());
         this.lastLeaseNanos = nanoTime.getAsLong() - RECENT_LEASES_NANOS;
+        this.lateUntilNanos = lastLeaseNanos;
     }
 
     /** False if too much waits already. */
@@ -131,6 +136,10 @@ final class PriorityQueues {
         return leaseInFlight || !leases.isEmpty() || nanoTime.getAsLong() - lastLeaseNanos < RECENT_LEASES_NANOS;
     }
 
+    boolean areLeasesLate() {
+        return lateUntilNanos - nanoTime.getAsLong() > 0;
+    }
+
     /** Raft has done with the entry. */
     void ended(ProposedEntry entry, boolean committed) {
         inFlight.remove(entry);
@@ -139,6 +148,10 @@ final class PriorityQueues {
         }
         if (entry.lane == Lane.LEASE) {
             leaseInFlight = false;
+            long now = nanoTime.getAsLong();
+            if (now - entry.proposedNanos > window.targetNanos(true)) {
+                lateUntilNanos = now + LATE_NANOS;
+            }
             return;
         }
         appendBytesInFlight -= entry.bytes;

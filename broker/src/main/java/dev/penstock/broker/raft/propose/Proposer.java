@@ -126,6 +126,16 @@ public final class Proposer implements CommandSubmitter, AutoCloseable {
         return enqueue(Lane.APPEND, List.of(command), source, plannedTerm);
     }
 
+    @Override
+    public boolean areLeasesLate() {
+        lock.lock();
+        try {
+            return queues.areLeasesLate();
+        } finally {
+            lock.unlock();
+        }
+    }
+
     private static boolean bringsEvents(Command command) {
         return command instanceof Command.Append
                 || command instanceof Command.BackfillChunk

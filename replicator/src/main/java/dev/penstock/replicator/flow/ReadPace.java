@@ -1,0 +1,29 @@
+package dev.penstock.replicator.flow;
+
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The pauses of a source while consumers wait too long for the log. They also stop Postgres' decoding, once the socket is
+ * full: docs/decisions.md#a-source-yields-to-consumers. One thread.
+ */
+final class ReadPace {
+    /** The source rests so many times as long as it has worked. Waits for changes count too. */
+    private static final int REST_PER_WORK = 4;
+
+    private static final long SHORTEST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+
+    /** A step may have waited for Postgres, which is no work. */
+    private static final long LONGEST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
+    private long owedNanos;
+    private long lastEndedNanos;
+
+    /** Takes the times of a step; returns the pause after it, usually 0. */
+    long pauseNanos(long beganNanos, long endedNanos, boolean delaysConsumers) {
+        long before = owedNanos == 0 ? 0 : Math.max(0, owedNanos - (beganNanos - lastEndedNanos));
+        owedNanos =
+                delaysConsumers ? Math.min(LONGEST_PAUSE_NANOS, before + REST_PER_WORK * (endedNanos - beganNanos)) : 0;
+        lastEndedNanos = endedNanos;
+        return owedNanos < SHORTEST_PAUSE_NANOS ? 0 : owedNanos;
+    }
+}
