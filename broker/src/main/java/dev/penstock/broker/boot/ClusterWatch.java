@@ -1,10 +1,13 @@
 package dev.penstock.broker.boot;
 
+import dev.penstock.broker.groups.GroupService;
 import dev.penstock.broker.leader.SourceReaders;
 import dev.penstock.broker.ports.RepeatedTask;
 import dev.penstock.broker.raft.RaftNode;
 import dev.penstock.broker.raft.disk.DiskGuard;
 import dev.penstock.broker.sources.ClusterSources;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -26,11 +29,13 @@ final class ClusterWatch implements AutoCloseable {
     private final RaftNode raft;
     private final ClusterPeers peers;
     private final DiskGuard disk;
+    private final GroupService groups;
 
-    ClusterWatch(RaftNode raft, ClusterPeers peers, DiskGuard disk) {
+    ClusterWatch(RaftNode raft, ClusterPeers peers, DiskGuard disk, GroupService groups) {
         this.raft = raft;
         this.peers = peers;
         this.disk = disk;
+        this.groups = groups;
     }
 
     void watchDigests() {
@@ -39,9 +44,7 @@ final class ClusterWatch implements AutoCloseable {
 
     void watchRoom() {
         DiskPressureTransfer roomy = new DiskPressureTransfer(
-                () -> disk.isFull() && raft.leaderView().leadership().leads(),
-                peers::status,
-                nodes -> raft.transferLeadership(nodes::contains));
+                () -> disk.isFull() && raft.leaderView().leadership().leads(), peers::status, this::handOver);
         every(BETTER_LEADER_SECONDS, roomy::look);
     }
 
@@ -49,13 +52,14 @@ final class ClusterWatch implements AutoCloseable {
         SourceReach reach =
                 new SourceReach(sources::toRead, () -> !disk.isFull(), connecting, network.client(), peers.others());
         reach.serve(network.handlers());
-        SourceReachTransfer reaching = new SourceReachTransfer(
-                readers::status,
-                reach::own,
-                reach::others,
-                nodes -> raft.transferLeadership(nodes::contains),
-                System::nanoTime);
+        SourceReachTransfer reaching =
+                new SourceReachTransfer(readers::status, reach::own, reach::others, this::handOver, System::nanoTime);
         every(BETTER_LEADER_SECONDS, reaching::look);
+    }
+
+    private CompletableFuture<Boolean> handOver(Set<String> nodes) {
+        return groups.prepareHandOver()
+                .thenComposeAsync(prepared -> raft.transferLeadership(nodes::contains), scheduler);
     }
 
     /** Also as soon as this node leads: a new cluster has nothing to wait for. */

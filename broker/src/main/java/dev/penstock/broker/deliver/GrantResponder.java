@@ -23,6 +23,7 @@ import org.slf4j.LoggerFactory;
  * Makes the response to a receive from a committed grant: reads the bodies once, on the node that responds, and
  * releases the messages if the client is gone. Thread-safe; reads on the executor given.
  */
+@SuppressWarnings("FutureReturnValueIgnored") // a release logs its own failure
 final class GrantResponder {
 
     private static final Logger LOG = LoggerFactory.getLogger(GrantResponder.class);
@@ -67,7 +68,8 @@ final class GrantResponder {
         }
     }
 
-    private void readNow(
+    /** As {@link #read}, on this thread. */
+    void readNow(
             GroupState group,
             GroupFilter filter,
             CompletableFuture<ReceiveResult> response,
@@ -133,26 +135,28 @@ final class GrantResponder {
         return new LeaseRef(granted.offsets()[i], granted.leaseIndex(), granted.firstOrdinal() + i);
     }
 
-    private void release(GroupState group, Reply.Granted granted) {
+    /** Completes when the release has an outcome. */
+    CompletableFuture<Void> release(GroupState group, Reply.Granted granted) {
         List<LeaseRef> leases = new ArrayList<>(granted.offsets().length);
         for (int i = 0; i < granted.offsets().length; i++) {
             leases.add(leaseAt(granted, i));
         }
-        release(new Command.Release(group.id(), group.generation(), leases), granted.deadlineMillis());
+        return release(new Command.Release(group.id(), group.generation(), leases), granted.deadlineMillis());
     }
 
     /** Releases messages uncounted. If that fails, they are available again when their leases end. */
-    void release(Command.Release release, long deadlineMillis) {
+    CompletableFuture<Void> release(Command.Release release, long deadlineMillis) {
         if (deadlineMillis == ReceiveResult.KEPT) {
-            return;
+            return CompletableFuture.completedFuture(null);
         }
         List<Command> commands = List.of(new Command.ReleaseGrant(release, deadlineMillis));
-        CompletableFuture<?> unused = submitter.submit(commands).whenComplete((result, failure) -> {
+        return submitter.submit(commands).handle((result, failure) -> {
             if (failure != null) {
                 LOG.info(
                         "A release of {} messages failed; they are available again at their deadline",
                         release.leases().size());
             }
+            return null;
         });
     }
 }

@@ -99,6 +99,13 @@ final class HeldAcknowledgements implements CommandSubmitter {
         }
     }
 
+    int messages() {
+        return commands.stream()
+                .mapToInt(command ->
+                        command instanceof Command.Ack ack ? ack.leases().size() : 0)
+                .sum();
+    }
+
     List<Command> commands() {
         return commands;
     }

@@ -120,8 +120,18 @@ public final class MessageDelivery implements AutoCloseable {
         }
         PackedLeases leases = new PackedLeases(
                 received.deliveries().stream().map(DeliveredMessage::lease).toList());
-        return () -> responder.release(
-                new Command.Release(leases.groupId(), leases.generation(), leases.leases()), deadlineMillis);
+        return () -> {
+            CompletableFuture<?> unused = responder.release(
+                    new Command.Release(leases.groupId(), leases.generation(), leases.leases()), deadlineMillis);
+        };
+    }
+
+    /**
+     * Releases the prefetched messages, which the next leader would take for delivered, and prefetches no more for some seconds.
+     * Never fails.
+     */
+    public CompletableFuture<Void> prepareHandOver() {
+        return receives.pausePrefetching();
     }
 
     public CompletableFuture<ReceiptResults> ack(String group, List<String> receipts) {

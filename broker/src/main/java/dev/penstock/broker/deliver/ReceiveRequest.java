@@ -40,6 +40,15 @@ public record ReceiveRequest(
         return visibilityMillis.orElse(of.config().visibilityMillis());
     }
 
+    /** Whether the same grant would do for both. An attempt is remembered with its own. */
+    boolean isLike(ReceiveRequest other) {
+        return max == other.max
+                && maxBytes == other.maxBytes
+                && visibilityMillis.equals(other.visibilityMillis)
+                && attempt.isEmpty()
+                && other.attempt.isEmpty();
+    }
+
     /** The attempt under which the messages are remembered; empty without a name, or without leases to repeat. */
     Optional<ReceiveAttempt> attemptIn(GroupState of) {
         return visibilityMillis(of) > 0 ? attempt.map(this::digest) : Optional.empty();

@@ -1,5 +1,6 @@
 package dev.penstock.broker.deliver;
 
+import dev.penstock.broker.deliver.PrefetchedGrants.Prefetched;
 import dev.penstock.broker.deliver.RoundPlanner.GrantRound;
 import dev.penstock.broker.deliver.WaitingGroup.PendingReceive;
 import dev.penstock.broker.plan.BatchCache;
@@ -51,11 +52,18 @@ final class ReceiveService implements AutoCloseable {
     /** Read positions of groups that wait are written this often, all together. */
     private static final long POSITIONS_NANOS = TimeUnit.SECONDS.toNanos(10);
 
+    /** A group whose consumers did not come for its prefetched messages prefetches none for so long. */
+    private static final long MISSED_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** Longer than a handover of the leadership takes. */
+    private static final long HANDOVER_NANOS = TimeUnit.SECONDS.toNanos(10);
+
     private final CommandSubmitter submitter;
     private final LeaderView leader;
     private final AppliedState state;
     private final GrantResponder responder;
     private final RoundPlanner planner;
+    private final PrefetchedGrants prefetched;
     private final LongSupplier nanoTime;
     private final Inbox inbox = new Inbox();
     private final AppliedChanges changes = new AppliedChanges(() -> inbox.add(this::takeChanges));
@@ -81,6 +89,7 @@ final class ReceiveService implements AutoCloseable {
         this.leader = leader;
         this.state = state;
         this.responder = responder;
+        this.prefetched = new PrefetchedGrants(state, responder);
         this.planner = new RoundPlanner(state, batches, maxInFlightPerGroup, nanoTime);
         this.groups = new WaitingGroups(state, batches);
         this.nanoTime = nanoTime;
@@ -115,7 +124,11 @@ final class ReceiveService implements AutoCloseable {
             acks.submitAlone();
             return CompletableFuture.failedFuture(Refused.notLeading());
         }
-        PendingReceive waiting = new PendingReceive(request, nanoTime.getAsLong());
+        long now = nanoTime.getAsLong();
+        PendingReceive waiting = new PendingReceive(request, now);
+        if (acks.commands().isEmpty() && prefetched.serve(request, waiting.response, now)) {
+            return waiting.response;
+        }
         CompletableFuture<ReceiveResult> unused = waiting.response.whenComplete((received, failure) -> {
             if (waiting.response.isCancelled()) {
                 inbox.add(() -> forget(waiting));
@@ -153,6 +166,16 @@ final class ReceiveService implements AutoCloseable {
         });
     }
 
+    /** Completes when the prefetched messages are released, or cannot be. */
+    CompletableFuture<Void> pausePrefetching() {
+        Runnable pause = () -> {
+            long until = nanoTime.getAsLong() + HANDOVER_NANOS;
+            groups.all().forEach(waitingGroup -> waitingGroup.demand.pauseUntil(until));
+        };
+        return CompletableFuture.runAsync(pause, inbox::add)
+                .thenComposeAsync(paused -> prefetched.releaseAll(), inbox::add);
+    }
+
     @Override
     public void close() {
         closed = true;
@@ -169,7 +192,8 @@ final class ReceiveService implements AutoCloseable {
     private void run() {
         while (!closed && !thread.isInterrupted()) {
             try {
-                inbox.await(behind.isEmpty() ? groups.idleNanos(nanoTime.getAsLong()) : 0);
+                long now = nanoTime.getAsLong();
+                inbox.await(behind.isEmpty() ? Math.min(groups.idleNanos(now), prefetched.idleNanos(now)) : 0);
                 round();
             } catch (RuntimeException | VirtualMachineError e) {
                 LOG.error("A round of receives failed; those waiting are refused and may be repeated", e);
@@ -184,6 +208,12 @@ final class ReceiveService implements AutoCloseable {
         inbox.runAll();
         long now = nanoTime.getAsLong();
         groups.takeDue(now);
+        for (String missed : prefetched.releaseOverdue(now)) {
+            WaitingGroup waitingGroup = groups.named(missed);
+            if (waitingGroup != null) {
+                waitingGroup.demand.pauseUntil(now + MISSED_NANOS);
+            }
+        }
         if (now - positionsNanos >= 0) {
             positionsNanos = now + POSITIONS_NANOS;
             behind.clear();
@@ -306,19 +336,24 @@ final class ReceiveService implements AutoCloseable {
                 + (int) acks.stream()
                         .filter(HeldAcknowledgements::isWithoutReceive)
                         .count();
-        CompletableFuture<?> unused = HeldAcknowledgements.submitWith(acks, round.grants(), submitter, term)
-                .whenComplete((result, failure) -> {
-                    long endedNanos = nanoTime.getAsLong();
-                    inbox.add(() -> {
-                        waitingGroup.granting = false;
-                        if (failure != null) {
-                            refuseGrants(waitingGroup, served, CommandExecutor.refusalOf(failure));
-                            return;
-                        }
-                        waitingGroup.linger.begin(requests, messagesOf(result), endedNanos - plannedNanos, endedNanos);
-                        endRound(waitingGroup, round, result, plannedNanos);
-                    });
-                });
+        CompletableFuture<SubmitResult> entry = HeldAcknowledgements.submitWith(acks, round.grants(), submitter, term);
+        int place = served.size();
+        for (ReceiveRequest like : round.expected()) {
+            GroupState group = round.group();
+            prefetched.add(new Prefetched(like, group, waitingGroup.filterFor(group), plannedNanos, entry, place++));
+        }
+        CompletableFuture<?> unused = entry.whenComplete((result, failure) -> {
+            long endedNanos = nanoTime.getAsLong();
+            inbox.add(() -> {
+                waitingGroup.granting = false;
+                if (failure != null) {
+                    refuseGrants(waitingGroup, served, CommandExecutor.refusalOf(failure));
+                    return;
+                }
+                waitingGroup.linger.begin(requests, messagesOf(result), endedNanos - plannedNanos, endedNanos);
+                endRound(waitingGroup, round, result, plannedNanos);
+            });
+        });
     }
 
     private static int messagesOf(SubmitResult result) {

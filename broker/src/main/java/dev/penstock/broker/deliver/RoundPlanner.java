@@ -41,6 +41,9 @@ final class RoundPlanner {
     /** Lease for a visibility timeout of 0, where the message would be gone before the response could read it. */
     private static final long SHORT_LEASE_MILLIS = 1_000;
 
+    /** Of one prefetched grant, whose events are read on a thread of the network. */
+    private static final long MAX_PREFETCH_BYTES = 256 << 10;
+
     private final AppliedState state;
     private final BatchCache batches;
     private final int maxInFlightPerGroup;
@@ -55,11 +58,13 @@ final class RoundPlanner {
 
     /**
      * @param served receives that get messages, by the grant of the same place
+     * @param expected receives that have not come yet, for the grants behind those
      * @param grants may have one more, without messages
      */
-    record GrantRound(GroupState group, List<PendingReceive> served, List<Command> grants) {
+    record GrantRound(
+            GroupState group, List<PendingReceive> served, List<ReceiveRequest> expected, List<Command> grants) {
         private static GrantRound of(GroupState group) {
-            return new GrantRound(group, new ArrayList<>(), new ArrayList<>());
+            return new GrantRound(group, new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         }
     }
 
@@ -206,6 +211,34 @@ final class RoundPlanner {
             round.served().add(waiting);
             round.grants().add(grant(view, group, request, plan));
             messages += plan.messages();
+        }
+        prefetch(round, waitingGroup, planner, MAX_MESSAGES_PER_ENTRY - messages);
+    }
+
+    /**
+     * Takes only messages that were never delivered: an earlier receipt could acknowledge or release another one while it
+     * waits. And not the last ones, which another kind of receive would miss.
+     */
+    private void prefetch(GrantRound round, WaitingGroup waitingGroup, GrantPlanner planner, int room) {
+        GroupState group = round.group();
+        List<ReceiveRequest> served =
+                round.served().stream().map(waiting -> waiting.request).toList();
+        int acknowledged = waitingGroup.acks.stream()
+                .filter(HeldAcknowledgements::isWithoutReceive)
+                .mapToInt(HeldAcknowledgements::messages)
+                .sum();
+        for (ReceiveRequest like : waitingGroup.demand.expected(group, served, acknowledged, nanoTime.getAsLong())) {
+            if (round.expected().size() * like.max() >= room) {
+                return;
+            }
+            GrantPlan plan = planner.next(like.max(), Math.min(like.maxBytes(), MAX_PREFETCH_BYTES));
+            if (plan.fresh().length < like.max() || !plan.more()) {
+                waitingGroup.demand.forget();
+                return;
+            }
+            planner.accept(plan);
+            round.expected().add(like);
+            round.grants().add(plan.grant(group, like.visibilityMillis(group) + PrefetchedGrants.KEPT_MILLIS));
         }
     }
 

@@ -37,6 +37,7 @@ final class WaitingGroup {
     long lastUsedNanos;
 
     final Linger linger = new Linger();
+    final PrefetchDemand demand = new PrefetchDemand();
 
     boolean granting;
     /** The grant on its way has no messages: it moves the read position. */

@@ -1,0 +1,156 @@
+package dev.penstock.broker.deliver;
+
+import dev.penstock.broker.plan.GroupFilter;
+import dev.penstock.broker.ports.AppliedState;
+import dev.penstock.broker.ports.CommandSubmitter.SubmitResult;
+import dev.penstock.storage.command.Reply;
+import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.GroupState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+
+/**
+ * Grants for receives that have not come yet: docs/decisions.md#busy-groups-prefetch. Each goes to one receive, or is
+ * released uncounted. Any thread may {@link #serve}; all else is for the thread of {@link ReceiveService}.
+ */
+final class PrefetchedGrants {
+    /** So long after its plan a grant may go to a receive. Its leases are longer by as much. */
+    static final long KEPT_MILLIS = 100;
+
+    private static final long KEPT_NANOS = TimeUnit.MILLISECONDS.toNanos(KEPT_MILLIS);
+
+    /** One grant. Equal to no other, so that one thread alone can take it out of its queue. */
+    static final class Prefetched {
+        private final ReceiveRequest like;
+        private final GroupState group;
+        private final GroupFilter filter;
+        private final long plannedNanos;
+
+        /** Empty if the grant was refused, or its outcome is unknown. */
+        private final CompletableFuture<Optional<Committed>> outcome;
+
+        /** @param place of the grant among the entry's replies */
+        Prefetched(
+                ReceiveRequest like,
+                GroupState group,
+                GroupFilter filter,
+                long plannedNanos,
+                CompletableFuture<SubmitResult> entry,
+                int place) {
+            this.like = like;
+            this.group = group;
+            this.filter = filter;
+            this.plannedNanos = plannedNanos;
+            this.outcome = entry.handle(
+                    (result, failure) -> result != null && result.replies().get(place) instanceof Reply.Granted granted
+                            ? Optional.of(new Committed(result.index(), granted))
+                            : Optional.empty());
+        }
+
+        private long leftNanos(long nowNanos) {
+            return plannedNanos + KEPT_NANOS - nowNanos;
+        }
+    }
+
+    private record Committed(long index, Reply.Granted granted) {}
+
+    private final AppliedState state;
+    private final GrantResponder responder;
+
+    /** Oldest first. Has only groups that prefetch at the moment. */
+    private final Map<String, Queue<Prefetched>> byGroup = new ConcurrentHashMap<>();
+
+    PrefetchedGrants(AppliedState state, GrantResponder responder) {
+        this.state = state;
+        this.responder = responder;
+    }
+
+    void add(Prefetched grant) {
+        byGroup.computeIfAbsent(grant.group.name(), name -> new ConcurrentLinkedQueue<>())
+                .add(grant);
+    }
+
+    /** Completes the response on this thread, if there is a grant for the request. The planner has just read its events. */
+    boolean serve(ReceiveRequest request, CompletableFuture<ReceiveResult> response, long nowNanos) {
+        Queue<Prefetched> grants = byGroup.get(request.group());
+        while (grants != null) {
+            Prefetched oldest = grants.peek();
+            Optional<Committed> committed = oldest == null ? Optional.empty() : oldest.outcome.getNow(Optional.empty());
+            if (oldest == null || committed.isEmpty() || !fits(oldest, request, nowNanos)) {
+                return false;
+            }
+            if (grants.remove(oldest)) {
+                Committed grant = committed.get();
+                responder.readNow(
+                        oldest.group, oldest.filter, response, grant.index, grant.granted, oldest.plannedNanos);
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** A receive after a seek, a pause or another change of the group must not get what was planned before. */
+    private boolean fits(Prefetched grant, ReceiveRequest request, long nowNanos) {
+        if (grant.leftNanos(nowNanos) <= 0 || !request.isLike(grant.like)) {
+            return false;
+        }
+        try (MachineView view = state.openView()) {
+            return view.group(grant.group.id())
+                    .filter(now -> now.generation() == grant.group.generation()
+                            && now.planVersion() == grant.group.planVersion()
+                            && request.visibilityMillis(now) == request.visibilityMillis(grant.group))
+                    .isPresent();
+        }
+    }
+
+    /** Time until a grant is overdue. */
+    long idleNanos(long nowNanos) {
+        long idle = Long.MAX_VALUE;
+        for (Queue<Prefetched> grants : byGroup.values()) {
+            Prefetched oldest = grants.peek();
+            idle = oldest == null ? idle : Math.min(idle, Math.max(0, oldest.leftNanos(nowNanos)));
+        }
+        return idle;
+    }
+
+    /** Returns the name of the group for each grant that no receive came for. */
+    List<String> releaseOverdue(long nowNanos) {
+        List<Prefetched> overdue = takeOldest(grant -> grant.leftNanos(nowNanos) <= 0);
+        CompletableFuture<?> unused = release(overdue);
+        return overdue.stream().map(grant -> grant.group.name()).toList();
+    }
+
+    /** Completes when the releases have an outcome, also those of grants that are not committed yet. */
+    CompletableFuture<Void> releaseAll() {
+        return release(takeOldest(grant -> true));
+    }
+
+    private List<Prefetched> takeOldest(Predicate<Prefetched> wanted) {
+        List<Prefetched> taken = new ArrayList<>();
+        for (Queue<Prefetched> grants : byGroup.values()) {
+            for (Prefetched oldest = grants.peek(); oldest != null && wanted.test(oldest); oldest = grants.peek()) {
+                if (grants.remove(oldest)) {
+                    taken.add(oldest);
+                }
+            }
+        }
+        byGroup.values().removeIf(Queue::isEmpty);
+        return taken;
+    }
+
+    private CompletableFuture<Void> release(List<Prefetched> grants) {
+        return CompletableFuture.allOf(grants.stream()
+                .map(grant -> grant.outcome.thenCompose(committed -> committed
+                        .map(found -> responder.release(grant.group, found.granted))
+                        .orElse(CompletableFuture.completedFuture(null))))
+                .toArray(CompletableFuture<?>[]::new));
+    }
+}
