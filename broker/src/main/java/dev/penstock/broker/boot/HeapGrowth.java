@@ -14,8 +14,8 @@ import javax.management.NotificationEmitter;
 final class HeapGrowth {
     private static final String FREE_PERCENT = "MinHeapFreeRatio";
 
-    /** The JVM's default, with which the end of each marking enlarges the heap. */
-    private static final int GROWING_PERCENT = 40;
+    /** A marking that enlarges the heap leaves its data so many percent of it below the threshold. */
+    private static final int MARGIN_PERCENT = 5;
 
     /** Collections over which the share is taken; a marking and its mixed collections last for some five. */
     private static final int COLLECTIONS = 32;
@@ -83,6 +83,6 @@ final class HeapGrowth {
         markingPauses = pauses;
         // Bounded, so that growth ends soon once there is room.
         markingShare = Math.min(0.5, markingShare + ((marks ? 1 : 0) - markingShare) / COLLECTIONS);
-        return markingShare > MOST_MARKING ? GROWING_PERCENT : 0;
+        return markingShare > MOST_MARKING ? 100 - markingPercent + MARGIN_PERCENT : 0;
     }
 }

@@ -135,8 +135,8 @@ final class RatisSettings {
         // takes 450 bytes of heap and more, however small it is: 20 MB for a segment of the smallest.
         keys.put("raft.server.log.segment.size.max", String.valueOf(4 * MIB));
         keys.put("raft.server.log.preallocated.size", String.valueOf(4 * MIB));
-        // [6, 200 MB] Three nodes share small machines; followers are close, so the tail suffices.
-        keys.put("raft.server.log.segment.cache.num.max", "3");
+        // [6, 200 MB] Beside the open one. Three nodes share small machines; followers are close, so the tail suffices.
+        keys.put("raft.server.log.segment.cache.num.max", "1");
         keys.put("raft.server.log.segment.cache.size.max", String.valueOf(48 * MIB));
         // [4096, 64 MB] When full, the leader blocks holding the server lock; the proposer and the write limits below
         // stay

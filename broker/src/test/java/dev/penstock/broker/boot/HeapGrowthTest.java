@@ -45,6 +45,14 @@ class HeapGrowthTest {
     }
 
     @Test
+    void shouldEnlargeItUntilTheDataAreBelowAnyThreshold() {
+        HeapGrowth early = new HeapGrowth(55);
+
+        assertThat(IntStream.range(0, 100).map(i -> early.collected(58, 100, 0)))
+                .endsWith(50);
+    }
+
+    @Test
     void shouldStopOnceThereIsRoom() {
         assertThat(cycles(100, 80, 80)).endsWith(40);
 
