@@ -15,8 +15,16 @@ final class ReadPace {
     /** A step may have waited for Postgres, which is no work. */
     private static final long LONGEST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
+    /** A source that is further behind does not yield: the slot would keep ever more WAL. */
+    private static final long MAX_LAG_MILLIS = TimeUnit.MINUTES.toMillis(5);
+
     private long owedNanos;
     private long lastEndedNanos;
+
+    /** @param lastCommitMicros of the last stored event, by Postgres' clock */
+    static boolean hasTime(long lastCommitMicros, long wallMillis) {
+        return wallMillis - TimeUnit.MICROSECONDS.toMillis(lastCommitMicros) < MAX_LAG_MILLIS;
+    }
 
     /** Takes the times of a step; returns the pause after it, usually 0. */
     long pauseNanos(long beganNanos, long endedNanos, boolean delaysConsumers) {

@@ -119,13 +119,17 @@ public final class Replicator implements AutoCloseable {
         while (!closed) {
             long beganNanos = System.nanoTime();
             long waitNanos = loop.step(beganNanos);
-            long pauseNanos = pace.pauseNanos(beganNanos, System.nanoTime(), log.delaysConsumers());
+            long pauseNanos = pace.pauseNanos(beganNanos, System.nanoTime(), mayYield());
             if (pauseNanos > 0) {
                 pause(pauseNanos);
             } else if (waitNanos > 0 && !closed) {
                 LockSupport.parkNanos(this, Math.min(waitNanos, LONGEST_WAIT_NANOS));
             }
         }
+    }
+
+    private boolean mayYield() {
+        return log.delaysConsumers() && ReadPace.hasTime(loop.status().lastCommitMicros(), System.currentTimeMillis());
     }
 
     /** Replies of the log do not end it. */

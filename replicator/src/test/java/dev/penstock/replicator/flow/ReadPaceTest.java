@@ -36,6 +36,12 @@ class ReadPaceTest {
         assertThat(pausesOf(1, MILLI, 0, true)).isZero();
     }
 
+    @Test
+    void shouldHaveNoTimeForPausesFiveMinutesBehind() {
+        assertThat(ReadPace.hasTime(1_000_000, 300_999)).isTrue();
+        assertThat(ReadPace.hasTime(1_000_000, 301_000)).isFalse();
+    }
+
     /** The sum of the pauses. */
     private long pausesOf(int steps, long workNanos, long waitNanos, boolean delaysConsumers) {
         long sum = 0;

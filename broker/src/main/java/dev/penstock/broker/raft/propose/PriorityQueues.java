@@ -149,7 +149,7 @@ final class PriorityQueues {
         if (entry.lane == Lane.LEASE) {
             leaseInFlight = false;
             long now = nanoTime.getAsLong();
-            if (now - entry.proposedNanos > window.targetNanos(true)) {
+            if (committed && now - entry.proposedNanos > window.targetNanos(true)) {
                 lateUntilNanos = now + LATE_NANOS;
             }
             return;
