@@ -6,11 +6,10 @@ import dev.penstock.broker.ports.CommandSubmitter.SubmitResult;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.GroupState;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -27,9 +26,16 @@ final class PrefetchedGrants {
 
     private static final long KEPT_NANOS = TimeUnit.MILLISECONDS.toNanos(KEPT_MILLIS);
 
+    /**
+     * A receive that has not come yet.
+     *
+     * @param small true if its events take less time to read than to wake a reader
+     */
+    record Expected(ReceiveRequest like, boolean small) {}
+
     /** One grant. Equal to no other, so that one thread alone can take it out of its queue. */
     static final class Prefetched {
-        private final ReceiveRequest like;
+        private final Expected expected;
         private final GroupState group;
         private final GroupFilter filter;
         private final long plannedNanos;
@@ -39,13 +45,13 @@ final class PrefetchedGrants {
 
         /** @param place of the grant among the entry's replies */
         Prefetched(
-                ReceiveRequest like,
+                Expected expected,
                 GroupState group,
                 GroupFilter filter,
                 long plannedNanos,
                 CompletableFuture<SubmitResult> entry,
                 int place) {
-            this.like = like;
+            this.expected = expected;
             this.group = group;
             this.filter = filter;
             this.plannedNanos = plannedNanos;
@@ -68,6 +74,8 @@ final class PrefetchedGrants {
     /** Oldest first. Has only groups that prefetch at the moment. */
     private final Map<String, Queue<Prefetched>> byGroup = new ConcurrentHashMap<>();
 
+    private CompletableFuture<Void> released = CompletableFuture.completedFuture(null);
+
     PrefetchedGrants(AppliedState state, GrantResponder responder) {
         this.state = state;
         this.responder = responder;
@@ -78,7 +86,7 @@ final class PrefetchedGrants {
                 .add(grant);
     }
 
-    /** Completes the response on this thread, if there is a grant for the request. The planner has just read its events. */
+    /** False if there is no grant for the request. A small one is read on this thread: the planner has just cached its events. */
     boolean serve(ReceiveRequest request, CompletableFuture<ReceiveResult> response, long nowNanos) {
         Queue<Prefetched> grants = byGroup.get(request.group());
         while (grants != null) {
@@ -88,18 +96,25 @@ final class PrefetchedGrants {
                 return false;
             }
             if (grants.remove(oldest)) {
-                Committed grant = committed.get();
-                responder.readNow(
-                        oldest.group, oldest.filter, response, grant.index, grant.granted, oldest.plannedNanos);
+                respond(oldest, committed.get(), response);
                 return true;
             }
         }
         return false;
     }
 
+    private void respond(Prefetched grant, Committed committed, CompletableFuture<ReceiveResult> response) {
+        if (grant.expected.small) {
+            responder.readNow(
+                    grant.group, grant.filter, response, committed.index, committed.granted, grant.plannedNanos);
+        } else {
+            responder.read(grant.group, grant.filter, response, committed.index, committed.granted, grant.plannedNanos);
+        }
+    }
+
     /** A receive after a seek, a pause or another change of the group must not get what was planned before. */
     private boolean fits(Prefetched grant, ReceiveRequest request, long nowNanos) {
-        if (grant.leftNanos(nowNanos) <= 0 || !request.isLike(grant.like)) {
+        if (grant.leftNanos(nowNanos) <= 0 || !request.isLike(grant.expected.like)) {
             return false;
         }
         try (MachineView view = state.openView()) {
@@ -121,36 +136,47 @@ final class PrefetchedGrants {
         return idle;
     }
 
-    /** Returns the name of the group for each grant that no receive came for. */
-    List<String> releaseOverdue(long nowNanos) {
-        List<Prefetched> overdue = takeOldest(grant -> grant.leftNanos(nowNanos) <= 0);
-        CompletableFuture<?> unused = release(overdue);
-        return overdue.stream().map(grant -> grant.group.name()).toList();
+    /** The groups that may have grants. */
+    Set<String> groups() {
+        return byGroup.keySet();
     }
 
-    /** Completes when the releases have an outcome, also those of grants that are not committed yet. */
-    CompletableFuture<Void> releaseAll() {
-        return release(takeOldest(grant -> true));
+    /** Releases the group's grants that no receive came for; false if there are none. */
+    boolean releaseOverdue(String group, long nowNanos) {
+        return release(group, grant -> grant.leftNanos(nowNanos) <= 0);
     }
 
-    private List<Prefetched> takeOldest(Predicate<Prefetched> wanted) {
-        List<Prefetched> taken = new ArrayList<>();
-        for (Queue<Prefetched> grants : byGroup.values()) {
-            for (Prefetched oldest = grants.peek(); oldest != null && wanted.test(oldest); oldest = grants.peek()) {
-                if (grants.remove(oldest)) {
-                    taken.add(oldest);
-                }
+    /** Also those that are not committed yet; false if there are none. */
+    boolean releaseAll(String group) {
+        return release(group, grant -> true);
+    }
+
+    /** Completes when all releases so far have an outcome. */
+    CompletableFuture<Void> released() {
+        return released;
+    }
+
+    private boolean release(String group, Predicate<Prefetched> wanted) {
+        Queue<Prefetched> grants = byGroup.get(group);
+        if (grants == null) {
+            return false;
+        }
+        boolean any = false;
+        for (Prefetched oldest = grants.peek(); oldest != null && wanted.test(oldest); oldest = grants.peek()) {
+            if (grants.remove(oldest)) {
+                released = CompletableFuture.allOf(released, release(oldest));
+                any = true;
             }
         }
-        byGroup.values().removeIf(Queue::isEmpty);
-        return taken;
+        if (grants.isEmpty()) {
+            byGroup.remove(group);
+        }
+        return any;
     }
 
-    private CompletableFuture<Void> release(List<Prefetched> grants) {
-        return CompletableFuture.allOf(grants.stream()
-                .map(grant -> grant.outcome.thenCompose(committed -> committed
-                        .map(found -> responder.release(grant.group, found.granted))
-                        .orElse(CompletableFuture.completedFuture(null))))
-                .toArray(CompletableFuture<?>[]::new));
+    private CompletableFuture<Void> release(Prefetched grant) {
+        return grant.outcome.thenCompose(committed -> committed
+                .map(found -> responder.release(grant.group, found.granted))
+                .orElse(CompletableFuture.completedFuture(null)));
     }
 }

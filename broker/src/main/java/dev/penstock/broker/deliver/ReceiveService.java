@@ -1,5 +1,6 @@
 package dev.penstock.broker.deliver;
 
+import dev.penstock.broker.deliver.PrefetchedGrants.Expected;
 import dev.penstock.broker.deliver.PrefetchedGrants.Prefetched;
 import dev.penstock.broker.deliver.RoundPlanner.GrantRound;
 import dev.penstock.broker.deliver.WaitingGroup.PendingReceive;
@@ -168,12 +169,14 @@ final class ReceiveService implements AutoCloseable {
 
     /** Completes when the prefetched messages are released, or cannot be. */
     CompletableFuture<Void> pausePrefetching() {
-        Runnable pause = () -> {
-            long until = nanoTime.getAsLong() + HANDOVER_NANOS;
-            groups.all().forEach(waitingGroup -> waitingGroup.demand.pauseUntil(until));
-        };
-        return CompletableFuture.runAsync(pause, inbox::add)
-                .thenComposeAsync(paused -> prefetched.releaseAll(), inbox::add);
+        return CompletableFuture.completedFuture(null)
+                .thenComposeAsync(
+                        begun -> {
+                            planner.pausePrefetchingUntil(nanoTime.getAsLong() + HANDOVER_NANOS);
+                            prefetched.groups().forEach(prefetched::releaseAll);
+                            return prefetched.released();
+                        },
+                        inbox::add);
     }
 
     @Override
@@ -208,12 +211,6 @@ final class ReceiveService implements AutoCloseable {
         inbox.runAll();
         long now = nanoTime.getAsLong();
         groups.takeDue(now);
-        for (String missed : prefetched.releaseOverdue(now)) {
-            WaitingGroup waitingGroup = groups.named(missed);
-            if (waitingGroup != null) {
-                waitingGroup.demand.pauseUntil(now + MISSED_NANOS);
-            }
-        }
         if (now - positionsNanos >= 0) {
             positionsNanos = now + POSITIONS_NANOS;
             behind.clear();
@@ -222,7 +219,37 @@ final class ReceiveService implements AutoCloseable {
         if (groups.hasWork() || !behind.isEmpty()) {
             plan(now);
         }
+        for (String name : prefetched.groups()) {
+            releaseUnused(name, now);
+        }
         groups.endRound(now);
+    }
+
+    /** Also if a receive has found no messages: it waits for those that were prefetched for others. */
+    private void releaseUnused(String name, long nowNanos) {
+        WaitingGroup waitingGroup = groups.named(name);
+        boolean missed = prefetched.releaseOverdue(name, nowNanos);
+        if (waitingGroup == null) {
+            return;
+        }
+        boolean wanted = !waitingGroup.receives.isEmpty() && !waitingGroup.granting && !waitingGroup.needsPlan;
+        if (wanted && (prefetched.releaseAll(name) || missed)) {
+            missed = true;
+            waitingGroup.granting = true;
+            waitingGroup.onlyMovesPosition = false;
+            groups.touch(waitingGroup);
+            CompletableFuture<?> unused = prefetched
+                    .released()
+                    .thenRunAsync(
+                            () -> {
+                                waitingGroup.granting = false;
+                                groups.wake(waitingGroup);
+                            },
+                            inbox::add);
+        }
+        if (missed) {
+            waitingGroup.demand.pauseUntil(nowNanos + MISSED_NANOS);
+        }
     }
 
     private void takeChanges() {
@@ -338,9 +365,10 @@ final class ReceiveService implements AutoCloseable {
                         .count();
         CompletableFuture<SubmitResult> entry = HeldAcknowledgements.submitWith(acks, round.grants(), submitter, term);
         int place = served.size();
-        for (ReceiveRequest like : round.expected()) {
+        for (Expected expected : round.expected()) {
             GroupState group = round.group();
-            prefetched.add(new Prefetched(like, group, waitingGroup.filterFor(group), plannedNanos, entry, place++));
+            prefetched.add(
+                    new Prefetched(expected, group, waitingGroup.filterFor(group), plannedNanos, entry, place++));
         }
         CompletableFuture<?> unused = entry.whenComplete((result, failure) -> {
             long endedNanos = nanoTime.getAsLong();

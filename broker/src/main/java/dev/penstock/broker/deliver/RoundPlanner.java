@@ -1,5 +1,6 @@
 package dev.penstock.broker.deliver;
 
+import dev.penstock.broker.deliver.PrefetchedGrants.Expected;
 import dev.penstock.broker.deliver.WaitingGroup.PendingReceive;
 import dev.penstock.broker.plan.BatchCache;
 import dev.penstock.broker.plan.GrantPlan;
@@ -41,19 +42,25 @@ final class RoundPlanner {
     /** Lease for a visibility timeout of 0, where the message would be gone before the response could read it. */
     private static final long SHORT_LEASE_MILLIS = 1_000;
 
-    /** Of one prefetched grant, whose events are read on a thread of the network. */
-    private static final long MAX_PREFETCH_BYTES = 256 << 10;
+    /** A small grant has at most so many bytes, and a quarter of the events that it covers. */
+    private static final long SMALL_BYTES = 64 << 10;
 
     private final AppliedState state;
     private final BatchCache batches;
     private final int maxInFlightPerGroup;
     private final LongSupplier nanoTime;
+    private long prefetchesFromNanos;
 
     RoundPlanner(AppliedState state, BatchCache batches, int maxInFlightPerGroup, LongSupplier nanoTime) {
         this.state = state;
         this.batches = batches;
         this.maxInFlightPerGroup = maxInFlightPerGroup;
         this.nanoTime = nanoTime;
+        this.prefetchesFromNanos = nanoTime.getAsLong();
+    }
+
+    void pausePrefetchingUntil(long nanos) {
+        prefetchesFromNanos = nanos;
     }
 
     /**
@@ -61,8 +68,7 @@ final class RoundPlanner {
      * @param expected receives that have not come yet, for the grants behind those
      * @param grants may have one more, without messages
      */
-    record GrantRound(
-            GroupState group, List<PendingReceive> served, List<ReceiveRequest> expected, List<Command> grants) {
+    record GrantRound(GroupState group, List<PendingReceive> served, List<Expected> expected, List<Command> grants) {
         private static GrantRound of(GroupState group) {
             return new GrantRound(group, new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         }
@@ -212,14 +218,17 @@ final class RoundPlanner {
             round.grants().add(grant(view, group, request, plan));
             messages += plan.messages();
         }
-        prefetch(round, waitingGroup, planner, MAX_MESSAGES_PER_ENTRY - messages);
+        if (waitingGroup.hasBacklog && nanoTime.getAsLong() - prefetchesFromNanos >= 0) {
+            prefetch(round, view, waitingGroup, planner, MAX_MESSAGES_PER_ENTRY - messages);
+        }
     }
 
     /**
      * Takes only messages that were never delivered: an earlier receipt could acknowledge or release another one while it
-     * waits. And not the last ones, which another kind of receive would miss.
+     * waits. It ends with the backlog.
      */
-    private void prefetch(GrantRound round, WaitingGroup waitingGroup, GrantPlanner planner, int room) {
+    private void prefetch(
+            GrantRound round, MachineView view, WaitingGroup waitingGroup, GrantPlanner planner, int room) {
         GroupState group = round.group();
         List<ReceiveRequest> served =
                 round.served().stream().map(waiting -> waiting.request).toList();
@@ -231,15 +240,25 @@ final class RoundPlanner {
             if (round.expected().size() * like.max() >= room) {
                 return;
             }
-            GrantPlan plan = planner.next(like.max(), Math.min(like.maxBytes(), MAX_PREFETCH_BYTES));
+            GrantPlan plan = planner.next(like.max(), like.maxBytes());
             if (plan.fresh().length < like.max() || !plan.more()) {
                 waitingGroup.demand.forget();
                 return;
             }
             planner.accept(plan);
-            round.expected().add(like);
+            round.expected().add(new Expected(like, isSmall(view, group, plan.fresh())));
             round.grants().add(plan.grant(group, like.visibilityMillis(group) + PrefetchedGrants.KEPT_MILLIS));
         }
+    }
+
+    private boolean isSmall(MachineView view, GroupState group, long[] offsets) {
+        return offsets[offsets.length - 1] - offsets[0] < 4L * offsets.length
+                && Arrays.stream(offsets)
+                                .map(offset -> batches.event(view, group, offset)
+                                        .orElseThrow()
+                                        .bodyLength())
+                                .sum()
+                        <= SMALL_BYTES;
     }
 
     private static Command grant(MachineView view, GroupState group, ReceiveRequest request, GrantPlan plan) {

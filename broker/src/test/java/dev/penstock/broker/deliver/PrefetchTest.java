@@ -46,11 +46,12 @@ class PrefetchTest {
             log,
             new BatchCache(1 << 20),
             new ReceiptHandles("a secret of this cluster, 32 characters long"),
-            Runnable::run,
+            this::read,
             Clock.systemUTC(),
             1_000,
             nanos::get);
     private final GroupService groups = stepped.service();
+    private int readerTasks;
 
     @Test
     void shouldAnswerTheReceivesAfterAcknowledgementsWithoutAnEntry() {
@@ -91,10 +92,12 @@ class PrefetchTest {
         commit();
         assertThat(group().leased()).isZero();
 
+        long releasedMillis = log.logTimeMillis();
         List<DeliveredMessage> again = receiveAndAcknowledge(USUAL);
 
         assertThat(again).map(message -> message.event().offset()).containsExactly(6L, 7L, 8L, 9L, 10L, 11L);
         assertThat(again).allMatch(message -> message.deliveryCount() == 1);
+        assertThat(again).allMatch(message -> message.firstDeliveredWallMillis() >= releasedMillis);
         assertThat(group().leased()).isZero();
         pass(1_000);
         receiveAndAcknowledge(USUAL);
@@ -109,6 +112,40 @@ class PrefetchTest {
         assertThat(groups.receive(new ReceiveRequest("g", 2, 0, OptionalLong.of(60_000), 4 << 20)))
                 .isNotDone();
         assertThat(groups.receive(USUAL)).isCompleted();
+    }
+
+    @Test
+    void shouldGiveThemToAnotherKindOfReceiveThatFindsNothingElse() {
+        prefetchForThree();
+        CompletableFuture<ReceiveResult> rest = groups.receive(request(1_000));
+        pass(10);
+        commit();
+        assertThat(rest.getNow(null).deliveries()).hasSize(88);
+
+        CompletableFuture<ReceiveResult> last = groups.receive(request(1_000));
+        commit();
+        commit();
+        commit();
+
+        assertThat(last.getNow(null).deliveries()).hasSize(6).allMatch(message -> message.deliveryCount() == 1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldLeaveScatteredEventsToAReader(boolean scattered) {
+        create(new GroupConfig.Builder().tables(List.of("public.orders")), 0);
+        log.stopHolding();
+        for (int i = 0; i < 20; i++) {
+            events.insert(Events.ORDERS, 1);
+            events.insert(scattered ? Events.CUSTOMERS : Events.ORDERS, 10);
+        }
+        log.hold();
+        receiveAndAcknowledge(USUAL);
+        int before = readerTasks;
+
+        assertThat(groups.receive(USUAL).getNow(null).deliveries()).hasSize(2);
+
+        assertThat(readerTasks > before).isEqualTo(scattered);
     }
 
     enum Change {
@@ -179,7 +216,7 @@ class PrefetchTest {
     }
 
     @Test
-    void shouldLeaveTheLastMessagesToAnyReceive() {
+    void shouldEndWithTheBacklog() {
         create(new GroupConfig.Builder(), 10);
 
         receiveAndAcknowledge(USUAL);
@@ -316,6 +353,11 @@ class PrefetchTest {
         }
     }
 
+    private void read(Runnable task) {
+        readerTasks++;
+        task.run();
+    }
+
     private static ReceiveRequest request(int max) {
         return new ReceiveRequest("g", max, 0, OptionalLong.empty(), 4 << 20);
     }
@@ -328,7 +370,9 @@ class PrefetchTest {
                         new StartPosition.Earliest(),
                         config.visibilityMillis(VISIBILITY_MILLIS).build())
                 .join();
-        events.insert(Events.ORDERS, backlog);
+        if (backlog > 0) {
+            events.insert(Events.ORDERS, backlog);
+        }
         log.hold();
     }
 

@@ -182,7 +182,8 @@ final class ModelLeases {
             hide(g, m, c.visibilityMillis());
             offsets[i] = m.offset;
             deliveries[i] = m.deliveries;
-            first[i++] = m.firstWall;
+            boolean isFirst = m.deliveries == 1 && !g.ordered() && !RedrivenOffset.isRedriven(m.offset);
+            first[i++] = isFirst ? m.lastWall : m.firstWall;
         }
         g.readPosition = c.newReadPosition();
         return new Reply.Granted(
