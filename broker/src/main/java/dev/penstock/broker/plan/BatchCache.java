@@ -37,6 +37,9 @@ public final class BatchCache {
     /** The smallest size, as a part of the limit. */
     private static final int SMALLEST_PART = 12;
 
+    /** Each batch that is read again enlarges the cache by this part of its weight: a single replay should not fill it. */
+    private static final int GROWING_PART = 4;
+
     /** Each new batch shrinks the cache by this part of its weight. */
     private static final int SHRINKING_PART = 16;
 
@@ -105,7 +108,7 @@ public final class BatchCache {
             capacityBytes = Math.max(maxBytes / SMALLEST_PART, capacityBytes - batch.weightBytes() / SHRINKING_PART);
         } else {
             evictedBytes -= missedBytes;
-            capacityBytes = Math.min(maxBytes, capacityBytes + missedBytes);
+            capacityBytes = Math.min(maxBytes, capacityBytes + missedBytes / GROWING_PART);
         }
         evict();
     }

@@ -160,7 +160,7 @@ class LauncherTest {
                         "-XX:+UseG1GC",
                         "-XX:G1HeapRegionSize=2m",
                         "-XX:-G1UseAdaptiveIHOP",
-                        "-XX:InitiatingHeapOccupancyPercent=55",
+                        "-XX:InitiatingHeapOccupancyPercent=60",
                         "-XX:GCTimeRatio=1",
                         "-XX:MinHeapFreeRatio=0",
                         "-XX:+ExitOnOutOfMemoryError",

@@ -47,18 +47,31 @@ class BatchCacheTest {
 
     @Test
     void shouldGrowForBatchesThatAreReadAgain() {
+        List<LogBatch> fifth = readAgainAndAgain(50);
+
+        assertThat(read(0, 50)).isEqualTo(fifth);
+    }
+
+    @Test
+    void shouldGrowLittleForASingleReplay() {
         read(0, 50);
+        List<LogBatch> replayed = read(0, 50);
 
-        List<LogBatch> second = read(0, 50);
+        assertThat(read(40, 50)).isEqualTo(replayed.subList(40, 50));
+        assertThat(read(0, 25)).doesNotContainAnyElementsOf(replayed);
+    }
 
-        assertThat(read(0, 50)).isEqualTo(second);
+    private List<LogBatch> readAgainAndAgain(int to) {
+        for (int i = 0; i < 4; i++) {
+            read(0, to);
+        }
+        return read(0, to);
     }
 
     @Test
     void shouldNotGrowBeyondItsLimit() {
         for (int end = 20; end <= 100; end += 10) {
-            read(0, end);
-            read(0, end);
+            readAgainAndAgain(end);
         }
 
         List<LogBatch> last = read(0, 100);
@@ -68,9 +81,7 @@ class BatchCacheTest {
 
     @Test
     void shouldShrinkAgain() {
-        read(0, 50);
-        read(0, 50);
-
+        readAgainAndAgain(50);
         List<LogBatch> once = read(50, 1_000);
 
         assertThat(read(990, 993)).doesNotContainAnyElementsOf(once);
