@@ -122,7 +122,7 @@ final class AttemptHandler {
             UnsettledMessage message = rows.get(i).message();
             messages.replace(entry, group, rows.get(i), UnsettledMessages.with(message, State.LEASED, deadline));
             deliveries[i] = message.deliveries();
-            firstDelivered[i] = message.firstDeliveredWallMillis();
+            firstDelivered[i] = UnsettledMessages.firstDeliveredWallMillis(message);
         }
         return new Granted(
                 attempt.kept()[LEASE_INDEX],

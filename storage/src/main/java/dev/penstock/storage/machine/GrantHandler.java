@@ -289,9 +289,7 @@ final class GrantHandler {
             }
             offsets[i] = offset;
             deliveries[i] = message.deliveries();
-            // The row of a message that was prefetched and released has the time of that grant.
-            boolean isFirst = message.deliveries() == 1 && !group.ordered() && !RedrivenOffset.isRedriven(offset);
-            firstDelivered[i] = isFirst ? entry.wallMillis : message.firstDeliveredWallMillis();
+            firstDelivered[i] = UnsettledMessages.firstDeliveredWallMillis(message);
         }
         delay(entry, group, c.delays());
         c.keys().blocks().forEach(block -> messages.block(entry, group, block));

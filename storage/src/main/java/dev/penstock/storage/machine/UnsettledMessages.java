@@ -238,6 +238,13 @@ final class UnsettledMessages {
         return found.size();
     }
 
+    /** As a consumer gets it. The row of a message that was released uncounted has the time of that grant. */
+    static long firstDeliveredWallMillis(UnsettledMessage leased) {
+        return leased.deliveries() == 1 && !RedrivenOffset.isRedriven(leased.offset())
+                ? leased.lastDeliveredWallMillis()
+                : leased.firstDeliveredWallMillis();
+    }
+
     /** Message after another delivery, its first one if it was only delayed before. */
     static UnsettledMessage delivered(
             UnsettledMessage message, LeaseRef lease, long wallMillis, State state, long dueMillis) {

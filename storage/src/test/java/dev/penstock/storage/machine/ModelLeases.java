@@ -182,7 +182,7 @@ final class ModelLeases {
             hide(g, m, c.visibilityMillis());
             offsets[i] = m.offset;
             deliveries[i] = m.deliveries;
-            boolean isFirst = m.deliveries == 1 && !g.ordered() && !RedrivenOffset.isRedriven(m.offset);
+            boolean isFirst = m.deliveries == 1 && !RedrivenOffset.isRedriven(m.offset);
             first[i++] = isFirst ? m.lastWall : m.firstWall;
         }
         g.readPosition = c.newReadPosition();
