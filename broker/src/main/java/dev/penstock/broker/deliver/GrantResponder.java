@@ -144,19 +144,21 @@ final class GrantResponder {
         return release(new Command.Release(group.id(), group.generation(), leases), granted.deadlineMillis());
     }
 
-    /** Releases messages uncounted. If that fails, they are available again when their leases end. */
+    /** Releases messages uncounted. If that fails, they are available again when their leases end; the future never fails. */
     CompletableFuture<Void> release(Command.Release release, long deadlineMillis) {
         if (deadlineMillis == ReceiveResult.KEPT) {
             return CompletableFuture.completedFuture(null);
         }
         List<Command> commands = List.of(new Command.ReleaseGrant(release, deadlineMillis));
-        return submitter.submit(commands).handle((result, failure) -> {
-            if (failure != null) {
-                LOG.info(
-                        "A release of {} messages failed; they are available again at their deadline",
-                        release.leases().size());
-            }
-            return null;
-        });
+        return CompletableFuture.completedFuture(commands)
+                .thenCompose(submitter::submit)
+                .handle((result, failure) -> {
+                    if (failure != null) {
+                        LOG.info(
+                                "A release of {} messages failed; they are available again at their deadline",
+                                release.leases().size());
+                    }
+                    return null;
+                });
     }
 }

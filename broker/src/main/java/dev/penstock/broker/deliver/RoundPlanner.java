@@ -42,7 +42,7 @@ final class RoundPlanner {
     /** Lease for a visibility timeout of 0, where the message would be gone before the response could read it. */
     private static final long SHORT_LEASE_MILLIS = 1_000;
 
-    /** A small grant has at most so many bytes, and a quarter of the events that it covers. */
+    /** A small grant has at most so many bytes, and at least a quarter of the events that it covers. */
     private static final long SMALL_BYTES = 64 << 10;
 
     private final AppliedState state;

@@ -6,7 +6,9 @@ import dev.penstock.broker.events.Events;
 import dev.penstock.broker.groups.GroupService;
 import dev.penstock.broker.groups.SteppedGroups;
 import dev.penstock.broker.plan.BatchCache;
+import dev.penstock.broker.ports.CommandSubmitter;
 import dev.penstock.broker.ports.LocalLog;
+import dev.penstock.storage.command.Command;
 import dev.penstock.storage.kv.InMemoryStore;
 import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.machine.MachineView;
@@ -41,7 +43,7 @@ class PrefetchTest {
     private final Events events = Events.open(log);
     private final AtomicLong nanos = new AtomicLong();
     private final SteppedGroups stepped = new SteppedGroups(
-            log,
+            new FailingLog(),
             log,
             log,
             new BatchCache(1 << 20),
@@ -52,6 +54,28 @@ class PrefetchTest {
             nanos::get);
     private final GroupService groups = stepped.service();
     private int readerTasks;
+    private boolean withoutMemory;
+
+    /** Throws at a release while there is no memory. */
+    private final class FailingLog implements CommandSubmitter {
+        @Override
+        public CompletableFuture<SubmitResult> submit(List<Command> commands) {
+            if (withoutMemory) {
+                throw new OutOfMemoryError("Java heap space");
+            }
+            return log.submit(commands);
+        }
+
+        @Override
+        public CompletableFuture<SubmitResult> submit(List<Command> commands, long plannedTerm) {
+            return log.submit(commands, plannedTerm);
+        }
+
+        @Override
+        public CompletableFuture<SubmitResult> append(Command command, long plannedTerm) {
+            return log.append(command, plannedTerm);
+        }
+    }
 
     @Test
     void shouldAnswerTheReceivesAfterAcknowledgementsWithoutAnEntry() {
@@ -213,6 +237,19 @@ class PrefetchTest {
         acknowledge(receipts.subList(1, 6));
 
         assertThat(group().leased()).isZero();
+    }
+
+    @Test
+    void shouldHandOverAfterAReleaseThatThrew() {
+        prefetchForThree();
+        withoutMemory = true;
+        pass(98);
+        withoutMemory = false;
+
+        CompletableFuture<Void> prepared = groups.prepareHandOver();
+        pass(0);
+
+        assertThat(prepared).isCompleted();
     }
 
     @Test
