@@ -50,6 +50,11 @@ class MeasuredSubmitterTest {
                     term = plannedTerm;
                     return appends;
                 }
+
+                @Override
+                public boolean areLeasesLate() {
+                    return true;
+                }
             },
             metrics);
 
@@ -75,6 +80,11 @@ class MeasuredSubmitterTest {
                 .contains(
                         "penstock_raft_commit_seconds_count{lane=\"lease\"} 1",
                         "penstock_raft_undecided_total{lane=\"append\",reason=\"unknown\"} 1.0");
+    }
+
+    @Test
+    void shouldReportLateLeases() {
+        assertThat(measured.areLeasesLate()).isTrue();
     }
 
     @Test
