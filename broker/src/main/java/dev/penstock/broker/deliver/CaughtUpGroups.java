@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The groups that have read their stream to its end. Each new batch is checked once for all of them: only groups whose
- * filter may match are woken, the others have read on without a plan. Used by the thread of {@link ReceiveService}
- * alone.
+ * filter may match are woken, the others have read on without a plan. Guarded by the lock of
+ * {@link ReceiveService}.
  */
 final class CaughtUpGroups {
 

@@ -18,7 +18,7 @@ import java.util.function.Predicate;
 
 /**
  * Grants for receives that have not come yet: docs/decisions.md#busy-groups-prefetch. Each goes to one receive, or is
- * released uncounted. Any thread may {@link #serve}; all else is for the thread of {@link ReceiveService}.
+ * released uncounted. Any thread may {@link #serve}; all else is guarded by the lock of {@link ReceiveService}.
  */
 final class PrefetchedGrants {
     /** So long after its plan a grant may go to a receive. Its leases are longer by as much. */

@@ -11,6 +11,7 @@ import dev.penstock.storage.command.Command;
 import dev.penstock.storage.machine.ApplyResult;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -18,7 +19,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Serves receives: keeps them while nothing is available, plans grants when something is, and responds once the grant
- * is committed. One thread owns all of its state; other threads only put messages into its inbox. While a group's
+ * is committed. Other threads put messages into the inbox of its own thread; only the proposer's also takes its lock, to
+ * {@link #planAhead}. While a group's
  * grants are on their way to the log it is not planned again: receives that arrive meanwhile go into one entry
  * afterwards (group commit), and the planner never needs to consider its own proposals.
  */
@@ -29,9 +31,11 @@ final class ReceiveService implements AutoCloseable {
     /** Longer than a handover of the leadership takes. */
     private static final long HANDOVER_NANOS = TimeUnit.SECONDS.toNanos(10);
 
+    /** So long an append waits for a round to end. After that its events are planned when they are applied. */
+    private static final long APPEND_WAIT_MILLIS = 1;
+
     private final CommandSubmitter submitter;
     private final LeaderView leader;
-
     private final RoundPlanner planner;
     private final PrefetchedGrants prefetched;
     private final LongSupplier nanoTime;
@@ -40,7 +44,9 @@ final class ReceiveService implements AutoCloseable {
     private final Thread thread;
     private volatile boolean closed;
 
-    // All below belong to the thread.
+    private final ReentrantLock lock = new ReentrantLock();
+
+    // All below are guarded by the lock.
     private final WaitingGroups groups;
     private final RoundScheduler scheduler;
 
@@ -54,7 +60,6 @@ final class ReceiveService implements AutoCloseable {
             LongSupplier nanoTime) {
         this.submitter = submitter;
         this.leader = leader;
-
         this.prefetched = new PrefetchedGrants(state, responder);
         this.planner = new RoundPlanner(state, batches, maxInFlightPerGroup, nanoTime);
         this.groups = new WaitingGroups(state, batches);
@@ -66,12 +71,15 @@ final class ReceiveService implements AutoCloseable {
         state.onApplied(new AppliedState.Listener() {
             @Override
             public void applied(ApplyResult applied) {
-                changes.add(applied);
+                // A new leader plans all its groups.
+                if (leader.leadership().leads()) {
+                    changes.add(applied);
+                }
             }
 
             @Override
             public void appending(Command.Append append, long term) {
-                inbox.add(() -> scheduler.planAhead(append, term));
+                planAhead(append, term);
             }
         });
         leader.onChange(() -> inbox.add(scheduler::leadershipChanged));
@@ -156,27 +164,63 @@ final class ReceiveService implements AutoCloseable {
         }
     }
 
-    // ---- the thread ----
+    // ---- with the lock ----
 
     private void run() {
-        while (!closed && !thread.isInterrupted()) {
-            try {
-                long now = nanoTime.getAsLong();
-                inbox.await(Math.min(scheduler.idleNanos(now), prefetched.idleNanos(now)));
-                round();
-            } catch (RuntimeException | VirtualMachineError e) {
-                LOG.error("A round of receives failed; those waiting are refused and may be repeated", e);
-                scheduler.refuseAll(
-                        new Refused(ErrorCode.OUTCOME_UNKNOWN, "the receive failed inside the node; repeat it"));
+        lock.lock();
+        try {
+            while (!closed && !thread.isInterrupted()) {
+                guarded(() -> {
+                    awaitWork();
+                    round();
+                });
             }
+            scheduler.refuseAll(Refused.notLeading());
+        } finally {
+            lock.unlock();
         }
-        scheduler.refuseAll(Refused.notLeading());
+    }
+
+    private void awaitWork() {
+        long now = nanoTime.getAsLong();
+        long idleNanos = Math.min(scheduler.idleNanos(now), prefetched.idleNanos(now));
+        lock.unlock();
+        try {
+            inbox.await(idleNanos);
+        } finally {
+            lock.lock();
+        }
     }
 
     /** One round of the thread's work without its waiting; tests step this service by it. */
     void round() {
         inbox.runAll();
         scheduler.step();
+    }
+
+    /** On the proposer's thread, so that the grants get into the entry of the append. */
+    private void planAhead(Command.Append append, long term) {
+        try {
+            if (lock.tryLock(APPEND_WAIT_MILLIS, TimeUnit.MILLISECONDS)) {
+                try {
+                    guarded(() -> scheduler.planAhead(append, term));
+                } finally {
+                    lock.unlock();
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void guarded(Runnable work) {
+        try {
+            work.run();
+        } catch (RuntimeException | VirtualMachineError e) {
+            LOG.error("A round of receives failed; those waiting are refused and may be repeated", e);
+            scheduler.refuseAll(
+                    new Refused(ErrorCode.OUTCOME_UNKNOWN, "the receive failed inside the node; repeat it"));
+        }
     }
 
     private void takeChanges() {

@@ -32,7 +32,7 @@ import java.util.function.LongSupplier;
 
 /**
  * Plans one round of a group: which pending receive gets which messages, in one entry. Proposes nothing and completes
- * no receive; notes in {@link WaitingGroup} when to plan again. Used by the thread of {@link ReceiveService} alone.
+ * no receive; notes in {@link WaitingGroup} when to plan again. Guarded by the lock of {@link ReceiveService}.
  */
 final class RoundPlanner {
 
@@ -147,15 +147,18 @@ final class RoundPlanner {
     Optional<GrantRound> planAhead(MachineView view, WaitingGroup waitingGroup, LogBatch next, long term) {
         return view.group(waitingGroup.groupId)
                 .filter(group -> waitingGroup.continues(group, term) && !group.paused())
-                .filter(group -> isPlannedByBatch(group.config()))
+                .filter(group -> isPlannedByBatch(group, next))
                 .map(group -> planAhead(view, group, waitingGroup, next));
     }
 
-    private static boolean isPlannedByBatch(GroupConfig config) {
+    /** Only applying finds the time of a delay, and duplicates. Ready messages of a queue may be beyond its retention. */
+    private static boolean isPlannedByBatch(GroupState group, LogBatch next) {
+        GroupConfig config = group.config();
         return config.ordering() == GroupConfig.Ordering.NONE
                 && config.mode() == GroupConfig.Mode.CHANGES
-                && config.queue().isEmpty()
-                && config.delayMillis() == 0;
+                && config.delayMillis() == 0
+                && (config.queue().isEmpty()
+                        || (group.ready() == 0 && next.columns().messages().count() == 0));
     }
 
     private GrantRound planAhead(MachineView view, GroupState group, WaitingGroup waitingGroup, LogBatch next) {

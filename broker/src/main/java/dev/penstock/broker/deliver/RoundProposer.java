@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Proposes a group's round of grants, and passes the outcome on to its receives. Releases what was prefetched in vain. Used by
- * the thread of {@link ReceiveService} alone; outcomes come through its inbox.
+ * Proposes a group's round of grants, and passes the outcome on to its receives. Releases what was prefetched in vain. Guarded by
+ * the lock of {@link ReceiveService}; outcomes come through its inbox.
  */
 final class RoundProposer {
     private static final Logger LOG = LoggerFactory.getLogger(RoundProposer.class);

@@ -1,7 +1,6 @@
 package dev.penstock.broker.deliver;
 
 import dev.penstock.broker.deliver.RoundPlanner.GrantRound;
-import dev.penstock.broker.plan.LogBatch;
 import dev.penstock.broker.ports.AppliedState;
 import dev.penstock.broker.ports.ErrorCode;
 import dev.penstock.broker.ports.LeaderView;
@@ -15,7 +14,7 @@ import java.util.function.LongSupplier;
 
 /**
  * Decides which groups are planned next, and proposes their rounds. Work follows the groups for which something arrived: those
- * that have read their stream to its end wait in {@link CaughtUpGroups}. Used by the thread of {@link ReceiveService} alone.
+ * that have read their stream to its end wait in {@link CaughtUpGroups}. Guarded by the lock of {@link ReceiveService}.
  */
 final class RoundScheduler {
     /** A round plans no further group after this time. */
@@ -105,18 +104,18 @@ final class RoundScheduler {
         if (!groups.isAwaited(append.streamId())) {
             return;
         }
+        long beganNanos = nanoTime.getAsLong();
         try (MachineView view = state.openView()) {
-            RoundPlanner.batchOf(view, append)
-                    .ifPresent(next -> groups.waitingFor(append.streamId(), next).stream()
-                            .filter(waitingGroup -> !waitingGroup.granting)
-                            .forEach(waitingGroup -> planAhead(view, waitingGroup, next, term)));
+            RoundPlanner.batchOf(view, append).ifPresent(next -> {
+                for (WaitingGroup waitingGroup : groups.waitingFor(append.streamId(), next)) {
+                    if (!waitingGroup.granting && nanoTime.getAsLong() - beganNanos < ROUND_NANOS) {
+                        planner.planAhead(view, waitingGroup, next, term)
+                                .filter(round -> !round.served().isEmpty())
+                                .ifPresent(round -> proposer.propose(waitingGroup, round, term));
+                    }
+                }
+            });
         }
-    }
-
-    private void planAhead(MachineView view, WaitingGroup waitingGroup, LogBatch next, long term) {
-        planner.planAhead(view, waitingGroup, next, term)
-                .filter(round -> !round.served().isEmpty())
-                .ifPresent(round -> proposer.propose(waitingGroup, round, term));
     }
 
     private void plan(MachineView view, WaitingGroup waitingGroup, long term) {

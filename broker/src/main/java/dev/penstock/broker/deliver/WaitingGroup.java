@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The pending receives of one group, and what is known of the group meanwhile. Owned by the thread of {@link
+ * The pending receives of one group, and what is known of the group meanwhile. Guarded by the lock of {@link
  * ReceiveService}.
  */
 final class WaitingGroup {

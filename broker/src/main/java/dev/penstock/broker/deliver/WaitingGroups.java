@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The groups with pending receives, now or a moment ago, and which of them need a plan: those that got a receive, new
- * events or an expired timer. Nothing here iterates over all groups. Used by the thread of {@link ReceiveService}
- * alone, but for {@link #gathers} and {@link #letsRequestWait}.
+ * events or an expired timer. Nothing here iterates over all groups. Guarded by the lock of {@link ReceiveService},
+ * but for {@link #gathers} and {@link #letsRequestWait}.
  */
 final class WaitingGroups {
 

@@ -49,8 +49,9 @@ public interface AppliedState {
         void applied(ApplyResult applied);
 
         /**
-         * This leader's log has a batch that is not committed yet, and no other append is on its way: if the batch is
-         * committed, it continues the applied state of its stream. Called on the proposer's thread: be short, never block.
+         * This leader is about to propose a batch, and no other append is on its way: if the batch is committed, it continues
+         * the applied state of its stream. Commands that are submitted during this call get into the log behind it, as a rule
+         * in the same entry, or not at all. Called on the proposer's thread: be short.
          *
          * @param term in which a command must be planned that rests on it
          */

@@ -130,6 +130,40 @@ class QueueDeliveryTest {
         return stepped.service().describe(queue).delayedBacklog();
     }
 
+    /** Returns how many entries were proposed before the message was applied. */
+    private int sendToWaiting(SendOptions options) {
+        rounds();
+        log.hold();
+        CompletableFuture<?> unused = events.proposeMessage("penstock:m:jobs", "a", 7, 77, options);
+        int entries = log.queuedEntries();
+        log.stopHolding();
+        rounds();
+        return entries;
+    }
+
+    @Test
+    void shouldGrantAMessageBehindItsAppend() {
+        queue("jobs", Ordering.NONE, 0);
+        CompletableFuture<ReceiveResult> waiting = waiting("jobs");
+
+        assertThat(sendToWaiting(PLAIN)).isEqualTo(2);
+        assertThat(contents(waiting)).containsExactly("a");
+    }
+
+    @Test
+    void shouldNotGrantADelayedMessageOrADuplicateBehindItsAppend() {
+        queue("jobs", Ordering.NONE, 0);
+        SendOptions once = new SendOptions(SendOptions.NO_DELAY, 1, 2);
+        send("jobs", "a", once);
+        assertThat(receive("jobs")).containsExactly("a");
+        pass(5_000);
+        CompletableFuture<ReceiveResult> waiting = waiting("jobs");
+
+        assertThat(sendToWaiting(once)).isOne();
+        assertThat(sendToWaiting(delay(1))).isOne();
+        assertThat(waiting).isNotDone();
+    }
+
     @Test
     void shouldReceiveWhatIsSentToItAndNothingElse() {
         queue("jobs", Ordering.NONE, 0);

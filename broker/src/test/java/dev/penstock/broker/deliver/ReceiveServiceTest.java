@@ -178,7 +178,7 @@ class ReceiveServiceTest {
         rounds(3);
 
         // then
-        assertThat(waiting).isNotDone();
+        assertRefused(waiting, ErrorCode.OUTCOME_UNKNOWN);
         assertThat(groups().describe("g").group().readPosition()).isZero();
     }
 

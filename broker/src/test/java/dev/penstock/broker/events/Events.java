@@ -85,8 +85,14 @@ public final class Events {
 
     /** Appends one logical message, as the transaction {@code xid}. */
     public void message(String prefix, String content, int xid, long keyHash, SendOptions facts) {
+        proposeMessage(prefix, content, xid, keyHash, facts).join();
+    }
+
+    /** The same without waiting. */
+    public CompletableFuture<?> proposeMessage(
+            String prefix, String content, int xid, long keyHash, SendOptions facts) {
         byte[] record = utf8("{\"prefix\":\"" + prefix + "\",\"content\":\"" + content + "\",\"transactional\":true}");
-        message(prefix, record, xid, new QueueMessage(keyHash, facts));
+        return message(prefix, record, xid, new QueueMessage(keyHash, facts));
     }
 
     /** Appends one logical message as the replicator does. */
@@ -94,13 +100,14 @@ public final class Events {
         PgOutputMessage.Logical message =
                 new PgOutputMessage.Logical(true, new Lsn(lsn), prefix, content, 0, content.length);
         try {
-            message(prefix, MessageRenderer.logical(message, new JsonBytes(8 << 20)), xid, QueueMessage.of(message));
+            message(prefix, MessageRenderer.logical(message, new JsonBytes(8 << 20)), xid, QueueMessage.of(message))
+                    .join();
         } catch (EventTooLargeException e) {
             throw new IllegalArgumentException(e);
         }
     }
 
-    private void message(String prefix, byte[] record, int xid, QueueMessage facts) {
+    private CompletableFuture<?> message(String prefix, byte[] record, int xid, QueueMessage facts) {
         EventBatch.Builder batch = new EventBatch.Builder("main", "shop", last);
         lsn += 0x100;
         number++;
@@ -113,8 +120,7 @@ public final class Events {
                 .sendOptions(facts.options())
                 .build());
         batch.endTransaction(new Lsn(lsn + 0x80));
-        log.append(new Command.Append(streamId, BatchCodec.encode(batch.build())))
-                .join();
+        return log.append(new Command.Append(streamId, BatchCodec.encode(batch.build())));
     }
 
     private static byte[] utf8(String text) {

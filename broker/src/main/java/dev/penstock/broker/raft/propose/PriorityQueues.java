@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Queues of commands for the log, with those in flight; selects what is submitted next. Lease commands come first: one
- * entry in flight; all that arrive meanwhile go into the next. Appends: several entries in flight, in order, as many
+ * entry in flight; all that arrive meanwhile go into the next, or into that of a small append.
+ * Appends: several entries in flight, in order, as many
  * bytes as {@link AppendWindow} allows. Guarded by the proposer's lock.
  */
 final class PriorityQueues {
@@ -101,6 +102,25 @@ final class PriorityQueues {
         return entry.alone && !appendInDoubt && entry.submissions.size() == 1 ? entry.submissions.get(0).append : null;
     }
 
+    /** The lease commands that wait go into the entry of this append, as far as they fit. */
+    void addLeasesTo(ProposedEntry append) {
+        if (append.leadership == leadership) {
+            append.submissions.addAll(takeLeases());
+        }
+    }
+
+    /** Takes out the lease commands that would follow the entry in its leadership. */
+    List<Submission> takeLeasesBehind(ProposedEntry entry) {
+        return entry.leadership == leadership ? takeAllLeases() : List.of();
+    }
+
+    private List<Submission> takeAllLeases() {
+        List<Submission> all = new ArrayList<>(leases);
+        leases.clear();
+        leaseBytes = 0;
+        return all;
+    }
+
     private ProposedEntry entry(Lane lane, List<Submission> taken, boolean windowWasFull, boolean alone) {
         return new ProposedEntry(lane, taken, leadership, bytesOf(taken), nanoTime.getAsLong(), windowWasFull, alone);
     }
@@ -175,9 +195,7 @@ final class PriorityQueues {
         appendBytesInFlight = 0;
         appendsInFlight = 0;
         appendInDoubt = false;
-        List<Submission> waiting = new ArrayList<>(leases);
-        leases.clear();
-        leaseBytes = 0;
+        List<Submission> waiting = takeAllLeases();
         waiting.addAll(appends.takeAll());
         return waiting;
     }

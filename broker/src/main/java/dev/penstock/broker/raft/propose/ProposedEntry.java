@@ -5,6 +5,7 @@ import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.ApplyResult;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
  * One Raft entry that this node proposed, from gathering to its end. The same object comes back with the entry when it is
@@ -24,7 +25,9 @@ public final class ProposedEntry {
     /** Number of the leadership under which it was gathered: a later one does not count it as in flight. */
     final long leadership;
 
+    /** Of an append: without the lease commands behind it. */
     final int bytes;
+
     final long proposedNanos;
     /** True if the window, not a lack of appends, kept more from going out with it. */
     final boolean windowWasFull;
@@ -40,7 +43,7 @@ public final class ProposedEntry {
             boolean windowWasFull,
             boolean alone) {
         this.lane = lane;
-        this.submissions = submissions;
+        this.submissions = new CopyOnWriteArrayList<>(submissions);
         this.leadership = leadership;
         this.bytes = bytes;
         this.proposedNanos = proposedNanos;

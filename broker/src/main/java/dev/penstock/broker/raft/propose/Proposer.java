@@ -310,6 +310,12 @@ public final class Proposer implements CommandSubmitter, AutoCloseable {
     private void handOver(Gathered next) {
         ProposedEntry entry = next.entry();
         try {
+            Command.Append batch = next.next();
+            if (batch != null) {
+                listeners.forEach(
+                        listener -> listener.appending(batch, next.leaderTerm().term()));
+                addLeases(entry);
+            }
             byte[] content = codec.envelope(
                     next.leaderTerm().term(),
                     next.leaderTerm().clock().nowMillis(),
@@ -323,27 +329,34 @@ public final class Proposer implements CommandSubmitter, AutoCloseable {
                 ended(entry, null);
                 return;
             }
-            CompletableFuture<?> proposed = log.propose(entry, content);
-            Command.Append batch = next.next();
-            if (batch != null && !proposed.isCompletedExceptionally()) {
-                listeners.forEach(
-                        listener -> listener.appending(batch, next.leaderTerm().term()));
-            }
-            var unused = proposed.whenComplete((ignored, failure) -> ended(entry, failure));
+            var unused = log.propose(entry, content).whenComplete((ignored, failure) -> ended(entry, failure));
         } catch (RuntimeException e) {
             ended(entry, e);
         }
     }
 
+    private void addLeases(ProposedEntry entry) {
+        lock.lock();
+        try {
+            queues.addLeasesTo(entry);
+        } finally {
+            lock.unlock();
+        }
+    }
+
     /** On any of Ratis' threads, sometimes under its server lock. */
     private void ended(ProposedEntry entry, @Nullable Throwable failure) {
+        List<Submission> refused;
         lock.lock();
         try {
             queues.ended(entry, failure == null);
+            // Grants that did not fit into the entry of their append must not get into a log that lacks it.
+            refused = failure != null && entry.alone ? queues.takeLeasesBehind(entry) : List.of();
             work.signal();
         } finally {
             lock.unlock();
         }
+        failQueued(refused, SubmitFailed.Reason.NOT_LEADER, "the log of this node takes no entries; ask the leader");
         if (entry.answered()) {
             return;
         }
