@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * seed is printed with the command that repeats it, and with the last steps before it failed. Groups are of all kinds: without
  * and in order, by rows and by columns, of changes and of rows, queues with delays and repetitions, with dead letters, under
  * retention, while tables are read into the stream. A long run:
- * {@code -Dpenstock.sim.seeds=50}, some 1,250,000 steps.
+ * {@code -Dpenstock.sim.seeds=500}, some 17 million steps.
  *
  * <p>{@code -Dpenstock.seed=N} runs that seed alone, {@code -Dpenstock.sim.seeds=N} so many from
  * {@code -Dpenstock.sim.first=N} on, {@code -Dpenstock.sim.steps=N}
@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
 @Order(1)
 class BrokerSimulationTest {
 
-    private static final long DEFAULT_SEEDS = 44;
+    private static final long DEFAULT_SEEDS = 50;
     private static final int DEFAULT_STEPS = 14_000;
     private static final int STEPS = Integer.getInteger("penstock.sim.steps", DEFAULT_STEPS);
 
@@ -137,6 +137,7 @@ class BrokerSimulationTest {
         softly.assertThat(totals.rowsRead).as("rows read into the stream").isGreaterThan(20);
         softly.assertThat(totals.backfills).as("backfills").isGreaterThan(15);
         softly.assertThat(totals.grantedAhead).as("grants behind their append").isGreaterThan(20);
+        softly.assertThat(totals.prefetched).as("grants prefetched").isGreaterThan(120);
         softly.assertThat(totals.orderedGranted).as("granted in order").isGreaterThan(2_000);
         softly.assertThat(totals.waited).as("came from waiting").isGreaterThan(80);
         softly.assertThat(totals.leftOut).as("left out for newer versions").isGreaterThan(1_500);

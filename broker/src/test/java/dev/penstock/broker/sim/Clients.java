@@ -31,6 +31,7 @@ final class Clients {
     private static final List<String> NONE = List.of();
     private static final StartPosition EARLIEST = new StartPosition.Earliest();
 
+    static final Group JOBS = new Group("jobs", EARLIEST, queue(Ordering.NONE, 0, 0));
     private static final List<Group> ALL = List.of(
             group("all", NONE, NONE),
             new Group("new", new StartPosition.Latest(), config(Ordering.NONE, Mode.CHANGES, 0, NONE, NONE)),
@@ -67,11 +68,17 @@ final class Clients {
             new Group("by-customer-mortal", EARLIEST, byCustomer(Mode.CHANGES, 2)),
             new Group("by-customer-rows", EARLIEST, byCustomer(Mode.ROWS, 0)),
             new Group("holder", EARLIEST, holding()),
-            new Group("jobs", EARLIEST, queue(Ordering.NONE, 0, 0)),
+            JOBS,
             new Group("lane", EARLIEST, queue(Ordering.KEY, 3, 400)));
 
     /** With a consumer of its own, which is faster than the source. */
     static final Group FOLLOWED = group("followed", List.of("t.t0", "t.t1"), NONE);
+
+    /** Of the consumers that all receive alike. */
+    static final Group BUSY = group("busy", NONE, NONE);
+
+    /** Theirs alone. */
+    static final long BUSY_VISIBILITY_MILLIS = 9_000;
 
     /** So many of them there are with each seed. */
     private static final int CAST = 7;

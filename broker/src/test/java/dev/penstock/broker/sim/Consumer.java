@@ -40,7 +40,7 @@ final class Consumer {
     private final Cluster cluster;
     private final Clients clients;
     private final int id;
-    /** The only group that it receives from, always waiting for the next events; null = all, as it comes. */
+    /** The only group that it receives from; null = all, as it comes. */
     private final Clients.@Nullable Group followed;
 
     private final List<Held> held = new ArrayList<>();
@@ -134,6 +134,10 @@ final class Consumer {
     }
 
     private void begin() {
+        if (Clients.BUSY.equals(followed)) {
+            work();
+            return;
+        }
         if (followed != null) {
             follow(followed);
             return;
@@ -289,6 +293,26 @@ final class Consumer {
                     send(process, group, received, visibilityMillis);
                 },
                 36_000);
+    }
+
+    /** Like a consumer of SQS. Seeks keep up the backlog. */
+    private void work() {
+        if (!held.isEmpty()) {
+            ack(held.size());
+        } else if (world.mishap(40)) {
+            call(
+                    groups -> groups.seek(group().name(), new StartPosition.Earliest(), false),
+                    (process, sought) -> {},
+                    5_000);
+        } else {
+            long visibilityMillis = Clients.BUSY_VISIBILITY_MILLIS;
+            ReceiveRequest request =
+                    new ReceiveRequest(group().name(), 1, 0, OptionalLong.of(visibilityMillis), 1 << 20);
+            call(
+                    groups -> groups.receive(request),
+                    (process, received) -> send(process, group(), received, visibilityMillis),
+                    6_000);
+        }
     }
 
     /** Some can be repeated. */

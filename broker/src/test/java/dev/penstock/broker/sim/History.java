@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -42,8 +43,15 @@ final class History {
     private final StreamLedger stream;
     private final List<long[]> marks = new ArrayList<>();
     private final Map<Integer, GroupLedger> groups = new LinkedHashMap<>();
-    /** By visibility, which is another one for each receive: the term in which its grant was planned last. */
-    private final Map<Long, Long> plannedTerms = new HashMap<>();
+    /** The terms in which a grant was planned. Outside of the busy group each receive has a visibility of its own. */
+    private final Map<Plan, Set<Long>> plannedTerms = new HashMap<>();
+
+    private record Plan(long visibilityMillis, long generation, long readPosition) {
+        static Plan of(Command.Grant grant) {
+            return new Plan(grant.visibilityMillis(), grant.generation(), grant.newReadPosition());
+        }
+    }
+
     /** By visibility: grants of events that no replica had applied. */
     private final Set<Long> plannedAhead = new HashSet<>();
 
@@ -94,7 +102,9 @@ final class History {
         for (Command command : commands) {
             Command plain = command instanceof Command.GrantAttempt attempt ? attempt.grant() : command;
             if (plain instanceof Command.Grant grant && grant.visibilityMillis() > 0) {
-                plannedTerms.put(grant.visibilityMillis(), term);
+                plannedTerms
+                        .computeIfAbsent(Plan.of(grant), plan -> new TreeSet<>())
+                        .add(term);
                 if (grant.newReadPosition() > stream.end()) {
                     plannedAhead.add(grant.visibilityMillis());
                 }
@@ -230,13 +240,16 @@ final class History {
             world.totals.refusedPlans++;
             return;
         }
-        Long plannedTerm = plannedTerms.get(grant.visibilityMillis());
-        if (grant.visibilityMillis() > 0 && (plannedTerm == null || plannedTerm != moment.term())) {
+        Set<Long> plannedTerm = plannedTerms.getOrDefault(Plan.of(grant), Set.of());
+        if (grant.visibilityMillis() > 0 && !plannedTerm.contains(moment.term())) {
             throw new AssertionError("a grant planned in term " + plannedTerm + " was accepted in an entry of term "
                     + moment.term() + ", index " + moment.index());
         }
         if (plannedAhead.remove(grant.visibilityMillis())) {
             world.totals.grantedAhead++;
+        }
+        if (grant.visibilityMillis() > Clients.BUSY_VISIBILITY_MILLIS) {
+            world.totals.prefetched++;
         }
         known(grant.groupId()).granted(grant, granted, moment);
     }

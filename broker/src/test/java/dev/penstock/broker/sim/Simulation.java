@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** One seeded run: rough times, then calm ones until all that was committed is delivered and acked, then the reckoning. */
 final class Simulation {
@@ -42,11 +43,16 @@ final class Simulation {
         }
         cluster = new Cluster(world, history);
         clients = new Clients(world, history, cluster.receiptHandles());
-        int following = world.quiet ? CONSUMERS / 2 : 1;
         for (int i = 0; i <= CONSUMERS; i++) {
-            boolean follows = i > CONSUMERS - following;
-            consumers.add(new Consumer(world, cluster, clients, i, follows ? Clients.FOLLOWED : null));
+            consumers.add(new Consumer(world, cluster, clients, i, onlyGroupOf(i)));
         }
+    }
+
+    private Clients.@Nullable Group onlyGroupOf(int consumer) {
+        if (world.busy) {
+            return consumer < 3 ? null : consumer < 5 ? Clients.JOBS : Clients.BUSY;
+        }
+        return consumer > CONSUMERS - (world.quiet ? CONSUMERS / 2 : 1) ? Clients.FOLLOWED : null;
     }
 
     String traceText() {
