@@ -112,7 +112,8 @@ final class NodeSamples {
                         .mapToLong(one -> Math.max(0, one.estimate() - one.rows()))
                         .sum(),
                 status.valuesAsText(),
-                status.largestEventBytes());
+                status.largestEventBytes(),
+                status.yieldedSeconds());
     }
 
     /** Negative if unknown: the source is behind, and this node has stored nothing of it. */

@@ -92,6 +92,11 @@ enum Metric {
             Type.GAUGE,
             "Largest event as JSON since this node began to read. One above 16 MiB stops the source.",
             "source"),
+    SOURCE_YIELDED(
+            "penstock_source_yielded_seconds",
+            Type.GAUGE,
+            "Time for which the source has paused because leases were late, since this node began to read.",
+            "source"),
     SOURCE_BACKFILLS("penstock_source_running_backfills", Type.GAUGE, "Running backfills.", "source"),
     SOURCE_BACKFILL_ROWS(
             "penstock_source_backfill_rows", Type.GAUGE, "Rows that the listed backfills have read.", "source"),

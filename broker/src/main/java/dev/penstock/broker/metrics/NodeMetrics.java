@@ -266,6 +266,7 @@ public final class NodeMetrics implements AutoCloseable {
         rows(Metric.SOURCE_UNCOVERED, "source", sources, Samples.Source::name, Samples.Source::uncoveredTables);
         rows(Metric.SOURCE_AS_TEXT, "source", sources, Samples.Source::name, Samples.Source::valuesAsText);
         rows(Metric.SOURCE_LARGEST_EVENT, "source", sources, Samples.Source::name, Samples.Source::largestEventBytes);
+        rows(Metric.SOURCE_YIELDED, "source", sources, Samples.Source::name, Samples.Source::yieldedSeconds);
         rows(Metric.SOURCE_BACKFILLS, "source", sources, Samples.Source::name, Samples.Source::runningBackfills);
         rows(Metric.SOURCE_BACKFILL_ROWS, "source", sources, Samples.Source::name, Samples.Source::backfillRows);
         rows(Metric.SOURCE_BACKFILL_LEFT, "source", sources, Samples.Source::name, Samples.Source::backfillRowsLeft);

@@ -52,6 +52,7 @@ public record Samples(
      * @param seenSeconds time since Postgres last reported the state of the slot; negative if it never did
      * @param valuesAsText since this node began to read the source
      * @param largestEventBytes since this node began to read the source
+     * @param yieldedSeconds since this node began to read the source
      */
     public record Source(
             String name,
@@ -68,7 +69,8 @@ public record Samples(
             long backfillRows,
             long backfillRowsLeft,
             long valuesAsText,
-            long largestEventBytes) {}
+            long largestEventBytes,
+            double yieldedSeconds) {}
 
     /** @param endOffset offset after the last event */
     public record Stream(String name, long events, long bytes, long earliest, long endOffset) {}

@@ -53,6 +53,7 @@ class SourceReachTransferTest {
                 false,
                 new Coverage(List.of(), List.of()),
                 0,
+                0,
                 0);
     }
 

@@ -59,7 +59,7 @@ class NodeMetricsTest {
     @Test
     void shouldShowEveryMetricOfThePageUnderItsName() {
         // given
-        sources.add(new Samples.Source("main", true, false, 10, 0.5, 4096, true, 2.5, 3, 1, 2, 500, 60, 7, 9000));
+        sources.add(new Samples.Source("main", true, false, 10, 0.5, 4096, true, 2.5, 3, 1, 2, 500, 60, 7, 9000, 1.5));
         streams.add(new Samples.Stream("main", 9, 100, 3, 12));
         groups.add(new Samples.Group("workers", 12, 3, 1, 2, 4.5, 6, 5, 8, 7, 9));
         metrics.committed(Lane.APPEND, 1);
@@ -108,8 +108,8 @@ class NodeMetricsTest {
     @Test
     void shouldShowSourcesAndLeaveOutWhatIsUnknown() {
         // given
-        sources.add(new Samples.Source("main", true, false, 10, 0.5, 4096, true, 2.5, 3, 1, 2, 500, 60, 7, 9000));
-        sources.add(new Samples.Source("other", false, true, 0, 0, -1, false, -1, 0, 0, 0, 0, 0, 0, 0));
+        sources.add(new Samples.Source("main", true, false, 10, 0.5, 4096, true, 2.5, 3, 1, 2, 500, 60, 7, 9000, 1.5));
+        sources.add(new Samples.Source("other", false, true, 0, 0, -1, false, -1, 0, 0, 0, 0, 0, 0, 0, 0));
 
         // then
         assertThat(lines())
@@ -123,6 +123,7 @@ class NodeMetricsTest {
                         "penstock_source_seen_age_seconds{source=\"main\"} 2.5",
                         "penstock_source_stalled{source=\"main\"} 1.0",
                         "penstock_source_largest_event_bytes{source=\"main\"} 9000.0",
+                        "penstock_source_yielded_seconds{source=\"main\"} 1.5",
                         "penstock_source_tables{source=\"main\"} 3.0",
                         "penstock_source_uncovered_tables{source=\"main\"} 1.0",
                         "penstock_source_values_as_text{source=\"main\"} 7.0",

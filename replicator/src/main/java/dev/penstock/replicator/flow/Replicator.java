@@ -122,6 +122,7 @@ public final class Replicator implements AutoCloseable {
             long pauseNanos = pace.pauseNanos(beganNanos, System.nanoTime(), mayYield());
             if (pauseNanos > 0) {
                 pause(pauseNanos);
+                loop.yielded(pauseNanos);
             } else if (waitNanos > 0 && !closed) {
                 LockSupport.parkNanos(this, Math.min(waitNanos, LONGEST_WAIT_NANOS));
             }

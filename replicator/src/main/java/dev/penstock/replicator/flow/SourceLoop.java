@@ -121,6 +121,11 @@ final class SourceLoop {
         return board.status();
     }
 
+    /** The thread has paused for consumers. */
+    void yielded(long nanos) {
+        board.yielded(nanos);
+    }
+
     Map<Long, String> backfillWaits() {
         return board.backfillWaits();
     }

@@ -26,6 +26,7 @@ import java.util.OptionalLong;
  * @param valuesAsText number of values that did not parse as their type, or whose type was unknown, since this node
  *     began to lead
  * @param largestEventBytes size of the largest rendered event since then, to compare with the limit of one event
+ * @param yieldedSeconds time since then for which the source has paused, so that consumers get their leases
  */
 public record SourceStatus(
         String source,
@@ -41,7 +42,8 @@ public record SourceStatus(
         boolean caughtUp,
         Coverage coverage,
         long valuesAsText,
-        long largestEventBytes) {
+        long largestEventBytes,
+        double yieldedSeconds) {
 
     /** Code of a source that gets no changes although Postgres writes WAL. */
     public static final String STALLED = "stalled";
@@ -98,6 +100,7 @@ public record SourceStatus(
                 0,
                 false,
                 CoverageWatch.UNKNOWN,
+                0,
                 0,
                 0);
     }

@@ -18,6 +18,8 @@ final class StatusBoard {
     /** Waits by number of the backfill. */
     private volatile Map<Long, String> backfillWaits = Map.of();
 
+    private double yieldedSeconds;
+
     StatusBoard(String source) {
         this.status = new SourceStatus(
                 source,
@@ -33,6 +35,7 @@ final class StatusBoard {
                 false,
                 CoverageWatch.UNKNOWN,
                 0,
+                0,
                 0);
     }
 
@@ -46,6 +49,11 @@ final class StatusBoard {
 
     void backfillWaits(Map<Long, String> now) {
         backfillWaits = now;
+    }
+
+    /** Counts from the next status on. */
+    void yielded(long nanos) {
+        yieldedSeconds += nanos / 1e9;
     }
 
     void connecting() {
@@ -69,7 +77,8 @@ final class StatusBoard {
                 false,
                 was.coverage(),
                 was.valuesAsText(),
-                was.largestEventBytes());
+                was.largestEventBytes(),
+                yieldedSeconds);
     }
 
     /** Records the state of the slot, whether or not it is read. */
@@ -89,7 +98,8 @@ final class StatusBoard {
                 was.caughtUp(),
                 was.coverage(),
                 was.valuesAsText(),
-                was.largestEventBytes());
+                was.largestEventBytes(),
+                yieldedSeconds);
     }
 
     /**
@@ -121,6 +131,7 @@ final class StatusBoard {
                 caughtUp,
                 coverage,
                 valuesAsText,
-                largestEventBytes);
+                largestEventBytes,
+                yieldedSeconds);
     }
 }

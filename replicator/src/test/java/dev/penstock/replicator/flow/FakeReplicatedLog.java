@@ -85,9 +85,11 @@ class FakeReplicatedLog implements ReplicatedLog {
         return endOffset;
     }
 
+    volatile boolean leasesAreLate;
+
     @Override
     public boolean delaysConsumers() {
-        return false;
+        return leasesAreLate;
     }
 
     synchronized int bounds() {

@@ -1,6 +1,7 @@
 package dev.penstock.replicator.flow;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.sun.management.ThreadMXBean;
 import dev.penstock.storage.model.EventBatch;
@@ -47,6 +48,20 @@ class SizesIT extends PostgresTestBase {
                 .findFirst()
                 .orElseThrow();
         assertThat(large.size()).isEqualTo(1);
+    }
+
+    @Test
+    void shouldYieldOnlyWhileLeasesAreLateAndLoseNothing() throws SQLException {
+        Replicator replicator = source.stream("x.t");
+        source.sql("insert into t select i, 'a' from generate_series(1, 5000) i");
+        source.events(5_000);
+        assertThat(replicator.status().yieldedSeconds()).isZero();
+
+        source.log.leasesAreLate = true;
+        source.sql("insert into t select i, 'a' from generate_series(5001, 25000) i");
+
+        assertThat(source.events(25_000)).hasSize(25_000);
+        await().until(() -> replicator.status().yieldedSeconds() > 0);
     }
 
     @Test
