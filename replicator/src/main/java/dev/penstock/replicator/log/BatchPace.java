@@ -7,7 +7,7 @@ package dev.penstock.replicator.log;
  */
 final class BatchPace {
 
-    /** Length of the pause, in commits: one for the grant, one for the consumer's next request. */
+    /** Length of the pause, in commits: the time of a response, and of the consumer's next request. */
     private static final int COMMITS = 2;
 
     private int transactions;
