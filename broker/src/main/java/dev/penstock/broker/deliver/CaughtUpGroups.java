@@ -12,13 +12,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The groups that have read their stream to its end. Each new batch is checked once for all of them: only groups whose
  * filter may match are woken, the others have read on without a plan. Guarded by the lock of
- * {@link ReceiveService}.
+ * {@link ReceiveService}, but for {@link #isAwaited}.
  */
 final class CaughtUpGroups {
 
@@ -28,8 +30,11 @@ final class CaughtUpGroups {
     /** Filters evaluated in one call, some microseconds each. No batch is left half-way. */
     private static final int MAX_ASKED = 1_000;
 
+    /** With more groups of its tables a batch is not checked before it is applied: its append would wait for that. */
+    private static final int MAX_ASKED_AHEAD = 100;
+
     private final BatchCache batches;
-    private final Map<Integer, End> ends = new HashMap<>();
+    private final Map<Integer, End> ends = new ConcurrentHashMap<>();
     private final Map<WaitingGroup, Place> places = new HashMap<>();
 
     CaughtUpGroups(BatchCache batches) {
@@ -41,7 +46,7 @@ final class CaughtUpGroups {
         /** All waiting groups have read to it, or beyond. */
         private long offset;
 
-        private int waiting;
+        private final AtomicInteger waiting = new AtomicInteger();
     }
 
     /** A group's entry for one stream, kept while the group is planned. */
@@ -60,7 +65,7 @@ final class CaughtUpGroups {
     boolean add(WaitingGroup waitingGroup, GroupFilter filter, long readTo) {
         leave(waitingGroup);
         End end = ends.computeIfAbsent(waitingGroup.streamId, id -> new End());
-        if (end.waiting == 0) {
+        if (end.waiting.get() == 0) {
             end.offset = readTo;
         } else if (readTo < end.offset) {
             return false;
@@ -72,7 +77,7 @@ final class CaughtUpGroups {
             places.put(waitingGroup, place);
         }
         place.waits = true;
-        end.waiting++;
+        end.waiting.incrementAndGet();
         return true;
     }
 
@@ -87,7 +92,7 @@ final class CaughtUpGroups {
         Place place = places.get(waitingGroup);
         if (place != null && place.waits) {
             place.waits = false;
-            place.end.waiting--;
+            place.end.waiting.decrementAndGet();
             waitingGroup.skipTo(place.end.offset);
         }
     }
@@ -104,15 +109,16 @@ final class CaughtUpGroups {
     /** Whether a group waits for more of the stream. */
     boolean isAwaited(int streamId) {
         End end = ends.get(streamId);
-        return end != null && end.waiting > 0;
+        return end != null && end.waiting.get() > 0;
     }
 
     /** The groups that have read to this batch, which follows the stream, and may want an event of it. */
     List<WaitingGroup> waitingFor(int streamId, LogBatch next) {
         End end = ends.get(streamId);
-        return end == null || end.offset != next.baseOffset()
+        Set<WaitingGroup> waiting = end == null || end.offset != next.baseOffset() ? Set.of() : waitingFor(end, next);
+        return waiting.size() > MAX_ASKED_AHEAD
                 ? List.of()
-                : waitingFor(end, next).stream()
+                : waiting.stream()
                         .filter(waitingGroup -> mayMatch(waitingGroup, next))
                         .toList();
     }
@@ -130,7 +136,7 @@ final class CaughtUpGroups {
         }
         long to = view.stream(streamId).map(StreamState::end).orElse(Long.MAX_VALUE);
         int asked = 0;
-        for (int i = 0; end.waiting > 0 && end.offset < to; i++) {
+        for (int i = 0; end.waiting.get() > 0 && end.offset < to; i++) {
             if (i == MAX_BATCHES || asked >= MAX_ASKED) {
                 return true;
             }

@@ -6,7 +6,7 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** One timer for each group: the next time at which it needs attention though nothing happens. One thread. */
+/** One timer for each group: the next time at which it needs attention though nothing happens. One thread at a time. */
 final class GroupTimers {
 
     /** Nothing is due before; times are compared by their difference. */

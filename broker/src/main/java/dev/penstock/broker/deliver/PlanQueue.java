@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Groups that need a plan, first come, first served. Groups whose filter reads the log without a match so far queue
- * separately and take turns, so that they do not delay others. One thread.
+ * separately and take turns, so that they do not delay others. One thread at a time.
  */
 final class PlanQueue {
 

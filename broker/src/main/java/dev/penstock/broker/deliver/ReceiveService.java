@@ -20,9 +20,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Serves receives: keeps them while nothing is available, plans grants when something is, and responds once the grant
  * is committed. Other threads put messages into the inbox of its own thread; only the proposer's also takes its lock, to
- * {@link #planAhead}. While a group's
- * grants are on their way to the log it is not planned again: receives that arrive meanwhile go into one entry
- * afterwards (group commit), and the planner never needs to consider its own proposals.
+ * {@link #planAhead}. While a group's grants are on their way to the log it is not planned again: receives that arrive
+ * meanwhile go into one entry afterwards (group commit), and the planner never needs to consider its own proposals.
  */
 final class ReceiveService implements AutoCloseable {
 
@@ -201,7 +200,7 @@ final class ReceiveService implements AutoCloseable {
     /** On the proposer's thread, so that the grants get into the entry of the append. */
     private void planAhead(Command.Append append, long term) {
         try {
-            if (lock.tryLock(APPEND_WAIT_MILLIS, TimeUnit.MILLISECONDS)) {
+            if (groups.isAwaited(append.streamId()) && lock.tryLock(APPEND_WAIT_MILLIS, TimeUnit.MILLISECONDS)) {
                 try {
                     guarded(() -> scheduler.planAhead(append, term));
                 } finally {

@@ -158,7 +158,7 @@ final class RoundPlanner {
                 && config.mode() == GroupConfig.Mode.CHANGES
                 && config.delayMillis() == 0
                 && (config.queue().isEmpty()
-                        || (group.ready() == 0 && next.columns().messages().count() == 0));
+                        || (group.ready() == 0 && next.columns().messages().areAllPlain()));
     }
 
     private GrantRound planAhead(MachineView view, GroupState group, WaitingGroup waitingGroup, LogBatch next) {

@@ -101,9 +101,7 @@ final class RoundScheduler {
 
     /** Grants messages of a batch before it is committed: the grants follow it in the log, and are refused without it. */
     void planAhead(Command.Append append, long term) {
-        if (!groups.isAwaited(append.streamId())) {
-            return;
-        }
+
         long beganNanos = nanoTime.getAsLong();
         try (MachineView view = state.openView()) {
             RoundPlanner.batchOf(view, append).ifPresent(next -> {

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The groups with pending receives, now or a moment ago, and which of them need a plan: those that got a receive, new
  * events or an expired timer. Nothing here iterates over all groups. Guarded by the lock of {@link ReceiveService},
- * but for {@link #gathers} and {@link #letsRequestWait}.
+ * but for {@link #gathers}, {@link #letsRequestWait} and {@link #isAwaited}.
  */
 final class WaitingGroups {
 

@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 
 /**
  * Finds the groups whose filter can match events of a batch, by the subjects in its header. A filter is asked once for
- * each subject that occurs, not for each batch. One thread.
+ * each subject that occurs, not for each batch. One thread at a time.
  *
  * @param <G> what stands for a group
  */

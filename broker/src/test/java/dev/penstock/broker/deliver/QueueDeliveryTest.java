@@ -146,7 +146,7 @@ class QueueDeliveryTest {
         queue("jobs", Ordering.NONE, 0);
         CompletableFuture<ReceiveResult> waiting = waiting("jobs");
 
-        assertThat(sendToWaiting(PLAIN)).isEqualTo(2);
+        assertThat(sendToWaiting(delay(0))).isEqualTo(2);
         assertThat(contents(waiting)).containsExactly("a");
     }
 

@@ -28,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -160,6 +161,28 @@ class ReceiveServiceTest {
         assertThat(waiting.join().deliveries())
                 .extracting(delivery -> delivery.event().offset())
                 .containsExactly(1L, 2L);
+    }
+
+    @Test
+    void shouldNotLetAnAppendWaitForVeryManyGroups() {
+        List<CompletableFuture<ReceiveResult>> all = IntStream.range(0, 101)
+                .mapToObj(i -> {
+                    groups().create("g" + i, "main", new StartPosition.Earliest(), new GroupConfig.Builder().build())
+                            .join();
+                    return groups().receive(new ReceiveRequest("g" + i, 10, 60_000, OptionalLong.empty(), 4 << 20));
+                })
+                .toList();
+        rounds(3);
+        log.hold();
+
+        CompletableFuture<?> unused = events.propose(Events.ORDERS, "{\"id\":1}");
+
+        assertThat(log.queuedEntries()).isOne();
+        log.stopHolding();
+        rounds(3);
+        assertThat(all)
+                .allMatch(receive ->
+                        receive.isDone() && receive.join().deliveries().size() == 1);
     }
 
     @Test

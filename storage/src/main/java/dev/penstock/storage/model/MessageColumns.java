@@ -1,6 +1,7 @@
 package dev.penstock.storage.model;
 
 import java.util.Arrays;
+import java.util.stream.IntStream;
 
 /**
  * {@link SendOptions} of a batch, only of events that have any: most batches have none. Immutable.
@@ -13,6 +14,12 @@ public record MessageColumns(int[] events, int[] delaySeconds, long[] deduplicat
 
     public int count() {
         return events.length;
+    }
+
+    /** True if no message asks for a delay above 0, or for deduplication. */
+    public boolean areAllPlain() {
+        return IntStream.range(0, count())
+                .noneMatch(at -> delaySeconds[at] > 0 || optionsAt(at).hasDeduplication());
     }
 
     /** Options of event {@code i} of the batch. */

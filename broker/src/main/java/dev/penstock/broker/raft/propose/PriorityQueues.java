@@ -14,9 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Queues of commands for the log, with those in flight; selects what is submitted next. Lease commands come first: one
- * entry in flight; all that arrive meanwhile go into the next, or into that of a small append.
- * Appends: several entries in flight, in order, as many
- * bytes as {@link AppendWindow} allows. Guarded by the proposer's lock.
+ * entry in flight; all that arrive meanwhile go into the next, or into that of a small append. Appends: several entries in
+ * flight, in order, as many bytes as {@link AppendWindow} allows. Guarded by the proposer's lock.
  */
 final class PriorityQueues {
     /** How long after the last lease command the tight append window is kept: pollers come back within this. */
@@ -97,11 +96,6 @@ final class PriorityQueues {
         return entry;
     }
 
-    /** The entry's batch, if it is the only append that the applied state lacks; else null. */
-    Command.@Nullable Append nextBatch(ProposedEntry entry) {
-        return entry.alone && !appendInDoubt && entry.submissions.size() == 1 ? entry.submissions.get(0).append : null;
-    }
-
     /** The lease commands that wait go into the entry of this append, as far as they fit. */
     void addLeasesTo(ProposedEntry append) {
         if (append.leadership == leadership) {
@@ -122,7 +116,9 @@ final class PriorityQueues {
     }
 
     private ProposedEntry entry(Lane lane, List<Submission> taken, boolean windowWasFull, boolean alone) {
-        return new ProposedEntry(lane, taken, leadership, bytesOf(taken), nanoTime.getAsLong(), windowWasFull, alone);
+        Command.Append next = alone && !appendInDoubt && taken.size() == 1 ? taken.get(0).append : null;
+        return new ProposedEntry(
+                lane, taken, leadership, bytesOf(taken), nanoTime.getAsLong(), windowWasFull, alone, next);
     }
 
     private static int bytesOf(Collection<Submission> submissions) {

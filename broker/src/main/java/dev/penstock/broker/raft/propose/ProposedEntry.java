@@ -1,11 +1,13 @@
 package dev.penstock.broker.raft.propose;
 
 import dev.penstock.broker.ports.CommandSubmitter.SubmitFailed;
+import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.ApplyResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One Raft entry that this node proposed, from gathering to its end. The same object comes back with the entry when it is
@@ -34,6 +36,9 @@ public final class ProposedEntry {
     /** True if no other append was in flight. */
     final boolean alone;
 
+    /** Its batch, if that is small and the only append that the applied state lacks. */
+    final Command.@Nullable Append nextBatch;
+
     ProposedEntry(
             Lane lane,
             List<Submission> submissions,
@@ -41,7 +46,8 @@ public final class ProposedEntry {
             int bytes,
             long proposedNanos,
             boolean windowWasFull,
-            boolean alone) {
+            boolean alone,
+            Command.@Nullable Append nextBatch) {
         this.lane = lane;
         this.submissions = new CopyOnWriteArrayList<>(submissions);
         this.leadership = leadership;
@@ -49,6 +55,7 @@ public final class ProposedEntry {
         this.proposedNanos = proposedNanos;
         this.windowWasFull = windowWasFull;
         this.alone = alone;
+        this.nextBatch = nextBatch;
     }
 
     List<byte[]> commands() {

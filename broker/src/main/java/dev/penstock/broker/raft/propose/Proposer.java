@@ -66,8 +66,7 @@ public final class Proposer implements CommandSubmitter, AutoCloseable {
     /** One leadership of this node. */
     private record LeaderTerm(long term, ClusterClock clock) {}
 
-    /** @param next the entry's batch, if it will continue the applied state of its stream */
-    private record Gathered(ProposedEntry entry, LeaderTerm leaderTerm, Command.@Nullable Append next) {}
+    private record Gathered(ProposedEntry entry, LeaderTerm leaderTerm) {}
 
     /** @param failures runs completions with a failure: Ratis may report those under its server lock */
     public Proposer(
@@ -304,13 +303,13 @@ public final class Proposer implements CommandSubmitter, AutoCloseable {
             return null;
         }
         ProposedEntry entry = queues.next();
-        return entry == null ? null : new Gathered(entry, now, queues.nextBatch(entry));
+        return entry == null ? null : new Gathered(entry, now);
     }
 
     private void handOver(Gathered next) {
         ProposedEntry entry = next.entry();
         try {
-            Command.Append batch = next.next();
+            Command.Append batch = entry.nextBatch;
             if (batch != null) {
                 listeners.forEach(
                         listener -> listener.appending(batch, next.leaderTerm().term()));
@@ -351,7 +350,7 @@ public final class Proposer implements CommandSubmitter, AutoCloseable {
         try {
             queues.ended(entry, failure == null);
             // Grants that did not fit into the entry of their append must not get into a log that lacks it.
-            refused = failure != null && entry.alone ? queues.takeLeasesBehind(entry) : List.of();
+            refused = failure != null && entry.nextBatch != null ? queues.takeLeasesBehind(entry) : List.of();
             work.signal();
         } finally {
             lock.unlock();
