@@ -40,7 +40,8 @@ public record SourceConfig(
      * @param maxEventBytes size of one rendered event; a larger one stops the source
      * @param targetBatchBytes size of the bodies at which a batch is proposed
      * @param maxBatchEvents number of events at which a batch is proposed
-     * @param lingerMillis age of the first event at which a batch is proposed, unless more is pending
+     * @param lingerMillis age of the first event at which a batch is proposed, unless more is pending or batches are paced;
+     *     also the longest pause between these
      * @param maxOutstandingBytes limit of proposed batches that are not committed yet
      * @param walSenderTimeoutMillis set on the replication connection: time until a dead predecessor frees the slot
      */

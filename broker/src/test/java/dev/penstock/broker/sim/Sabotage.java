@@ -8,9 +8,9 @@ enum Sabotage {
     /** The machine stores a batch wherever the source stands. */
     NO_COMPARE("of the stream: expected"),
     /** The machine stores every batch that ends above what it has, also what of it is stored already. */
-    STORE_OVERLAPS("of the stream: expected", 13),
+    STORE_OVERLAPS("of the stream: expected", 14),
     /** An append of unknown outcome is taken as not applied, and its events go out again after whatever the log has. */
-    RELABEL_UNKNOWN("of the stream: expected", 5),
+    RELABEL_UNKNOWN("of the stream: expected", 6),
     /** An append of unknown outcome is taken as applied. */
     UNKNOWN_IS_STORED("Postgres was told", 8),
     /** The replicator hears "stored" as soon as it has proposed. */
@@ -18,7 +18,7 @@ enum Sabotage {
     /** A bound that the log refused, because it stands elsewhere, is taken for accepted. */
     MISMATCH_IS_ACCEPTED("Postgres was told", 32),
     /** Raft counts what a member has received, whether or not it is on the disk. */
-    COUNT_UNSYNCED("the made-up Raft is broken", 41),
+    COUNT_UNSYNCED("the made-up Raft is broken", 20),
 
     // ---- rows of tables ----
     /** Rows are read as they were, and said to be the latest. */
@@ -26,13 +26,13 @@ enum Sabotage {
 
     // ---- plans and leases ----
     /** Plans are stamped with the present term, whenever they were made. */
-    IGNORE_PLANNED_TERM("a grant planned in term", 36),
+    IGNORE_PLANNED_TERM("a grant planned in term", 38),
     /** The machine does not compare the term of a plan with that of its entry. */
     APPLY_ANY_TERM("a grant planned in term", 6),
     /** The machine does not compare the generation and the read position of a plan with the group's. */
     APPLY_STALE_PLANS(" grant"),
     /** The machine does not compare the plan version: what was planned under another filter, or before a pause, is done. */
-    APPLY_OLD_PLAN_VERSIONS("[plan version of a grant", 6),
+    APPLY_OLD_PLAN_VERSIONS("[plan version of a grant", 13),
     /** The planner evaluates that the last event of a grant does not match. */
     SKIP_A_MATCH("is skipped for ever, but it matches", 2),
     /** Messages go out as soon as their grant is proposed. */
@@ -46,7 +46,7 @@ enum Sabotage {
     /** A client is told that it is done as soon as its ack is proposed: a change of leaders forgets it. */
     ACK_EARLY("but a client had been told", 3),
     /** A client whose ack has an unknown outcome is told that it is done. */
-    ACK_UNKNOWN_IS_OK("but a client had been told", 10),
+    ACK_UNKNOWN_IS_OK("but a client had been told", 18),
     /** A lease that is extended ends at once. */
     CUT_EXTENDS("before the lease on it ends", 1),
     /** A release counts as a delivery. */
@@ -80,11 +80,11 @@ enum Sabotage {
 
     // ---- rows and retention ----
     /** A version of a row is left out for a newer one of another row. */
-    LEAVE_OUT_OTHERS("is skipped for ever, but it matches", 3),
+    LEAVE_OUT_OTHERS("is skipped for ever, but it matches", 6),
     /** Retention takes more than it may. */
     TRIM_TOO_MUCH("but retention keeps", 16),
     /** Groups hold nothing. */
-    FORGET_HOLD("though the group holds the log", 5),
+    FORGET_HOLD("though the group holds the log", 28),
     /** What is given back after it was trimmed is not counted. */
     FORGET_LOSSES("to retention, but only", 16),
 

@@ -23,11 +23,12 @@ public final class BatchAssembler {
     private final String database;
     private final SourceConfig.Limits limits;
     private final Consumer<EventBatch> sink;
+    private final long lingerNanos;
+    private final BatchPace pace;
     private SourcePosition last;
     private EventBatch.@Nullable Builder builder;
     private @Nullable ChangeEvent held;
     private long openedNanos;
-    private final BatchPace pace = new BatchPace();
 
     /** @param last position of the log's last event */
     public BatchAssembler(
@@ -41,6 +42,8 @@ public final class BatchAssembler {
         this.limits = limits;
         this.last = last;
         this.sink = sink;
+        this.lingerNanos = TimeUnit.MILLISECONDS.toNanos(limits.lingerMillis());
+        this.pace = new BatchPace(lingerNanos);
     }
 
     public void add(ChangeEvent event, long nowNanos) {
@@ -81,13 +84,11 @@ public final class BatchAssembler {
         if (pipelineEmpty) {
             pace.stored(nowNanos);
         }
-        if (builder == null) {
+        if (builder == null || pace.restNanos(nowNanos) > 0) {
             return;
         }
-        boolean isTurn = pipelineEmpty && pace.restNanos(nowNanos) == 0;
         long age = nowNanos - openedNanos;
-        long linger = TimeUnit.MILLISECONDS.toNanos(limits.lingerMillis());
-        if ((idle && (isTurn || age >= linger)) || age >= BUSY_LINGERS * linger) {
+        if ((idle && (pipelineEmpty || age >= lingerNanos)) || age >= BUSY_LINGERS * lingerNanos) {
             close(builder, nowNanos);
         }
     }
@@ -97,9 +98,8 @@ public final class BatchAssembler {
         if (builder == null) {
             return Long.MAX_VALUE;
         }
-        long linger = TimeUnit.MILLISECONDS.toNanos(limits.lingerMillis()) - (nowNanos - openedNanos);
         long paced = pace.restNanos(nowNanos);
-        return paced > 0 ? Math.min(paced, linger) : linger;
+        return paced > 0 ? paced : lingerNanos - (nowNanos - openedNanos);
     }
 
     /** Closes all batches, also with an event whose transaction has not ended. */

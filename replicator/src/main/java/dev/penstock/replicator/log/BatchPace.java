@@ -1,8 +1,10 @@
 package dev.penstock.replicator.log;
 
+import java.util.concurrent.TimeUnit;
+
 /**
- * The pause between small batches while transactions come faster than the log commits. Without it appends follow each other
- * at once and keep the nodes busy, and a consumer is never back in time for a grant right behind an append:
+ * The pace of small batches while transactions come faster than the log commits: one at a time, with a pause. Without it appends
+ * keep the nodes busy, and a consumer is never back in time for a grant in the entry of an append:
  * docs/decisions.md#grants-follow-the-append-that-they-are-for. One thread.
  */
 final class BatchPace {
@@ -10,12 +12,22 @@ final class BatchPace {
     /** Length of the pause, in commits: the time of a response, and of the consumer's next request. */
     private static final int COMMITS = 2;
 
+    /** A commit that takes longer holds the next batch back no further. */
+    private static final long LONGEST_COMMIT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private final long longestPauseNanos;
     private int transactions;
     /** The last batch had several transactions, and is being stored. */
     private boolean measuring;
 
     private long closedNanos;
-    private long pauseNanos;
+
+    /** From {@code closedNanos} until the next batch may close. */
+    private long gapNanos;
+
+    BatchPace(long longestPauseNanos) {
+        this.longestPauseNanos = longestPauseNanos;
+    }
 
     void transactionEnded() {
         transactions++;
@@ -25,19 +37,20 @@ final class BatchPace {
         measuring = transactions > 1;
         transactions = 0;
         closedNanos = nowNanos;
-        pauseNanos = 0;
+        gapNanos = measuring ? LONGEST_COMMIT_NANOS : 0;
     }
 
     /** All batches are stored. */
     void stored(long nowNanos) {
         if (measuring) {
             measuring = false;
-            pauseNanos = (1 + COMMITS) * (nowNanos - closedNanos);
+            long commitNanos = nowNanos - closedNanos;
+            gapNanos = commitNanos + Math.min(COMMITS * commitNanos, longestPauseNanos);
         }
     }
 
     /** Time until the next batch may close; 0 if it may now. */
     long restNanos(long nowNanos) {
-        return pauseNanos == 0 ? 0 : Math.max(0, pauseNanos - (nowNanos - closedNanos));
+        return gapNanos == 0 ? 0 : Math.max(0, gapNanos - (nowNanos - closedNanos));
     }
 }

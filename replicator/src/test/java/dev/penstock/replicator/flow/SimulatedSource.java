@@ -91,7 +91,7 @@ public final class SimulatedSource {
                 new SourceConfig.Limits(
                         1 << 20,
                         50 + random.nextInt(400),
-                        1 + random.nextInt(8),
+                        1 + random.nextInt(4),
                         random.nextInt(5),
                         1 + random.nextInt(1500),
                         15_000));

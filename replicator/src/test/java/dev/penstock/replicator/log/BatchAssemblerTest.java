@@ -13,6 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The pause between small batches. */
 class BatchAssemblerTest {
@@ -61,11 +63,28 @@ class BatchAssemblerTest {
     }
 
     @Test
-    void shouldKeepNoEventLongerThanTheLinger() {
+    void shouldPauseNoLongerThanTheLinger() {
         store(Action.INSERT, 2, 500);
 
         assertThat(closedAfter(9)).isOne();
         assertThat(closedAfter(1)).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"INSERT, 2, 100", "INSERT, 1, 10", "MESSAGE, 2, 10"})
+    void shouldWaitForASlowCommitOnlyAfterSeveralTransactionsOfRows(Action action, int transactions, long millis) {
+        for (int i = 0; i < transactions; i++) {
+            commit(action);
+        }
+        assertThat(closedAfter(0)).isOne();
+        commit(action);
+        long dueNanos = nanos + TimeUnit.MILLISECONDS.toNanos(millis);
+
+        assertThat(batches.restNanos(nanos)).isEqualTo(dueNanos - nanos);
+        batches.closeIfDue(true, false, dueNanos - 1);
+        assertThat(closed).hasSize(1);
+        batches.closeIfDue(true, false, dueNanos);
+        assertThat(closed).hasSize(2);
     }
 
     @Test
