@@ -35,7 +35,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
@@ -66,7 +66,7 @@ public final class RaftNode implements AutoCloseable, AppliedState {
     private final StatePeers peers;
     private final DiskGuard disk;
     private final FailStop failStop;
-    private final ScheduledExecutorService events;
+    private final ScheduledThreadPoolExecutor events;
     private final ExecutorService checkpoints;
     private final LeaderWatch leaderWatch;
     private final FeatureGate features = new FeatureGate(this::featureLevel);
@@ -98,7 +98,7 @@ public final class RaftNode implements AutoCloseable, AppliedState {
         this.peers = peers;
         this.disk = disk;
         this.failStop = failStop;
-        this.events = Executors.newSingleThreadScheduledExecutor(task -> thread(task, "penstock-raft-events"));
+        this.events = new ScheduledThreadPoolExecutor(1, task -> thread(task, "penstock-raft-events"));
         this.checkpoints = Executors.newSingleThreadExecutor(task -> thread(task, "penstock-checkpoint"));
         this.leaderWatch = new LeaderWatch(this::onEvents);
         this.marks = new StateDigests(this::openView);
@@ -463,6 +463,8 @@ public final class RaftNode implements AutoCloseable, AppliedState {
         if (certificates != null) {
             certificates.close();
         }
+        // Also drops the next round of the watch, which would find the directory gone.
+        events.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         events.shutdown();
         checkpoints.shutdown();
         try {

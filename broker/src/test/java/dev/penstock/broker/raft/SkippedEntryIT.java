@@ -13,7 +13,9 @@ import dev.penstock.storage.command.Command;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.SkippedEntry;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -46,6 +48,38 @@ class SkippedEntryIT {
                 .map(halt -> halt.substring(0, halt.indexOf(':')))
                 .distinct()
                 .toList();
+    }
+
+    /** True while a thread that closes a node waits for the thread that applies its entries. */
+    private static boolean isClosingBehindApply() {
+        return Thread.getAllStackTraces().values().stream()
+                .flatMap(Arrays::stream)
+                .anyMatch(frame -> frame.getMethodName().equals("stopAndJoin"));
+    }
+
+    @Test
+    void shouldCloseANodeThatFailsAtAnEntryWhileItIsClosed() throws Exception {
+        try (TestCluster cluster = new TestCluster(root, SnapshotLimits.defaults(), true).startAll()) {
+            // given: the leader's apply thread is at the entry, and fails only when the leader is being closed
+            Member leader = cluster.awaitLeader();
+            CompletableFuture<Void> closing = new CompletableFuture<>();
+            cluster.whileHalting = closing::join;
+            var unused = leader.node.submitter().submit(List.of(new Command.RaiseFeatureLevel(999)));
+            await().atMost(TestCluster.PATIENCE)
+                    .until(() -> endedAtAnEntry(cluster).contains(leader.nodeId));
+
+            // when
+            CompletableFuture<Void> killed =
+                    CompletableFuture.runAsync(() -> cluster.kill(leader), task -> new Thread(task).start());
+            await().atMost(TestCluster.PATIENCE).until(SkippedEntryIT::isClosingBehindApply);
+            closing.complete(null);
+
+            // then: its storage is free, and it has tried the entry once
+            killed.join();
+            assertThat(cluster.halts)
+                    .filteredOn(halt -> halt.startsWith(leader.nodeId))
+                    .hasSize(1);
+        }
     }
 
     @Test

@@ -27,7 +27,14 @@ import dev.penstock.storage.command.Command;
 import dev.penstock.storage.kv.rocks.RocksTuning;
 import dev.penstock.storage.machine.MachineView;
 import java.io.IOException;
+import java.net.BindException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -51,7 +58,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Three real Raft nodes in one process, on loopback, with counting machines or with the real one on RocksDB. */
 final class TestCluster implements AutoCloseable {
-    /** Ratis' name for where a follower gets a part of a snapshot. */
     /** Parts of snapshots that nodes got from leaders, by their ids in Raft: other clusters run at the same time. */
     private static final Map<String, AtomicInteger> SNAPSHOT_PARTS = new ConcurrentHashMap<>();
 
@@ -88,6 +94,9 @@ final class TestCluster implements AutoCloseable {
 
     Duration repairPatience = Duration.ofSeconds(60);
 
+    /** Runs on the thread that halts a node, which goes on afterwards, unlike that of a process. */
+    volatile Runnable whileHalting = () -> {};
+
     static final class Member implements AutoCloseable {
         final String nodeId;
         final MachineFactory machines;
@@ -95,6 +104,7 @@ final class TestCluster implements AutoCloseable {
         final NodeIdentity identity;
         final CountingMachine.Disk disk = new CountingMachine.Disk();
         final RaftNode node;
+        private final int port;
 
         Member(
                 String nodeId,
@@ -108,6 +118,7 @@ final class TestCluster implements AutoCloseable {
             this.nodeId = nodeId;
             this.directory = directory;
             this.identity = identity;
+            this.port = config.bindPort();
             machines = skips.await(
                     PATIENCE,
                     rocks
@@ -131,12 +142,34 @@ final class TestCluster implements AutoCloseable {
 
         void kill() {
             node.closeAbruptly();
-            directory.close();
+            release();
         }
 
         @Override
         public void close() {
             node.close();
+            release();
+        }
+
+        /**
+         * The end of a process frees its locks and its port. Closing a node does not wait for that: it gives up after a
+         * timeout, and returns at once if Ratis is closing the group by itself.
+         */
+        private void release() {
+            Path lock = directory.raft().resolve(NodeIdentity.groupId("c1") + "/in_use.lock");
+            await("the storage and the port of " + nodeId)
+                    .atMost(PATIENCE)
+                    .pollDelay(Duration.ZERO)
+                    .ignoreExceptionsMatching(
+                            e -> e instanceof OverlappingFileLockException || e instanceof BindException)
+                    .untilAsserted(() -> {
+                        if (Files.exists(lock)) {
+                            try (FileChannel channel = FileChannel.open(lock, StandardOpenOption.WRITE)) {
+                                channel.lock().release();
+                            }
+                        }
+                        new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close();
+                    });
             directory.close();
         }
     }
@@ -239,25 +272,23 @@ final class TestCluster implements AutoCloseable {
                 UNHURRIED,
                 snapshots,
                 ProposerLimits.defaults());
-        Member member = new Member(
-                id,
-                directory,
-                identity,
-                change.apply(config),
-                rocks,
-                skips(id, directory),
-                directory.markingDamage((reason, cause) -> halts.add(id + ": " + reason + " " + cause)));
+        FailStop failStop = directory.markingDamage((reason, cause) -> {
+            halts.add(id + ": " + reason + " " + cause);
+            whileHalting.run();
+        });
         try {
+            Member member =
+                    new Member(id, directory, identity, change.apply(config), rocks, skips(id, directory), failStop);
             MemberPeers running = new MemberPeers(List.copyOf(members.values()));
             Repair.Peers asked = repairPeers != null ? repairPeers : rocks ? running : running.givingFilesOnly();
             new Repair(directory, "c1", member.machines, asked, Member.roomy(), repairPatience).run();
             member.node.start();
-        } catch (StartRefused e) {
+            members.put(id, member);
+            return member;
+        } catch (StartRefused | RuntimeException e) {
             directory.close();
             throw e;
         }
-        members.put(id, member);
-        return member;
     }
 
     /** The other nodes report from their directories, running or not. */

@@ -74,6 +74,8 @@ public final class RatisStateMachine extends BaseStateMachine {
     private volatile @Nullable ReplicatedState state;
     /** Term of the configuration entry that Ratis is applying: what a leader's start-up entry is. Apply thread only. */
     private long configurationTerm;
+    /** True once an entry has failed: no later one is applied. Apply thread only. */
+    private boolean halted;
 
     /** @param requiredIndex the log on disk must reach this committed index, or it has lost entries; -1 if unknown */
     public RatisStateMachine(SnapshotParts parts, Events events, long requiredIndex) {
@@ -270,8 +272,11 @@ public final class RatisStateMachine extends BaseStateMachine {
         return CompletableFuture.completedFuture(Message.EMPTY);
     }
 
-    /** False if the live store has this entry already. */
+    /** False if the live store has this entry already, or must not get it. */
     private boolean beginEntry(long index, int bytes) {
+        if (halted) {
+            return false;
+        }
         fedIndex = index;
         if (index <= lastApplied.getIndex()) {
             return false;
@@ -291,11 +296,20 @@ public final class RatisStateMachine extends BaseStateMachine {
             String reason = e instanceof ReplicatedState.EntryFailed
                     ? String.valueOf(e.getMessage())
                     : "entry (term " + term + ", index " + index + ") could not be applied";
-            failStop.halt(reason, e);
-            throw e;
+            halt(reason, e);
+            return;
         }
         lastApplied = TermIndex.valueOf(term, index);
         events.applied(applied, context instanceof ProposedEntry own ? own : null);
+    }
+
+    /**
+     * Where halting does not end the process, the failure must not reach Ratis: if its apply thread fails while the group
+     * is being closed, the closing thread waits for it for ever, and the storage stays locked.
+     */
+    private void halt(String reason, Throwable cause) {
+        halted = true;
+        failStop.halt(reason, cause);
     }
 
     private ReplicatedState openForApply() {
@@ -308,8 +322,8 @@ public final class RatisStateMachine extends BaseStateMachine {
             try {
                 openForApply().advancePast(term, index);
             } catch (RuntimeException | Error e) {
-                failStop.halt("entry (term " + term + ", index " + index + ") could not be noted", e);
-                throw e;
+                halt("entry (term " + term + ", index " + index + ") could not be noted", e);
+                return;
             }
             lastApplied = TermIndex.valueOf(term, index);
         }
