@@ -405,6 +405,11 @@
           <artifactId>maven-shade-plugin</artifactId>
           <version>3.6.1</version>
         </plugin>
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>buildnumber-maven-plugin</artifactId>
+          <version>3.2.1</version>
+        </plugin>
         <!-- Report only: mvn versions:display-dependency-updates -->
         <plugin>
           <groupId>org.codehaus.mojo</groupId>

@@ -141,7 +141,35 @@
 
   <build>
     <finalName>penstock</finalName>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <resource>
+        <directory>src/main/templates</directory>
+        <filtering>true</filtering>
+      </resource>
+    </resources>
     <plugins>
+      <!-- Asks git for the commit, which the class Build reads. A source archive without a repository builds too. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>buildnumber-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>commit</id>
+            <goals>
+              <goal>create</goal>
+            </goals>
+            <configuration>
+              <urlScm>scm:git:file://.</urlScm>
+              <buildNumberPropertyName>penstock.commit</buildNumberPropertyName>
+              <shortRevisionLength>8</shortRevisionLength>
+              <revisionOnScmFailure>unknown</revisionOnScmFailure>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- java -jar target/penstock.jar: the manifest names the jars beside it; no fat jar to build or to unpack. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -42,6 +42,8 @@ public record ClusterInfo(
      * @param logEndOffset offset after the last event
      * @param digest null while unknown
      * @param featureLevel feature level of its version; null while it does not respond
+     * @param version of its program; null while it does not respond, and for 0.1.0
+     * @param commit that its program was built from; null if the version is
      */
     public record Node(
             String id,
@@ -52,7 +54,23 @@ public record ClusterInfo(
             long commitIndex,
             String logEndOffset,
             @Nullable Digest digest,
-            @Nullable Integer featureLevel) {
+            @Nullable Integer featureLevel,
+            @Nullable String version,
+            @Nullable String commit) {
+
+        /** Of a version of which only the feature level is known. */
+        public Node(
+                String id,
+                String http,
+                String role,
+                long term,
+                long appliedIndex,
+                long commitIndex,
+                String logEndOffset,
+                @Nullable Digest digest,
+                @Nullable Integer featureLevel) {
+            this(id, http, role, term, appliedIndex, commitIndex, logEndOffset, digest, featureLevel, null, null);
+        }
 
         /** Of a version that is not known. */
         public Node(

@@ -1,5 +1,6 @@
 package dev.penstock.broker.boot;
 
+import dev.penstock.broker.Build;
 import dev.penstock.broker.config.NodeConfig;
 import dev.penstock.broker.http.api.ClusterReport;
 import dev.penstock.broker.http.api.NodeHealth;
@@ -48,6 +49,9 @@ final class NodeReport implements ClusterReport, NodeHealth, AutoCloseable {
     private static final String SOURCE = "source.";
     private static final String BOUND = "bound.";
     private static final String LAST = "last.";
+    private static final String VERSION = "version";
+    /** The line {@code commit} is Raft's commit index. */
+    private static final String BUILD_COMMIT = "build-commit";
 
     private static final String NOT_LED = "no_leader";
     private static final String NOBODY_READS = "no leader reads the slot";
@@ -70,6 +74,7 @@ final class NodeReport implements ClusterReport, NodeHealth, AutoCloseable {
                 status.setDaemon(true);
                 return status;
             });
+    private final Build build = Build.current();
     private final long startNanos = System.nanoTime();
     private volatile int formedAtLevel = 1;
     private volatile @Nullable RaftNode raft;
@@ -143,6 +148,8 @@ final class NodeReport implements ClusterReport, NodeHealth, AutoCloseable {
         lines.put("commit", Long.toString(status.commitIndex()));
         status.leader().ifPresent(leader -> lines.put("leader", leader));
         lines.put("applied", Long.toString(status.appliedIndex()));
+        lines.put(VERSION, build.version());
+        lines.put(BUILD_COMMIT, build.commit());
         lines.put(MemberLevels.LEVEL, Integer.toString(CommandCodec.FEATURE_LEVEL));
         lines.put(MemberLevels.FORMED_AT, Integer.toString(formedAtLevel));
         lines.put(MemberLevels.UP, Long.toString(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos)));
@@ -217,7 +224,17 @@ final class NodeReport implements ClusterReport, NodeHealth, AutoCloseable {
 
     private static Node node(String id, URI address, Map<String, String> lines) {
         if (lines.isEmpty()) {
-            return new Node(id, address.toString(), Role.DOWN, 0, 0, 0, 0, Optional.empty(), OptionalInt.empty());
+            return new Node(
+                    id,
+                    address.toString(),
+                    Role.DOWN,
+                    0,
+                    0,
+                    0,
+                    0,
+                    Optional.empty(),
+                    OptionalInt.empty(),
+                    Optional.empty());
         }
         long end = number(lines, "end");
         return new Node(
@@ -229,7 +246,9 @@ final class NodeReport implements ClusterReport, NodeHealth, AutoCloseable {
                 number(lines, "commit"),
                 end,
                 Optional.ofNullable(lines.get("chain")).map(chain -> new Digest(end, chain)),
-                OptionalInt.of(MemberLevels.levelOf(lines)));
+                OptionalInt.of(MemberLevels.levelOf(lines)),
+                Optional.ofNullable(lines.get(VERSION))
+                        .map(version -> new Build(version, KeyValueLines.required(lines, BUILD_COMMIT))));
     }
 
     private static long number(Map<String, String> lines, String key) {

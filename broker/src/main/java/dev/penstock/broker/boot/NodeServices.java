@@ -1,5 +1,6 @@
 package dev.penstock.broker.boot;
 
+import dev.penstock.broker.Build;
 import dev.penstock.broker.config.NodeConfig;
 import dev.penstock.broker.deliver.ReceiptHandles;
 import dev.penstock.broker.events.EventReader;
@@ -120,9 +121,7 @@ final class NodeServices {
     }
 
     private static NodeMetrics openMetrics(NodeConfig config, NodeSamples samples) {
-        String version = Node.class.getPackage().getImplementationVersion();
-        return new NodeMetrics(
-                config.cluster().id(), config.node().id(), version == null ? "unpackaged" : version, samples.samples());
+        return new NodeMetrics(config.cluster().id(), config.node().id(), Build.current(), samples.samples());
     }
 
     private GroupService openGroups(

@@ -1,15 +1,18 @@
 package dev.penstock.broker.cli;
 
-import java.util.Optional;
+import dev.penstock.broker.Build;
+import dev.penstock.storage.command.CommandCodec;
 import picocli.CommandLine.IVersionProvider;
 
-/** Version of the program, from the manifest of its jar. */
+/** The output of {@code --version}. Scripts read its words by position, so further facts go at the end. */
 final class Version implements IVersionProvider {
 
     @Override
     public String[] getVersion() {
-        String version = Optional.ofNullable(PenstockCommand.class.getPackage().getImplementationVersion())
-                .orElse("(not packaged)");
-        return new String[] {"penstock " + version + " on Java " + Runtime.version()};
+        Build build = Build.current();
+        return new String[] {
+            "penstock " + build.version() + " on Java " + Runtime.version() + " (commit " + build.commit()
+                    + ", feature level " + CommandCodec.FEATURE_LEVEL + ")"
+        };
     }
 }

@@ -5,7 +5,15 @@ package dev.penstock.broker.metrics;
  * their unit.
  */
 enum Metric {
-    NODE("penstock_node", Type.GAUGE, "Always 1; its labels say which node this is.", "cluster", "node", "version"),
+    NODE(
+            "penstock_node",
+            Type.GAUGE,
+            "Always 1; its labels say which node this is, and which program it runs.",
+            "cluster",
+            "node",
+            "version",
+            "commit",
+            "feature_level"),
     RAFT_LEADER("penstock_raft_leader", Type.GAUGE, "1 on the leader that is ready, else 0."),
     RAFT_LEADER_KNOWN("penstock_raft_leader_known", Type.GAUGE, "1 while this node knows a leader."),
     RAFT_TERM("penstock_raft_term", Type.GAUGE, "Raft's term. It rises with each election."),

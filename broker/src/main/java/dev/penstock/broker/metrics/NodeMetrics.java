@@ -1,5 +1,6 @@
 package dev.penstock.broker.metrics;
 
+import dev.penstock.broker.Build;
 import dev.penstock.broker.webhooks.WebhookObserver;
 import dev.penstock.storage.command.CommandCodec;
 import io.micrometer.core.instrument.Counter;
@@ -84,11 +85,13 @@ public final class NodeMetrics implements AutoCloseable {
         }
     }
 
-    public NodeMetrics(String cluster, String node, String version, Samples samples) {
+    public NodeMetrics(String cluster, String node, Build build, Samples samples) {
         this.samples = samples;
         Gauge.builder(Metric.NODE.meterName(), () -> 1)
                 .description(Metric.NODE.doc())
-                .tags("cluster", cluster, "node", node, "version", version)
+                .tags("cluster", cluster, "node", node)
+                .tags("version", build.version(), "commit", build.commit())
+                .tag("feature_level", Integer.toString(CommandCodec.FEATURE_LEVEL))
                 .register(registry);
         registerRaft();
         registerHttp();

@@ -3,6 +3,7 @@ package dev.penstock.broker.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.penstock.storage.command.CommandCodec;
 import java.io.File;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -120,6 +121,8 @@ class PenstockCommandTest {
         assertThat(CliRun.of(home, "groups").exitCode()).isEqualTo(2);
         assertThat(CliRun.of(home, "streams").exitCode()).isEqualTo(2);
         assertThat(CliRun.of(home, "groups", "create", "--help").out()).contains("--visibility-timeout");
-        assertThat(CliRun.of(home, "--version").out()).startsWith("penstock ");
+        assertThat(CliRun.of(home, "--version").out())
+                .matches("penstock \\S+ on Java \\S+ \\(commit ([0-9a-f]{8}|unknown), feature level "
+                        + CommandCodec.FEATURE_LEVEL + "\\)\\R");
     }
 }

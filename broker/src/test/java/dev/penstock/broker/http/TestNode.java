@@ -1,5 +1,6 @@
 package dev.penstock.broker.http;
 
+import dev.penstock.broker.Build;
 import dev.penstock.broker.events.EventReader;
 import dev.penstock.broker.events.EventSelector;
 import dev.penstock.broker.groups.GroupService;
@@ -431,7 +432,8 @@ public final class TestNode implements AutoCloseable {
                             121,
                             4_711,
                             Optional.of(new Digest(4_700, "00ff")),
-                            OptionalInt.of(2))),
+                            OptionalInt.of(2),
+                            Optional.of(new Build("0.2.0", "1a2b3c4d")))),
                     List.of(new Source(
                             "main", "streaming", "ok", "0/16B3748", "0/16B3750", 8, "", List.of("public.items"))),
                     List.of(new SkippedEntry(2, 77))));

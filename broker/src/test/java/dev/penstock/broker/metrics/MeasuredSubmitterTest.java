@@ -2,6 +2,7 @@ package dev.penstock.broker.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.penstock.broker.Build;
 import dev.penstock.broker.ports.CommandSubmitter;
 import dev.penstock.broker.ports.ErrorCode;
 import dev.penstock.broker.ports.Refused;
@@ -23,7 +24,7 @@ class MeasuredSubmitterTest {
     private final NodeMetrics metrics = new NodeMetrics(
             "c1",
             "n1",
-            "x",
+            new Build("x", "1a2b3c4d"),
             new Samples(
                     () -> new Samples.Raft(false, false, 0, 0, 0, 1, List.of(), 0),
                     List::of,

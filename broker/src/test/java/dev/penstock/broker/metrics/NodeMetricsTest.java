@@ -2,7 +2,9 @@ package dev.penstock.broker.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.penstock.broker.Build;
 import dev.penstock.broker.metrics.NodeMetrics.Lane;
+import dev.penstock.storage.command.CommandCodec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +25,7 @@ class NodeMetricsTest {
     private final NodeMetrics metrics = new NodeMetrics(
             "c1",
             "n1",
-            "0.1.0",
+            new Build("0.1.0", "1a2b3c4d"),
             new Samples(
                     () -> raft,
                     () -> sources,
@@ -90,7 +92,8 @@ class NodeMetricsTest {
     void shouldShowRaft() {
         assertThat(lines())
                 .contains(
-                        "penstock_node{cluster=\"c1\",node=\"n1\",version=\"0.1.0\"} 1.0",
+                        "penstock_node{cluster=\"c1\",commit=\"1a2b3c4d\",feature_level=\"" + CommandCodec.FEATURE_LEVEL
+                                + "\",node=\"n1\",version=\"0.1.0\"} 1.0",
                         "penstock_raft_leader 1.0",
                         "penstock_raft_leader_known 1.0",
                         "penstock_raft_term 4.0",
@@ -240,7 +243,7 @@ class NodeMetricsTest {
         NodeMetrics partly = new NodeMetrics(
                 "c1",
                 "n1",
-                "x",
+                new Build("x", "1a2b3c4d"),
                 new Samples(
                         () -> raft,
                         () -> {

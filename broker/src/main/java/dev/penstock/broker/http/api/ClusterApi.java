@@ -1,6 +1,7 @@
 package dev.penstock.broker.http.api;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import dev.penstock.broker.Build;
 import dev.penstock.broker.events.Offsets;
 import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.Response;
@@ -80,6 +81,8 @@ final class ClusterApi implements RouteHandler {
         } else {
             out.writeNullField("feature_level");
         }
+        out.writeStringField("version", node.build().map(Build::version).orElse(null));
+        out.writeStringField("commit", node.build().map(Build::commit).orElse(null));
         out.writeEndObject();
     }
 

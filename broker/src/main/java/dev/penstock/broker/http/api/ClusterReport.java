@@ -1,5 +1,6 @@
 package dev.penstock.broker.http.api;
 
+import dev.penstock.broker.Build;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -44,6 +45,7 @@ public interface ClusterReport {
      * @param logEndOffset offset after the last event
      * @param digest empty while unknown
      * @param featureLevel of its program; empty while it is not reachable
+     * @param build empty while it is not reachable, and for version 0.1.0, which does not report it
      */
     record Node(
             String id,
@@ -54,7 +56,8 @@ public interface ClusterReport {
             long commitIndex,
             long logEndOffset,
             Optional<Digest> digest,
-            OptionalInt featureLevel) {}
+            OptionalInt featureLevel,
+            Optional<Build> build) {}
 
     /** The chained digest of the log up to {@code offset}. */
     record Digest(long offset, String value) {}

@@ -3501,6 +3501,8 @@ components:
                   offset: { $ref: '#/components/schemas/Offset' }
                   value: { type: string }
               feature_level: { type: [integer, 'null'], description: Feature level of the node's version; null while the node does not respond. }
+              version: { type: [string, 'null'], description: 'Version of the program. It is null while the node does not respond, and for 0.1.0.' }
+              commit: { type: [string, 'null'], description: 'First eight digits of the commit that the program was built from, or `unknown`. It is null if `version` is.' }
         sources:
           type: array
           items:

@@ -181,7 +181,8 @@ class StreamsApiTest extends OnTestNode {
                         "{\"cluster_id\":\"c-1\",\"leader\":\"n1\",\"term\":3,\"feature_level\":1,\"nodes\":[{\"id\":\"n1\","
                                 + "\"http\":\"http://127.0.0.1:7801\",\"role\":\"leader\",\"term\":3,\"applied_index\":120,"
                                 + "\"commit_index\":121,\"log_end_offset\":\"0000000000004711\","
-                                + "\"digest\":{\"offset\":\"0000000000004700\",\"value\":\"00ff\"},\"feature_level\":2}],\"sources\":[{"
+                                + "\"digest\":{\"offset\":\"0000000000004700\",\"value\":\"00ff\"},\"feature_level\":2,"
+                                + "\"version\":\"0.2.0\",\"commit\":\"1a2b3c4d\"}],\"sources\":[{"
                                 + "\"name\":\"main\",\"state\":\"streaming\",\"code\":\"ok\",\"confirmed_lsn\":\"0/16B3748\","
                                 + "\"durable_lsn\":\"0/16B3750\",\"lag_bytes\":8,\"uncovered\":[\"public.items\"]}],"
                                 + "\"skipped_entries\":[{\"term\":2,\"index\":77}]}");
