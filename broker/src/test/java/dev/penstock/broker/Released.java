@@ -18,16 +18,26 @@ import java.util.TreeSet;
 public final class Released {
 
     private static final Path DIRECTORY = Path.of("src", "test", "resources", "released");
+    private static final List<String> RELEASES = List.of("0ae78f2", "38d1fe27");
     private static final String NEEDS = "needs ";
 
     private Released() {}
 
-    /** @param today the same list of this version */
+    /**
+     * @param file name of a list, which each release has
+     * @param today the same list of this version
+     */
     public static void assertKept(String file, Collection<String> today) throws IOException {
         String place = System.getProperty("penstock.released.write", "");
         if (!place.isEmpty()) {
-            Files.write(Path.of(place).resolve(Path.of(file).getFileName()), new TreeSet<>(today));
+            Files.write(Path.of(place).resolve(file), new TreeSet<>(today));
         }
+        for (String release : RELEASES) {
+            assertKept(Path.of(release, file), today);
+        }
+    }
+
+    private static void assertKept(Path file, Collection<String> today) throws IOException {
         Set<String> released = new HashSet<>(Files.readAllLines(DIRECTORY.resolve(file)));
         Set<String> now = new HashSet<>(today);
         List<String> gone = released.stream()

@@ -21,7 +21,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Programs compiled against a release run with this version: its public classes and members, as the virtual machine looks for
@@ -100,9 +101,10 @@ class ReleasedClientTest {
         return Arrays.stream(of.getParameterTypes()).map(Class::getName).collect(Collectors.joining(", ", "(", ")"));
     }
 
-    @Test
-    void shouldKeepWhatProgramsAreCompiledAgainst() throws Exception {
-        List<String> released = Files.readAllLines(Path.of("src/test/resources/released/0ae78f2/client.txt"));
+    @ParameterizedTest
+    @ValueSource(strings = {"0ae78f2", "38d1fe27"})
+    void shouldKeepWhatProgramsAreCompiledAgainst(String release) throws Exception {
+        List<String> released = Files.readAllLines(Path.of("src/test/resources/released", release, "client.txt"));
         Set<String> today = lines();
 
         assertThat(released).hasSizeGreaterThan(100);

@@ -55,6 +55,6 @@ class ReleasedCommandsTest {
 
     @Test
     void shouldKeepWhatScriptsUse() throws IOException, IllegalAccessException {
-        Released.assertKept("0ae78f2/commands.txt", lines());
+        Released.assertKept("commands.txt", lines());
     }
 }

@@ -35,6 +35,6 @@ class ReleasedConfigurationTest {
 
     @Test
     void shouldKeepItsKeysAndWantNoOthers() throws IOException {
-        Released.assertKept("0ae78f2/configuration.txt", lines());
+        Released.assertKept("configuration.txt", lines());
     }
 }

@@ -105,6 +105,6 @@ class ReleasedApiTest {
 
     @Test
     void shouldKeepWhatClientsUse() throws IOException {
-        Released.assertKept("0ae78f2/api.txt", lines());
+        Released.assertKept("api.txt", lines());
     }
 }

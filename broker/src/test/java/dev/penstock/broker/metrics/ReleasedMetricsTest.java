@@ -24,6 +24,6 @@ class ReleasedMetricsTest {
 
     @Test
     void shouldKeepWhatDashboardsUse() throws IOException {
-        Released.assertKept("0ae78f2/metrics.txt", lines());
+        Released.assertKept("metrics.txt", lines());
     }
 }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 final class SharedCluster implements BeforeEachCallback, ParameterResolver {
     private static final Namespace PLACE = Namespace.create(SharedCluster.class);
 
-    private static final String ALLOW_LOCAL_WEBHOOKS = "webhooks: { allowed_networks: [127.0.0.1] }";
+    static final String ALLOW_LOCAL_WEBHOOKS = "webhooks: { allowed_networks: [127.0.0.1] }";
 
     private record Running(TestPostgres postgres, TestCluster cluster) implements AutoCloseable {
         @Override

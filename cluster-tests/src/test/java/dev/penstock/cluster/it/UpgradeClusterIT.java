@@ -3,14 +3,11 @@ package dev.penstock.cluster.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.penstock.client.ClientOptions;
 import dev.penstock.client.GroupSpec;
 import dev.penstock.client.PenstockClient;
 import dev.penstock.client.Webhooks;
-import dev.penstock.cluster.api.BrokerApi;
 import dev.penstock.cluster.process.BrokerProgram;
 import dev.penstock.cluster.process.ManagedProcess;
-import dev.penstock.cluster.process.NodeSpec;
 import dev.penstock.cluster.rig.ClusterRig;
 import java.net.URI;
 import java.nio.file.Files;
@@ -19,10 +16,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import software.amazon.awssdk.services.sqs.SqsAsyncClient;
@@ -31,30 +28,21 @@ import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 /** A cluster of the first release becomes one of this version node by node, while it works. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Order(1)
+@Tag("slow")
 class UpgradeClusterIT {
-    private static final Duration STOP_PATIENCE = Duration.ofSeconds(10);
 
-    private PreviousRelease release;
-    private TestPostgres postgres;
-    private TestCluster cluster;
+    private ReleasedCluster cluster;
     private Path certificates;
 
     @BeforeAll
     void startTheFirstRelease() throws Exception {
-        release = PreviousRelease.unpack("0ae78f2");
-        postgres = TestPostgres.embedded(Map.of());
-        cluster = TestCluster.prepare(postgres);
+        cluster = ReleasedCluster.start("0ae78f2");
         makeCertificates();
-        for (NodeSpec spec : rig().cluster().specs()) {
-            rig().cluster().start(release.running(spec), List.of());
-        }
-        rig().awaitReady();
     }
 
     @AfterAll
     void stopCluster() throws Exception {
         cluster.close();
-        postgres.close();
     }
 
     private ClusterRig rig() {
@@ -70,19 +58,16 @@ class UpgradeClusterIT {
         String leader = rig().leader();
         List<String> followers = rig().followers();
         String undecided = followers.get(0);
-        new Trial(rig(), postgres, Trial.FEW_ROWS_PER_SECOND).run(() -> {
-            upgrade(undecided);
+        new Trial(rig(), cluster.postgres(), Trial.FEW_ROWS_PER_SECOND).run(() -> {
+            cluster.upgrade(undecided);
             giveCertificate(followers.get(1));
-            upgrade(followers.get(1));
+            cluster.upgrade(followers.get(1));
             giveCertificate(leader);
-            upgrade(leader);
-            restart(release.running(rig().cluster().spec(undecided)));
+            cluster.upgrade(leader);
+            cluster.downgrade(undecided);
         });
 
-        PenstockClient client = new PenstockClient(
-                rig().nodes().stream().map(node -> URI.create(node.url())).toList(),
-                rig().plan().key().token(),
-                ClientOptions.defaults());
+        PenstockClient client = cluster.client();
         // By a leader that is new; the old one, should it lead by now, does not know the request.
         assertThatThrownBy(client::finalizeUpgrade)
                 .message()
@@ -95,16 +80,12 @@ class UpgradeClusterIT {
                 .message()
                 .matches("(?s).*(UPGRADE_UNFINISHED|NOT_FOUND).*");
 
-        upgrade(undecided);
+        cluster.upgrade(undecided);
 
-        // A busy node may be silent for a moment, and counts as an old one then.
-        Awaitility.await("the end of the upgrade")
-                .atMost(Duration.ofSeconds(30))
-                .ignoreExceptions()
-                .until(() -> client.finalizeUpgrade() > 2);
+        assertThat(cluster.finishUpgrade()).isGreaterThan(2);
         createQueue();
-        Rows.insert(rig(), postgres, 100);
-        assertSameState();
+        Rows.insert(rig(), cluster.postgres(), 100);
+        cluster.assertSameState();
     }
 
     /** Creates a queue with an attribute that the first release cannot store. */
@@ -139,30 +120,5 @@ class UpgradeClusterIT {
                 ManagedProcess.start("certificates", command, certificates, certificates.resolve("certificates.log"));
         assertThat(process.awaitExit(Duration.ofSeconds(30))).isTrue();
         assertThat(process.exitCode()).as(process.logTail()).isZero();
-    }
-
-    private void upgrade(String id) throws Exception {
-        restart(rig().cluster().spec(id));
-    }
-
-    private void restart(NodeSpec spec) throws Exception {
-        rig().process(spec.id()).stop(STOP_PATIENCE);
-        rig().cluster().start(spec, List.of());
-        rig().awaitReady();
-    }
-
-    /** The nodes compare their digests all the time; one that differs says so and ends. */
-    private void assertSameState() throws Exception {
-        Awaitility.await("the same log on all nodes")
-                .atMost(Duration.ofSeconds(30))
-                .until(() -> rig().nodes().get(0).cluster().nodes().stream()
-                                .map(BrokerApi.Node::digest)
-                                .distinct()
-                                .count()
-                        == 1);
-        for (NodeSpec spec : rig().cluster().specs()) {
-            assertThat(spec.log()).content().doesNotContain("differs from", "differ at index", "could not be applied");
-            assertThat(spec.dataDirectory().resolve("repair-needed")).doesNotExist();
-        }
     }
 }

@@ -20,16 +20,15 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * This version opens the stored state of a release, and its later entries lead to the same rows here, as nodes of two
  * versions need during an upgrade. The README beside the files describes how they were made.
  */
 class ReleasedStateTest {
-
-    private static final int TABLES_OF_0AE78F2 = 24;
 
     @TempDir
     Path directory;
@@ -55,9 +54,10 @@ class ReleasedStateTest {
         return tables;
     }
 
-    @Test
-    void shouldOpenWhatTheFirstReleaseStoredAndGoOnWithItsLog() throws IOException {
-        unpack("0ae78f2/state.zip");
+    @ParameterizedTest
+    @CsvSource({"0ae78f2, 1, 24", "38d1fe27, 4, 27"})
+    void shouldOpenWhatAReleaseStoredAndGoOnWithItsLog(String release, int level, int tables) throws IOException {
+        unpack(release + "/state.zip");
         Iterator<String> log = Files.readAllLines(directory.resolve("log.txt")).iterator();
 
         RocksStore store = RocksStore.open(directory.resolve("db"), RocksTuning.small(), failure -> {});
@@ -67,8 +67,8 @@ class ReleasedStateTest {
             assertThat(machine.appliedTerm()).isEqualTo(Long.parseLong(stored[0]));
             assertThat(machine.appliedIndex()).isEqualTo(Long.parseLong(stored[1]));
             assertThat(HexFormat.of().toHexDigits(machine.stateDigest())).isEqualTo(stored[3]);
-            assertThat(machine.featureLevel()).isEqualTo(1);
-            assertThat(tables(store)).as("a row of each table").hasSize(TABLES_OF_0AE78F2);
+            assertThat(machine.featureLevel()).isEqualTo(level);
+            assertThat(tables(store)).as("a row of each table").hasSize(tables);
             Invariants.checkAll(store);
 
             while (log.hasNext()) {

@@ -1,0 +1,100 @@
+package dev.penstock.cluster.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.penstock.client.ClientOptions;
+import dev.penstock.client.PenstockClient;
+import dev.penstock.cluster.api.BrokerApi;
+import dev.penstock.cluster.process.NodeSpec;
+import dev.penstock.cluster.rig.ClusterRig;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.awaitility.Awaitility;
+
+/** A cluster that an earlier release has formed, on a Postgres of its own. Each node can change between it and this version. */
+final class ReleasedCluster implements AutoCloseable {
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+    private final PreviousRelease release;
+    private final TestPostgres postgres;
+    private final TestCluster cluster;
+
+    private ReleasedCluster(PreviousRelease release, TestPostgres postgres, TestCluster cluster) {
+        this.release = release;
+        this.postgres = postgres;
+        this.cluster = cluster;
+    }
+
+    /** @param settings further lines of each node's configuration */
+    static ReleasedCluster start(String commit, String... settings) throws Exception {
+        PreviousRelease release = PreviousRelease.unpack(commit);
+        TestPostgres postgres = TestPostgres.embedded(Map.of());
+        TestCluster cluster = TestCluster.prepare(postgres, settings);
+        for (NodeSpec spec : cluster.rig().cluster().specs()) {
+            cluster.rig().cluster().start(release.running(spec), List.of());
+        }
+        cluster.rig().awaitReady();
+        return new ReleasedCluster(release, postgres, cluster);
+    }
+
+    ClusterRig rig() {
+        return cluster.rig();
+    }
+
+    TestPostgres postgres() {
+        return postgres;
+    }
+
+    PenstockClient client() {
+        return new PenstockClient(
+                rig().nodes().stream().map(node -> URI.create(node.url())).toList(),
+                rig().plan().key().token(),
+                ClientOptions.defaults());
+    }
+
+    void upgrade(String id) throws Exception {
+        restart(rig().cluster().spec(id));
+    }
+
+    void downgrade(String id) throws Exception {
+        restart(release.running(rig().cluster().spec(id)));
+    }
+
+    private void restart(NodeSpec spec) throws Exception {
+        rig().process(spec.id()).stop(STOP_TIMEOUT);
+        rig().cluster().start(spec, List.of());
+        rig().awaitReady();
+    }
+
+    /** Returns the new feature level. A busy node may be silent for a moment, and counts as an old one then. */
+    int finishUpgrade() {
+        return Awaitility.await("the end of the upgrade")
+                .atMost(TIMEOUT)
+                .ignoreExceptions()
+                .until(client()::finalizeUpgrade, level -> level > 1);
+    }
+
+    /** The nodes compare their digests all the time; one that differs says so and ends. */
+    void assertSameState() {
+        Awaitility.await("the same log on all nodes")
+                .atMost(TIMEOUT)
+                .until(() -> rig().nodes().get(0).cluster().nodes().stream()
+                                .map(BrokerApi.Node::digest)
+                                .distinct()
+                                .count()
+                        == 1);
+        for (NodeSpec spec : rig().cluster().specs()) {
+            assertThat(spec.log()).content().doesNotContain("differs from", "differ at index", "could not be applied");
+            assertThat(spec.dataDirectory().resolve("repair-needed")).doesNotExist();
+        }
+    }
+
+    @Override
+    public void close() throws java.io.IOException, java.sql.SQLException {
+        cluster.close();
+        postgres.close();
+    }
+}
