@@ -2,8 +2,15 @@ package dev.penstock.broker.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class HeapGrowthTest {
 
@@ -57,5 +64,42 @@ class HeapGrowthTest {
         assertThat(cycles(100, 80, 80)).endsWith(40);
 
         assertThat(cycles(1_000, 40, 70).skip(50)).containsOnly(0);
+    }
+
+    /** The options of a JVM that has only these. */
+    private static UnaryOperator<String> jvmWith(Map<String, String> options) {
+        return name -> Optional.ofNullable(options.get(name))
+                .orElseThrow(() -> new IllegalArgumentException("VM option \"" + name + "\" does not exist"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"InitiatingHeapOccupancyPercent", "G1IHOP"})
+    void shouldReadTheThresholdByEachOfItsNames(String name) {
+        assertThat(HeapGrowth.markingPercent(jvmWith(Map.of("MinHeapFreeRatio", "0", name, "60"))))
+                .contains(60);
+    }
+
+    @Test
+    void shouldLeaveTheHeapToAJvmWithOtherOptions() {
+        assertThat(List.<Map<String, String>>of(
+                        Map.of("MinHeapFreeRatio", "0"),
+                        Map.of("G1IHOP", "60"),
+                        Map.of("MinHeapFreeRatio", "0", "G1IHOP", "60.5"),
+                        Map.of("MinHeapFreeRatio", "40", "G1IHOP", "60")))
+                .allMatch(options -> HeapGrowth.markingPercent(jvmWith(options)).isEmpty());
+    }
+
+    @Test
+    void shouldGiveUpWhenTheJvmRefusesAChange() {
+        AtomicInteger attempts = new AtomicInteger();
+        Runnable refused = () -> {
+            attempts.incrementAndGet();
+            throw new IllegalArgumentException("VM Option is not writeable");
+        };
+
+        growth.runUntilItFails(refused);
+        growth.runUntilItFails(refused);
+
+        assertThat(attempts).hasValue(1);
     }
 }
