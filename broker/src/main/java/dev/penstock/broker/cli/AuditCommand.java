@@ -7,6 +7,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -53,14 +54,14 @@ final class AuditCommand extends ClientCommand implements Runnable {
             return;
         }
         JsonNode found = parsed(response);
-        TextTable table = new TextTable(
-                "time", "node", "key", "operation", "object", "status", "denied for", "address", "request");
+        TextTable table = new TextTable("time", "key", "status", "operation")
+                .below("object", "denied for", "address", "node", "request");
         for (JsonNode entry : found.path("entries")) {
-            table.row(
-                    List.of("at", "node", "key", "operation", "object", "status", "reason", "address", "request_id")
-                            .stream()
-                            .map(member -> entry.path(member).asText())
-                            .toArray());
+            Stream<String> cells = Stream.of(
+                            "key", "status", "operation", "object", "reason", "address", "node", "request_id")
+                    .map(member -> entry.path(member).asText());
+            table.row(Stream.concat(Stream.of(Quantities.time(entry.path("at").asText())), cells)
+                    .toArray());
         }
         table.print(session.out());
         List<String> silent = new ArrayList<>();

@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 
 /** Shows each node of the cluster. */
 @Command(
@@ -28,25 +29,39 @@ final class ClusterCommand extends ClientCommand implements Callable<Integer> {
             out.println(client.json("/v1/cluster"));
             return exitCode;
         }
-        TextTable table =
-                new TextTable("node", "role", "http", "term", "applied", "committed", "log end", "digest", "level");
+        printRoles(out, cluster);
+        out.println();
+        printProgress(out, cluster);
+        PrintWriter err = Lines.wrapping(session.err(), StatusCommand.INDENT);
+        upgrade(cluster).ifPresent(err::println);
+        skipped(cluster).forEach(err::println);
+        return exitCode;
+    }
+
+    private static void printRoles(PrintWriter out, ClusterInfo cluster) {
+        TextTable table = new TextTable("node", "role", "http", "term", "level");
         for (ClusterInfo.Node node : cluster.nodes()) {
-            ClusterInfo.Digest digest = node.digest();
             table.row(
                     node.id(),
                     node.role(),
                     node.http(),
                     node.term(),
-                    node.appliedIndex(),
-                    node.commitIndex(),
-                    Objects.requireNonNullElse(node.logEndOffset(), ""),
-                    digest == null ? "" : digest.value() + " @ " + digest.offset(),
                     Objects.requireNonNullElse(node.featureLevel(), ""));
         }
         table.print(out);
-        upgrade(cluster).ifPresent(line -> session.err().println(line));
-        skipped(cluster).forEach(line -> session.err().println(line));
-        return exitCode;
+    }
+
+    private static void printProgress(PrintWriter out, ClusterInfo cluster) {
+        TextTable table = new TextTable("node", "applied", "log end", "digest");
+        for (ClusterInfo.Node node : cluster.nodes()) {
+            ClusterInfo.Digest digest = node.digest();
+            table.row(
+                    node.id(),
+                    node.appliedIndex(),
+                    Objects.requireNonNullElse(node.logEndOffset(), ""),
+                    digest == null ? "" : digest.value() + " @ " + digest.offset());
+        }
+        table.print(out);
     }
 
     /** Reason why an upgrade is not finished; empty if there is no upgrade. */
@@ -89,8 +104,12 @@ final class ClusterCommand extends ClientCommand implements Callable<Integer> {
             })
     static final class FinalizeUpgrade extends ClientCommand implements Runnable {
 
+        @Mixin
+        private final ConfirmOption consent = new ConfirmOption();
+
         @Override
         public void run() {
+            consent.ask("after this no node could return to the old version");
             int level = finished(session.client());
             if (session.isJson()) {
                 session.out().println("{\"feature_level\":" + level + "}");

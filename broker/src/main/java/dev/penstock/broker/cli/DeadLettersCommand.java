@@ -2,6 +2,7 @@ package dev.penstock.broker.cli;
 
 import dev.penstock.client.DeadLetters;
 import dev.penstock.client.Event;
+import dev.penstock.client.PenstockClient;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -79,14 +80,11 @@ final class DeadLettersCommand extends ParentCommand {
         }
 
         private void print(List<DeadLetters.Letter> letters) {
-            TextTable table =
-                    new TextTable("number", "died", "reason", "deliveries", "offset", "action", "table", "key");
+            TextTable table = new TextTable("number", "died", "deliveries", "action", "table").below("key");
             letters.forEach(letter -> table.row(
                     letter.number(),
-                    letter.diedAt(),
-                    letter.reason(),
+                    Quantities.time(letter.diedAt()),
                     letter.deliveryCount(),
-                    letter.offset(),
                     letter.action(),
                     letter.table(),
                     letter.event().map(event -> Event.text(event.key())).orElse("")));
@@ -207,6 +205,9 @@ final class DeadLettersCommand extends ParentCommand {
         @Option(names = "--all", description = "Delete all dead letters of the group.")
         private boolean all;
 
+        @Mixin
+        private final ConfirmOption consent = new ConfirmOption();
+
         @Override
         public void run() {
             if (all == !numbers.isEmpty()) {
@@ -215,17 +216,34 @@ final class DeadLettersCommand extends ParentCommand {
                         "expected either numbers or --all, but got " + (all ? "both" : "neither"),
                         "see them with ./penstock dead-letters list " + group);
             }
-            DeadLetters deadLetters = session.client().deadLetters(group);
+            PenstockClient client = session.client();
+            if (consent.willAsk()) {
+                long stored = client.group(group).deadLetters();
+                consent.ask("group '" + group + "' has " + Quantities.count(stored, "dead letter") + "; "
+                        + (all ? "all of them" : "number " + String.join(", ", numbers))
+                        + " would be deleted, and could not be redriven any more");
+            }
+            delete(client.deadLetters(group));
+        }
+
+        private void delete(DeadLetters deadLetters) {
             long total = 0;
             DeadLetters.@Nullable Changed changed = null;
-            for (String number : numbers) {
-                changed = deadLetters.drop(number);
-                total += changed.count();
-            }
-            while (all && (changed == null || changed.next().isPresent())) {
-                String from = changed == null ? null : changed.next().orElse(null);
-                changed = deadLetters.purge(from, MAX_CHANGED);
-                total += changed.count();
+            try {
+                for (String number : numbers) {
+                    changed = deadLetters.drop(number);
+                    total += changed.count();
+                }
+                while (all && (changed == null || changed.next().isPresent())) {
+                    String from = changed == null ? null : changed.next().orElse(null);
+                    changed = deadLetters.purge(from, MAX_CHANGED);
+                    total += changed.count();
+                }
+            } finally {
+                // Also if a later request has failed.
+                if (total > 0) {
+                    session.err().println("deleted " + Quantities.count(total, "dead letter") + " of group " + group);
+                }
             }
             report(session, "dropped", total, changed);
         }

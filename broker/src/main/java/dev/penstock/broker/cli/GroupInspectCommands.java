@@ -136,13 +136,11 @@ final class GroupInspectCommands {
         }
 
         private void printMessages(List<GroupMessages.Unsettled> messages) {
-            TextTable table = new TextTable(
-                    "offset", "state", "deliveries", "first delivered", "ends in", "action", "table", "key");
+            TextTable table = new TextTable("offset", "state", "deliveries", "ends in", "action", "table").below("key");
             messages.forEach(message -> table.row(
                     message.offset(),
                     message.state(),
                     message.deliveryCount(),
-                    message.firstDeliveredAt(),
                     message.endsIn(),
                     message.action(),
                     message.table(),
@@ -151,17 +149,17 @@ final class GroupInspectCommands {
         }
 
         private void printBlocked(List<GroupMessages.Parked> keys) {
-            TextTable table =
-                    new TextTable("waits from", "table", "key", "why", "blocked by", "state", "deliveries", "ends in");
+            TextTable table = new TextTable("waits from", "why", "blocked by", "state", "deliveries", "ends in")
+                    .below("table", "key");
             keys.forEach(key -> table.row(
                     key.offset(),
-                    key.table(),
-                    key.event().map(event -> Event.text(event.key())).orElse(key.keyHash()),
                     key.why(),
                     key.blockedBy().map(GroupMessages.Unsettled::offset).orElse(""),
                     key.blockedBy().map(GroupMessages.Unsettled::state).orElse(""),
                     key.blockedBy().map(one -> one.deliveryCount() + "x").orElse(""),
-                    key.blockedBy().map(GroupMessages.Unsettled::endsIn).orElse("")));
+                    key.blockedBy().map(GroupMessages.Unsettled::endsIn).orElse(""),
+                    key.table(),
+                    key.event().map(event -> Event.text(event.key())).orElse(key.keyHash())));
             table.print(session.out());
         }
     }

@@ -4,6 +4,7 @@ import dev.penstock.client.GroupInfo;
 import dev.penstock.client.GroupSpec;
 import dev.penstock.client.PenstockClient;
 import dev.penstock.client.Sought;
+import dev.penstock.client.StartAt;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
@@ -30,8 +31,7 @@ import picocli.CommandLine.Parameters;
 final class GroupsCommand extends ParentCommand {
 
     static void print(PrintWriter out, List<GroupInfo> groups) {
-        TextTable table =
-                new TextTable("group", "stream", "backlog", "in flight", "delayed", "oldest", "low watermark", "state");
+        TextTable table = new TextTable("group", "stream", "backlog", "in flight", "delayed", "oldest", "state");
         groups.forEach(group -> table.row(
                 group.name(),
                 group.stream(),
@@ -39,13 +39,20 @@ final class GroupsCommand extends ParentCommand {
                 group.inFlight(),
                 group.delayed(),
                 Quantities.age(group.oldestUnsettledAge()),
-                group.floor(),
                 group.state()));
         table.print(out);
     }
 
-    static void seek(Session session, String group, String to, boolean dryRun) {
-        Sought sought = session.client().seek(group, StartPositionOption.parse(to), dryRun);
+    static void seek(Session session, ConfirmOption consent, String group, String to, boolean dryRun) {
+        StartAt position = StartPositionOption.parse(to);
+        PenstockClient client = session.client();
+        if (!dryRun && consent.willAsk()) {
+            GroupInfo before = client.group(group);
+            Sought planned = client.seek(group, position, true);
+            consent.ask("group '" + group + "', which has a backlog of " + before.backlog() + ", would move from "
+                    + planned.from() + " to " + planned.to() + ": " + effect(planned));
+        }
+        Sought sought = client.seek(group, position, dryRun);
         if (session.isJson()) {
             session.out().println(sought.toJson());
         } else {
@@ -55,7 +62,16 @@ final class GroupsCommand extends ParentCommand {
         }
         if (dryRun) {
             session.err().println("nothing was changed (--dry-run)");
+        } else {
+            session.err().println("moved " + group + ": " + effect(sought));
         }
+    }
+
+    private static String effect(Sought seek) {
+        long forward = Long.parseLong(seek.to()) - Long.parseLong(seek.from());
+        String moved = Quantities.count(Math.abs(forward), "event") + " of the stream";
+        return (forward > 0 ? "it skips " + moved + ", " : forward < 0 ? "it reads " + moved + " again, " : "it ")
+                + "drops its unacknowledged messages before the new position, and its receipts become invalid";
     }
 
     @Command(name = "ls", aliases = "list", description = "Lists all groups.")
@@ -157,9 +173,12 @@ final class GroupsCommand extends ParentCommand {
         @Option(names = "--dry-run", description = "Show the number of events, and change nothing.")
         private boolean dryRun;
 
+        @Mixin
+        private final ConfirmOption consent = new ConfirmOption();
+
         @Override
         public void run() {
-            seek(session, group, to, dryRun);
+            seek(session, consent, group, to, dryRun);
         }
     }
 
@@ -173,9 +192,15 @@ final class GroupsCommand extends ParentCommand {
 
         @Override
         public void run() {
-            consent.require(group, "group '" + group + "' would be deleted with its position and its dead letters", "");
-            session.client().deleteGroup(group);
-            session.err().println("removed " + group);
+            consent.requireOfScript(
+                    group, "group '" + group + "' would be deleted with its position and its dead letters", "");
+            PenstockClient client = session.client();
+            GroupInfo found = client.group(group);
+            String contents = "its position, a backlog of " + found.backlog() + " and "
+                    + Quantities.count(found.deadLetters(), "dead letter");
+            consent.ask("group '" + group + "' would be deleted with " + contents);
+            client.deleteGroup(group);
+            session.err().println("removed " + group + " with " + contents);
         }
     }
 }

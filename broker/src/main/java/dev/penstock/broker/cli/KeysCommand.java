@@ -58,13 +58,13 @@ final class KeysCommand extends ParentCommand {
                 session.out().println(client.json("/v1/keys"));
                 return;
             }
-            TextTable table = new TextTable("key", "state", "origin", "created", "scopes", "old secret for");
+            TextTable table = new TextTable("key", "state", "origin", "created", "scopes").below("old secret for");
             for (KeyInfo key : client.keys()) {
                 table.row(
                         key.id(),
                         key.state(),
                         key.origin(),
-                        key.createdAt(),
+                        key.createdAt().replaceFirst("T.*", ""),
                         String.join(" ", key.scopes()),
                         remaining(key.previousValidFor()));
             }
@@ -130,9 +130,19 @@ final class KeysCommand extends ParentCommand {
         @Mixin
         private final ClientEnvironment environment = new ClientEnvironment();
 
+        @Mixin
+        private final ConfirmOption consent = new ConfirmOption();
+
         @Override
         public void run() {
+            if (overlap.isZero()) {
+                consent.ask(
+                        "the secret of key '" + id + "' would be revoked at once, and programs that use it refused");
+            }
             issue(session, environment, () -> session.client().rotateKey(id, overlap));
+            if (overlap.isZero()) {
+                session.err().println("the old secret of " + id + " is revoked");
+            }
         }
     }
 
@@ -145,8 +155,13 @@ final class KeysCommand extends ParentCommand {
         @Option(names = "--previous", description = "Revoke only the old secret after a rotation.")
         private boolean previous;
 
+        @Mixin
+        private final ConfirmOption consent = new ConfirmOption();
+
         @Override
         public void run() {
+            consent.ask((previous ? "the old secret of key '" : "key '") + id
+                    + "' would be revoked, and programs that use it refused");
             session.client().revokeKey(id, previous);
             session.err().println(previous ? "the old secret of " + id + " is revoked" : id + " is revoked");
         }

@@ -25,6 +25,16 @@ final class Quantities {
         return state.equals("streaming") ? bytes(bytes) : "unknown";
     }
 
+    /** {@code 1 event}, {@code 12 events}. */
+    static String count(long count, String noun) {
+        return count + " " + noun + (count == 1 ? "" : "s");
+    }
+
+    /** A time of the HTTP API without the fraction of its second. */
+    static String time(String time) {
+        return time.replaceFirst("\\.[0-9]+Z$", "Z");
+    }
+
     /** {@code 0.4 s}, {@code 12 s}, {@code 3 m}, {@code 5 h}, {@code 2 d}. */
     static String age(double seconds) {
         if (seconds < 10) {

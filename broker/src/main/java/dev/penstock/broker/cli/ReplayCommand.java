@@ -1,6 +1,7 @@
 package dev.penstock.broker.cli;
 
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Same as {@code groups seek}, under a name that users look for. */
@@ -24,8 +25,11 @@ final class ReplayCommand extends ClientCommand.OfGroup implements Runnable {
     @Option(names = "--dry-run", description = "Show the number of events, and change nothing.")
     private boolean dryRun;
 
+    @Mixin
+    private final ConfirmOption consent = new ConfirmOption();
+
     @Override
     public void run() {
-        GroupsCommand.seek(session, group, from, dryRun);
+        GroupsCommand.seek(session, consent, group, from, dryRun);
     }
 }

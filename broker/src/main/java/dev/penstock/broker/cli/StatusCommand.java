@@ -30,6 +30,9 @@ final class StatusCommand extends ClientCommand implements Callable<Integer> {
     /** Codes that /health/sources reports as healthy too. Only operators pause sources. */
     private static final Set<String> WELL = Set.of("ok", "paused");
 
+    /** Width of the word with which each line begins. */
+    static final int INDENT = 9;
+
     private static final int MOST_BACKFILLS = 5;
 
     /** Limit that keeps the output on one screen. */
@@ -40,12 +43,12 @@ final class StatusCommand extends ClientCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        PrintWriter out = session.out();
+        PrintWriter out = Lines.wrapping(session.out(), INDENT);
         PenstockClient client = session.client();
         ClusterInfo cluster = client.cluster();
         String leader = cluster.leader();
         if (session.isJson()) {
-            out.println(client.json("/v1/cluster"));
+            session.out().println(client.json("/v1/cluster"));
             return exitCode(cluster);
         }
         long up = cluster.nodes().stream()

@@ -2,6 +2,7 @@ package dev.penstock.broker.cli;
 
 import dev.penstock.broker.config.Sizes;
 import dev.penstock.client.PenstockClient;
+import dev.penstock.client.PenstockException;
 import dev.penstock.client.StreamInfo;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -49,6 +50,10 @@ final class StreamsCommand extends ParentCommand {
             limits.add(Quantities.bytes(kept.bytes()));
         }
         return String.join(", ", limits);
+    }
+
+    private static String contents(StreamInfo stream) {
+        return Quantities.count(stream.events(), "event") + " (" + Quantities.bytes(stream.bytes()) + ")";
     }
 
     @Command(name = "ls", description = "Lists all streams.")
@@ -114,6 +119,9 @@ final class StreamsCommand extends ParentCommand {
         @Option(names = "--unlimited", description = "Keep all events.")
         private boolean unlimited;
 
+        @Mixin
+        private final ConfirmOption consent = new ConfirmOption();
+
         @Override
         public void run() {
             boolean limits = time != null || bytes != null;
@@ -126,14 +134,37 @@ final class StreamsCommand extends ParentCommand {
                         ExitCode.USAGE, "--hold-bytes needs a limit", "give --time, --bytes or both with it");
             }
             PenstockClient client = session.client();
-            StreamInfo now = limits || unlimited
-                    ? client.retain(stream, time, size("--bytes", bytes), size("--hold-bytes", holdBytes))
-                    : client.stream(stream);
+            StreamInfo now = limits || unlimited ? change(client) : client.stream(stream);
             if (session.isJson()) {
                 session.out().println(client.json("/v1/streams/" + Names.inPath(stream)));
             } else {
                 print(session.out(), List.of(now));
             }
+        }
+
+        private StreamInfo change(PenstockClient client) {
+            Long size = size("--bytes", bytes);
+            Long heldSize = size("--hold-bytes", holdBytes);
+            if (unlimited) {
+                return client.retain(stream, null, null, null);
+            }
+            List<String> limits = new ArrayList<>();
+            if (time != null) {
+                limits.add("that are older than " + Quantities.age(time.toMillis() / 1e3));
+            }
+            if (size != null) {
+                limits.add("beyond its newest " + Quantities.bytes(size));
+            }
+            String deleted =
+                    "its events " + String.join(", and those ", limits) + ", also if groups have not acknowledged them";
+            if (consent.willAsk()) {
+                StreamInfo before = client.stream(stream);
+                consent.ask("stream '" + stream + "', which has " + contents(before) + " and keeps " + retention(before)
+                        + ", would delete " + deleted);
+            }
+            StreamInfo changed = client.retain(stream, time, size, heldSize);
+            session.err().println("from now on stream " + stream + " deletes " + deleted);
+            return changed;
         }
 
         private static @Nullable Long size(String option, @Nullable String text) {
@@ -164,9 +195,24 @@ final class StreamsCommand extends ParentCommand {
 
         @Override
         public void run() {
-            consent.require(stream, "stream '" + stream + "' would be deleted with all its events", "");
-            session.client().deleteStream(stream);
-            session.err().println("removed " + stream);
+            consent.requireOfScript(stream, "stream '" + stream + "' would be deleted with all its events", "");
+            PenstockClient client = session.client();
+            String contents = contentsIfKnown(client);
+            consent.ask("stream '" + stream + "' would be deleted with " + contents);
+            client.deleteStream(stream);
+            session.err().println("removed " + stream + " with " + contents);
+        }
+
+        /** The node may be behind, or an earlier deletion unfinished. Only the deletion tells whether there is one. */
+        private String contentsIfKnown(PenstockClient client) {
+            try {
+                return contents(client.stream(stream));
+            } catch (PenstockException e) {
+                if (Failures.exitCodeOf(e) != ExitCode.NOT_FOUND) {
+                    throw e;
+                }
+                return "all its events";
+            }
         }
     }
 }

@@ -88,15 +88,16 @@ final class TraceCommand extends ClientCommand implements Runnable {
                 .row("raft index", trace.logIndex())
                 .print(session.out());
         session.out().println();
-        TextTable groups = new TextTable("group", "state", "deliveries", "last delivered", "ends in", "why", "behind");
+        TextTable groups =
+                new TextTable("group", "state", "deliveries", "ends in", "why").below("last delivered", "behind");
         trace.groups()
                 .forEach(group -> groups.row(
                         group.group(),
                         group.state(),
                         group.deliveryCount(),
-                        group.lastDeliveredAt(),
                         group.endsIn(),
                         group.why(),
+                        group.lastDeliveredAt(),
                         group.blockedBy().map(GroupMessages.Unsettled::offset).orElse("")));
         groups.print(session.out());
     }

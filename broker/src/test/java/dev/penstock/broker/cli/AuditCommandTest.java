@@ -18,8 +18,9 @@ class AuditCommandTest extends OnFakeApi {
         CliRun run = run("audit", "--limit", "5", "--key", "app", "--denied");
 
         assertThat(run.out()).isEqualTo("""
-                TIME                  NODE  KEY  OPERATION        OBJECT  STATUS  DENIED FOR   ADDRESS  REQUEST
-                2026-11-21T10:00:00Z  n2    app  POST /v1/groups  a?b        403  scope       10.0.0.7  9f0c
+                TIME                  KEY  STATUS  OPERATION
+                2026-11-21T10:00:00Z  app     403  POST /v1/groups
+                  object: a?b  denied for: scope  address: 10.0.0.7  node: n2  request: 9f0c
                 """);
         assertThat(run.err()).contains("without the entries of n3");
     }

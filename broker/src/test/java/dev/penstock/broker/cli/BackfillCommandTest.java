@@ -92,8 +92,9 @@ class BackfillCommandTest extends OnFakeApi {
         CliRun run = run("sources", "ls");
 
         assertThat(run.out()).isEqualTo("""
-                SOURCE  DATABASE  SLOT           PUBLICATION  STATE      CODE  EPOCH  LAG  CONFIRMED
-                main    shop      penstock_main  penstock     streaming  ok        1  0 B  0/16B3748
+                SOURCE  DATABASE  SLOT           PUBLICATION  STATE      CODE  EPOCH  LAG
+                main    shop      penstock_main  penstock     streaming  ok        1  0 B
+                  confirmed: 0/16B3748
                 """);
         assertThat(run.err()).contains("was dropped", "./penstock sources resync main --yes");
     }

@@ -125,8 +125,8 @@ class ClientCommandsTest extends OnFakeApi {
                 .responses("GET /v1/streams/main", STREAM);
 
         String groups = """
-                GROUP    STREAM  BACKLOG  IN FLIGHT  DELAYED  OLDEST     LOW WATERMARK  STATE
-                workers  main         12          3        0  3.3 s   0000000000000004  active
+                GROUP    STREAM  BACKLOG  IN FLIGHT  DELAYED  OLDEST  STATE
+                workers  main         12          3        0  3.3 s   active
                 """;
         assertThat(run("groups", "ls").out()).isEqualTo(groups);
         String streams = """
@@ -177,8 +177,8 @@ class ClientCommandsTest extends OnFakeApi {
         assertThat(asked.exitCode()).isEqualTo(ExitCode.USAGE);
         assertThat(asked.err())
                 .contains("would be deleted with all its events", "to confirm, run penstock streams rm crm --yes\n");
-        assertThat(meant).isEqualTo(new CliRun(0, "", "removed crm\n"));
-        assertThat(api.asked()).containsExactly("DELETE /v1/streams/crm");
+        assertThat(meant).isEqualTo(new CliRun(0, "", "removed crm with all its events\n"));
+        assertThat(api.asked()).containsExactly("GET /v1/streams/crm", "DELETE /v1/streams/crm");
     }
 
     /** Several commands are one class: each says what it is about. */
@@ -257,7 +257,7 @@ class ClientCommandsTest extends OnFakeApi {
                 "--backfill");
 
         assertThat(run.exitCode()).isZero();
-        assertThat(run.out()).contains("0000000000000004");
+        assertThat(run.out()).contains("workers  main");
         assertThat(api.asked())
                 .contains(
                         "POST /v1/groups {\"name\":\"workers\",\"start\":{\"offset\":\"4711\"},"
@@ -303,12 +303,12 @@ class ClientCommandsTest extends OnFakeApi {
 
     @Test
     void shouldRemoveAGroupOnlyIfToldTwice() {
-        api.responses("DELETE /v1/groups/workers", "204");
+        api.responses("GET /v1/groups/workers", "{}").responses("DELETE /v1/groups/workers", "204");
 
         assertThat(run("groups", "rm", "workers").exitCode()).isEqualTo(2);
         assertThat(api.asked()).isEmpty();
         assertThat(run("groups", "rm", "workers", "--yes").exitCode()).isZero();
-        assertThat(api.asked()).containsExactly("DELETE /v1/groups/workers");
+        assertThat(api.asked()).containsExactly("GET /v1/groups/workers", "DELETE /v1/groups/workers");
     }
 
     @Test

@@ -27,9 +27,13 @@ class ClusterCommandsTest extends OnFakeApi {
         api.responses("GET /v1/cluster", CLUSTER);
 
         assertThat(run("cluster").out()).isEqualTo("""
-                        NODE  ROLE    HTTP           TERM  APPLIED  COMMITTED           LOG END  DIGEST                   LEVEL
-                        n1    leader  http://a:7800     4      120        120  0000000000000009  ab12 @ 0000000000000008      -
-                        n2    down    http://b:7800     0        0          0                 -  -                            -
+                        NODE  ROLE    HTTP           TERM  LEVEL
+                        n1    leader  http://a:7800     4      -
+                        n2    down    http://b:7800     0      -
+
+                        NODE  APPLIED           LOG END  DIGEST
+                        n1        120  0000000000000009  ab12 @ 0000000000000008
+                        n2          0                 -  -
                         """);
     }
 

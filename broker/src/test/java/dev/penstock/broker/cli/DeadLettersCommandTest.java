@@ -28,9 +28,10 @@ class DeadLettersCommandTest extends OnFakeApi {
                 .isEqualTo("{\"dead_letters\":[" + FIRST + "," + SECOND + "],\"next\":\"0000000000000010\"}\n");
         assertThat(run("dead-letters", "list", "workers", "--limit", "2", "--events"))
                 .isEqualTo(new CliRun(0, """
-                                  NUMBER  DIED                  REASON          DELIVERIES            OFFSET  ACTION   TABLE          KEY
-                        0000000000000004  2026-11-21T10:00:01Z  max_deliveries           5  0000000000000011  update   public.orders  {"id":7}
-                        0000000000000009  2026-11-21T10:00:02Z  max_deliveries           5  0000000000000012  message  -              -
+                                  NUMBER  DIED                  DELIVERIES  ACTION   TABLE
+                        0000000000000004  2026-11-21T10:00:01Z           5  update   public.orders
+                          key: {"id":7}
+                        0000000000000009  2026-11-21T10:00:02Z           5  message  -
                         """, "there is more: --offset 0000000000000010\n"));
     }
 

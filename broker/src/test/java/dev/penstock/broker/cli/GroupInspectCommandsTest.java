@@ -71,9 +71,10 @@ class GroupInspectCommandsTest extends OnFakeApi {
         CliRun run = run("groups", "messages", "workers");
 
         assertThat(run).isEqualTo(new CliRun(0, """
-                                  OFFSET  STATE      DELIVERIES  FIRST DELIVERED       ENDS IN  ACTION  TABLE          KEY
-                        0000000000000004  in_flight           3  2026-11-21T10:00:01Z  12500ms  update  public.orders  -
-                        0000000000000005  ready               1  2026-11-21T10:00:02Z  -        -       -              {"id":7}
+                                  OFFSET  STATE      DELIVERIES  ENDS IN  ACTION  TABLE
+                        0000000000000004  in_flight           3  12500ms  update  public.orders
+                        0000000000000005  ready               1  -        -       -
+                          key: {"id":7}
                         """, ""));
     }
 
@@ -85,9 +86,11 @@ class GroupInspectCommandsTest extends OnFakeApi {
 
         assertThat(run("groups", "messages", "workers", "--state", "parked").out())
                 .isEqualTo("""
-                      WAITS FROM  TABLE          KEY               WHY            BLOCKED BY  STATE      DELIVERIES  ENDS IN
-                0000000000000006  public.orders  00000000000f4241  key      0000000000000004  in_flight  3x          12500ms
-                0000000000000007  -              00000000000f4242  nothing                 -  -          -           -
+                      WAITS FROM  WHY            BLOCKED BY  STATE      DELIVERIES  ENDS IN
+                0000000000000006  key      0000000000000004  in_flight  3x          12500ms
+                  table: public.orders  key: 00000000000f4241
+                0000000000000007  nothing                 -  -          -           -
+                  key: 00000000000f4242
                 """);
     }
 

@@ -108,9 +108,10 @@ class KeysCommandTest extends OnFakeApi {
                         + "\"created_at\":\"2026-11-21T10:00:00Z\",\"previous_valid_for\":\"43197974ms\"}]}");
 
         assertThat(run("keys", "list").out()).isEqualTo("""
-                KEY   STATE     ORIGIN         CREATED               SCOPES          OLD SECRET FOR
-                boot  active    configuration  -                     admin           -
-                app   rotating  cluster        2026-11-21T10:00:00Z  monitor read:*  12 h
+                KEY   STATE     ORIGIN         CREATED     SCOPES
+                boot  active    configuration  -           admin
+                app   rotating  cluster        2026-11-21  monitor read:*
+                  old secret for: 12 h
                 """);
     }
 

@@ -49,9 +49,11 @@ class TraceCommandTest extends OnFakeApi {
                 appended        2026-11-21T10:00:00.130Z
                 raft index      17
 
-                GROUP    STATE   DELIVERIES  LAST DELIVERED        ENDS IN  WHY                       BEHIND
-                audit    dead             5  2026-11-21T10:00:09Z        -  max_deliveries                 -
-                workers  parked           0  -                           -  key             0000000000000003
+                GROUP    STATE   DELIVERIES  ENDS IN  WHY
+                audit    dead             5        -  max_deliveries
+                  last delivered: 2026-11-21T10:00:09Z
+                workers  parked           0        -  key
+                  behind: 0000000000000003
                 """);
     }
 

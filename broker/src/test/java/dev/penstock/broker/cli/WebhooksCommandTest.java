@@ -85,8 +85,9 @@ class WebhooksCommandTest extends OnFakeApi {
 
         assertThat(run("webhooks", "add", "orders", "https://example.com/hook").out())
                 .isEqualTo("""
-                WEBHOOK  URL                       STATE   BACKLOG  IN FLIGHT  DELAYED  DEAD LETTERS
-                orders   https://example.com/hook  active        2          1        3             4
+                WEBHOOK  URL  STATE   BACKLOG  IN FLIGHT  DELAYED  DEAD LETTERS
+                orders   ...  active        2          1        3             4
+                  url: https://example.com/hook
                 signing secret: whsec_c2VjcmV0
                 """);
     }
