@@ -77,7 +77,7 @@ final class DoctorCommand implements Callable<Integer> {
             paramLabel = "FORM",
             defaultValue = "table",
             description = "Output format, table or json. Default: ${DEFAULT-VALUE}.")
-    private Session.Form form = Session.Form.TABLE;
+    private Session.Form form = Session.Form.table;
 
     @Option(names = "--json", description = "Same as -o json.")
     private boolean json;
@@ -103,7 +103,7 @@ final class DoctorCommand implements Callable<Integer> {
         }
         String database =
                 source.jdbcUrl().replaceFirst("^jdbc:", "").replaceFirst("\\?.*", "") + " as " + source.user();
-        if (json || form == Session.Form.JSON) {
+        if (json || form == Session.Form.json) {
             DoctorOutput.json(out, database, report, applied);
         } else {
             DoctorOutput.table(out, database, report);

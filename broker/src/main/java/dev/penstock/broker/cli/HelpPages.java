@@ -18,7 +18,7 @@ final class HelpPages {
     record Section(String heading, List<String> commands) {}
 
     static final List<Section> SECTIONS = List.of(
-            new Section("Set up", List.of("init", "certificates", "start", "doctor")),
+            new Section("Set up", List.of("init", "certificates", "start", "doctor", "completion")),
             new Section("See", List.of("status", "cluster", "streams", "tail", "trace")),
             new Section(
                     "Consume", List.of("groups", "filters", "receive", "replay", "webhooks", "dead-letters", "types")),

@@ -1,10 +1,7 @@
 package dev.penstock.broker.cli;
 
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -44,20 +41,11 @@ public final class PenstockCommand extends ParentCommand {
         PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
         PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
         int exitCode = execute(CliEnvironment.ofThisProcess(), out, err, arguments);
-        if (out.checkError() && exitCode == ExitCode.OK && !isPipe()) {
+        if (out.checkError() && exitCode == ExitCode.OK && !OutputPipe.isPossible()) {
             err.println("penstock: the output could not be written; is the disk full?");
             exitCode = ExitCode.FAILURE;
         }
         System.exit(exitCode);
-    }
-
-    /** True if standard output is a pipe, whose reader may close it early, or if that cannot be determined. */
-    private static boolean isPipe() {
-        try {
-            return !Files.readSymbolicLink(Path.of("/proc/self/fd/1")).isAbsolute();
-        } catch (IOException e) {
-            return true;
-        }
     }
 
     static int execute(CliEnvironment cli, PrintWriter out, PrintWriter err, String... arguments) {
@@ -101,6 +89,7 @@ public final class PenstockCommand extends ParentCommand {
         commands.put("rehearse", RehearseCommand::new);
         commands.put("soak", SoakCommand::new);
         commands.put("doctor", () -> new DoctorCommand(cli));
+        commands.put("completion", CompletionCommand::new);
         commands.put("types", () -> new TypesCommand(cli));
         commands.put("status", StatusCommand::new);
         commands.put("cluster", ClusterCommand::new);

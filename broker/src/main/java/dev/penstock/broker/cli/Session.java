@@ -32,11 +32,11 @@ final class Session {
 
     private static final String LIVE = "{\"status\":\"ok\"}";
 
-    /** Output formats. */
+    /** Output formats, as a shell completes them. */
     enum Form {
-        TABLE,
+        table,
         /** JSON of the HTTP API. */
-        JSON
+        json
     }
 
     /** Listed separately from the command's own options. */
@@ -78,7 +78,7 @@ final class Session {
                 names = {"-o", "--output"},
                 paramLabel = "FORM",
                 description = "Output format, table or json. Default: table.")
-        private Form form = Form.TABLE;
+        private Form form = Form.table;
 
         @Option(names = "--json", description = "Same as -o json.")
         private boolean json;
@@ -93,7 +93,7 @@ final class Session {
     }
 
     boolean isJson() {
-        return shared.json || shared.form == Form.JSON;
+        return shared.json || shared.form == Form.json;
     }
 
     /**

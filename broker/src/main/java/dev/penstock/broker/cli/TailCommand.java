@@ -2,13 +2,19 @@ package dev.penstock.broker.cli;
 
 import dev.penstock.client.Event;
 import dev.penstock.client.EventPage;
+import dev.penstock.client.EventStream;
+import dev.penstock.client.FollowOptions;
+import dev.penstock.client.GroupSpec;
 import dev.penstock.client.PenstockClient;
+import dev.penstock.client.PenstockException;
 import dev.penstock.client.StreamInfo;
-import java.io.PrintWriter;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Iterator;
 import java.util.List;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -16,13 +22,15 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "tail",
         description = "Prints the events of a stream as they arrive, until Ctrl-C.",
-        footer = {"", "Example: ./penstock tail main --from earliest --limit 10"})
+        footer = {"", "Example: ./penstock tail --from -15m --table public.orders --where 'record.amount > 100'"})
 final class TailCommand extends ClientCommand implements Runnable {
 
     private static final int PAGE_EVENTS = 200;
 
     /** Long, so that there are few requests, but shorter than the time-outs of proxies. */
     private static final Duration WAIT = Duration.ofSeconds(20);
+
+    private static final String FORMS = "earliest, latest, an offset or a time (2026-11-21T10:00:00Z or -15m)";
 
     @Parameters(paramLabel = "STREAM", arity = "0..1", description = "Name of the stream. Default: the only stream.")
     private String stream = "";
@@ -31,27 +39,91 @@ final class TailCommand extends ClientCommand implements Runnable {
             names = "--from",
             paramLabel = "POSITION",
             defaultValue = "latest",
-            description = "First event: earliest, latest (new events only) or an offset. Default: ${DEFAULT-VALUE}.")
+            description = "First event: " + FORMS + ". Default: ${DEFAULT-VALUE}, which prints new events only.")
     private String from = "latest";
 
     @Option(names = "--limit", paramLabel = "N", defaultValue = "0", description = "End after this number of events.")
     private long limit;
 
+    @Mixin
+    private final EventOptions events = new EventOptions();
+
+    @Option(names = "--where", paramLabel = "EXPRESSION", description = "Only events for which this filter is true.")
+    private String where = "";
+
+    /** Events are left out until the first one that was committed at this time or later. */
+    private Instant since = Instant.MIN;
+
+    private long left;
+
     @Override
     public void run() {
         PenstockClient client = session.client();
-        PrintWriter out = session.out();
         if (stream.isEmpty()) {
             stream = onlyOne(client.streams());
         }
+        left = limit > 0 ? limit : Long.MAX_VALUE;
         String offset = firstOffset(client);
-        long left = limit > 0 ? limit : Long.MAX_VALUE;
-        while (left > 0 && !out.checkError()) {
-            EventPage page = client.events(stream, offset, (int) Math.min(PAGE_EVENTS, left), WAIT);
-            page.events().forEach(event -> out.println(session.isJson() ? event.toString() : line(event)));
-            out.flush();
-            left -= page.events().size();
+        session.cli().endWithOutput().run();
+        if (events.tables().isEmpty() && events.actions().isEmpty() && where.isEmpty()) {
+            printAll(client, offset);
+        } else {
+            warnOfFilter(client);
+            printSelected(client, offset);
+        }
+    }
+
+    private void printAll(PenstockClient client, String first) {
+        String offset = first;
+        while (wantsMore()) {
+            int wanted = since.equals(Instant.MIN) ? (int) Math.min(PAGE_EVENTS, left) : PAGE_EVENTS;
+            EventPage page = client.events(stream, offset, wanted, WAIT);
+            page.events().forEach(this::print);
             offset = page.next();
+        }
+    }
+
+    /** Only a live stream has a filter. It begins after an offset, which must be in the stream. */
+    private void printSelected(PenstockClient client, String first) {
+        long after = Long.parseLong(first) - 1;
+        while (after >= Long.parseLong(client.stream(stream).latest())) {
+            client.events(stream, Long.toString(after), 1, WAIT);
+        }
+        FollowOptions options = new FollowOptions(
+                Long.toString(after), events.tables(), events.actions(), where, TailCommand::failUnlessReconnecting);
+        try (EventStream live = client.follow(stream, options)) {
+            Iterator<Event> selected = live.iterator();
+            while (wantsMore() && selected.hasNext()) {
+                print(selected.next());
+            }
+        }
+    }
+
+    /** Like any other command, this one ends if no node can be reached. */
+    private static void failUnlessReconnecting(PenstockException failure) {
+        if (!failure.code().equals(PenstockException.NO_ANSWER)) {
+            throw failure;
+        }
+    }
+
+    /** A filter that can never match would look like an idle stream. */
+    private void warnOfFilter(PenstockClient client) {
+        GroupSpec filter = events.narrow(GroupSpec.named("tail").on(stream));
+        client.testFilter(where.isEmpty() ? filter : filter.matching(where), 1)
+                .json()
+                .path("warnings")
+                .forEach(warning -> session.err().println("warning: " + warning.asText()));
+    }
+
+    private boolean wantsMore() {
+        return left > 0 && !session.out().checkError();
+    }
+
+    private void print(Event event) {
+        if (left > 0 && (since.equals(Instant.MIN) || !event.commitTimestamp().isBefore(since))) {
+            since = Instant.MIN;
+            left--;
+            session.out().println(session.isJson() ? event.toString() : line(event));
         }
     }
 
@@ -76,8 +148,8 @@ final class TailCommand extends ClientCommand implements Runnable {
             return client.stream(stream).earliest();
         }
         if (!from.matches("[0-9]{1,18}")) {
-            throw new CommandFailed(
-                    ExitCode.USAGE, "expected --from earliest, latest or an offset, but got '" + from + "'", "");
+            since = StartPositionOption.time(from, "--from " + FORMS);
+            return Long.toString(TimeSearch.shortlyBefore(client, client.stream(stream), since));
         }
         String end = client.stream(stream).latest();
         if (Long.parseLong(from) > Long.parseLong(end)) {
