@@ -37,6 +37,9 @@ final class TypeScriptText {
                     .map(member -> name(member.name()) + ": " + nullable(member.form()))
                     .collect(Collectors.joining("; ", "{", "}"));
         }
+        if (form instanceof JsonForm.OneOf choice) {
+            return choice.labels().stream().map(TypeScriptText::quoted).collect(Collectors.joining(" | "));
+        }
         return switch ((JsonForm.Scalar) form) {
             case BOOLEAN -> "boolean";
             case NUMBER -> "number";

@@ -165,4 +165,31 @@ class DoctorCommandIT {
                 }
                 """);
     }
+
+    @Test
+    void shouldDeclareAnEnumAsTheUnionOfItsLabels() throws SQLException {
+        sql(
+                "create type public.state as enum ('new', 'it''s paid')",
+                "alter type public.state add value 'draft' before 'new'",
+                "create type public.size as enum ('S', 'L')",
+                "create domain public.fit as public.size",
+                "create type public.box as (size public.size)",
+                "create table public.parcels(state public.state primary key, sizes public.size[], fit public.fit,"
+                        + " box public.box)",
+                "create publication parcels for table public.parcels");
+
+        CliRun run =
+                CliRun.of(home, "types", "--typescript", "--publication", "parcels", "postgresql://postgres@" + place);
+
+        assertThat(run.out()).as(run.err()).isEqualTo("""
+                export interface Tables {
+                    'public.parcels': {
+                        state: 'draft' | 'new' | 'it\\'s paid';
+                        sizes: ('S' | 'L' | null)[] | null;
+                        fit: 'S' | 'L' | null;
+                        box: {size: 'S' | 'L' | null} | null;
+                    };
+                }
+                """);
+    }
 }

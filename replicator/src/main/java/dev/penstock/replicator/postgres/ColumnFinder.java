@@ -30,6 +30,9 @@ public final class ColumnFinder {
             order by 1, 2, a.attnum
             """;
 
+    private static final String LABELS =
+            "select cast(enumtypid as bigint), enumlabel from pg_catalog.pg_enum order by enumtypid, enumsortorder";
+
     private ColumnFinder() {}
 
     /** A published column. */
@@ -43,15 +46,29 @@ public final class ColumnFinder {
             List<Found> found = columns(admin, settings.publication());
             Map<Integer, TypeDefinition> types = new PgCatalog(settings, admin)
                     .types(found.stream().map(Found::type).distinct().toList());
+            Map<Integer, List<String>> enums = enums(admin);
             Map<String, List<Column>> tables = new LinkedHashMap<>();
             for (Found column : found) {
                 tables.computeIfAbsent(column.table(), table -> new ArrayList<>())
-                        .add(new Column(column.name(), column.nullable(), JsonForm.of(column.type(), types, forms)));
+                        .add(new Column(
+                                column.name(), column.nullable(), JsonForm.of(column.type(), types, enums, forms)));
             }
             return tables;
         } catch (SQLException e) {
             throw SqlFaults.of(e, settings, "looking up the columns of publication '" + settings.publication() + "'");
         }
+    }
+
+    private static Map<Integer, List<String>> enums(Connection admin) throws SQLException {
+        Map<Integer, List<String>> enums = new LinkedHashMap<>();
+        try (PreparedStatement statement = admin.prepareStatement(LABELS);
+                ResultSet row = statement.executeQuery()) {
+            while (row.next()) {
+                enums.computeIfAbsent((int) row.getLong(1), type -> new ArrayList<>())
+                        .add(row.getString(2));
+            }
+        }
+        return enums;
     }
 
     private static List<Found> columns(Connection admin, String publication) throws SQLException {

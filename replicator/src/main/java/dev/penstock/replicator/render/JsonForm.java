@@ -25,28 +25,51 @@ public sealed interface JsonForm {
         }
     }
 
+    /** Label of an enum. */
+    record OneOf(List<String> labels) implements JsonForm {
+        public OneOf {
+            labels = List.copyOf(labels);
+        }
+    }
+
     record Member(String name, JsonForm form) {}
 
     /** @param types the type and all its parts, built-in ones too */
     static JsonForm of(int oid, Map<Integer, TypeDefinition> types, NumberForms forms) {
-        return of(oid, types, forms, 0);
+        return of(oid, types, Map.of(), forms);
     }
 
-    private static JsonForm of(int oid, Map<Integer, TypeDefinition> types, NumberForms forms, int depth) {
+    /** @param enums labels of the enums among the types */
+    static JsonForm of(
+            int oid, Map<Integer, TypeDefinition> types, Map<Integer, List<String>> enums, NumberForms forms) {
+        return of(oid, types, enums, forms, 0);
+    }
+
+    private static JsonForm of(
+            int oid,
+            Map<Integer, TypeDefinition> types,
+            Map<Integer, List<String>> enums,
+            NumberForms forms,
+            int depth) {
+        List<String> labels = enums.get(oid);
+        if (labels != null) {
+            return new OneOf(labels);
+        }
         TypeDefinition definition = types.get(oid);
         if (definition == null || depth == TypeRenderers.MAX_DEPTH) {
             return Scalar.TEXT;
         }
         if (definition.base() != 0) {
-            return of(definition.base(), types, forms, depth + 1);
+            return of(definition.base(), types, enums, forms, depth + 1);
         }
         if (definition.element() != 0) {
-            return new ListOf(of(definition.element(), types, forms, depth + 1));
+            return new ListOf(of(definition.element(), types, enums, forms, depth + 1));
         }
         if (!definition.attributes().isEmpty()) {
             return new ObjectOf(definition.attributes().stream()
                     .filter(attribute -> !attribute.dropped())
-                    .map(attribute -> new Member(attribute.name(), of(attribute.type(), types, forms, depth + 1)))
+                    .map(attribute ->
+                            new Member(attribute.name(), of(attribute.type(), types, enums, forms, depth + 1)))
                     .toList());
         }
         return Integer.compareUnsigned(oid, TypeRenderers.FIRST_ASSIGNED_OID) < 0
