@@ -10,8 +10,22 @@ interface Problem {
 /** Conflicts with a change at the same moment: nothing was applied, and the same request works next time. */
 const PASSING_CONFLICTS = ['GROUP_CHANGED', 'KEY_CHANGED'];
 
+/** Marks the errors of both builds of this module, because a program can load both. */
+const MARK = Symbol.for('penstock-client.PenstockError');
+
 /** A request without success. The message names the cause and what to do. */
 export class PenstockError extends Error {
+    static {
+        Object.defineProperty(this.prototype, MARK, {value: true});
+    }
+
+    static override [Symbol.hasInstance](value: unknown): boolean {
+        // A subclass inherits this method, and must not claim all errors.
+        return this === PenstockError
+            ? typeof value === 'object' && value !== null && MARK in value
+            : Function.prototype[Symbol.hasInstance].call(this, value);
+    }
+
     override readonly name = 'PenstockError';
 
     /** For programs: a code of the HTTP API such as `OFFSET_TRIMMED`, or `NO_ANSWER`, or `UNEXPECTED_ANSWER`. */

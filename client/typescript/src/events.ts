@@ -52,14 +52,26 @@ export type ChangeEvent<R = Row, A extends Action = Action> = {
 /** What each event has, of whatever table. */
 export type AnyEvent = Pick<ChangeEvent, 'id' | 'offset'>;
 
-/** Names of tables, and patterns such as `audit.*`. */
-export type TablePattern<T extends object> = (keyof T & string) | `${string}.*`;
+/** Names of tables, and patterns such as `audit.*` or `tenant_*.orders`. */
+export type TablePattern<T extends object> = (keyof T & string) | `${string}*${string}`;
+
+/** The names that a pattern selects. */
+export type Matching<P extends string> = P extends `${infer A}*${infer B}` ? `${A}${string}${Matching<B>}` : P;
 
 /** The tables that a pattern selects. */
-type Selected<T extends object, P extends string> = keyof T &
-    (string extends keyof T ? string : P extends `${infer S}.*` ? `${S}.${string}` : P);
+type Selected<T extends object, P extends string> = keyof T & (string extends keyof T ? string : Matching<P>);
 
-/** An event of one of the tables. A gap comes whatever is selected. */
+/** Tells the compiler which table an event is of. No event has this member when the program runs. */
+export interface OfTable<K> {
+    metadata: {readonly '~table'?: K};
+}
+
+/** Actions of events that belong to no table. */
+type Tableless = 'message' | 'gap';
+
+/** An event of one of the tables, which `isOfTable` tells apart. A gap comes whatever is selected. */
 export type EventOf<T extends object, P extends string = keyof T & string, A extends Action = Action> = {
-    [K in Selected<T, P>]: ChangeEvent<T[K], A | 'gap'>;
+    [K in Selected<T, P>]:
+        | (ChangeEvent<T[K], Exclude<A, Tableless>> & OfTable<K>)
+        | (ChangeEvent<T[K], Extract<A, Tableless> | 'gap'> & OfTable<null>);
 }[Selected<T, P>];

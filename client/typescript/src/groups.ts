@@ -33,6 +33,10 @@ export interface Group extends Omit<GroupSettings, 'backfill'> {
     stream: string;
     visibility_timeout: string;
     created_at: string;
+    /** Who gets its events: consumers that receive them, the endpoint of a webhook, or a client of Prisma Pulse. */
+    delivery?: 'pull' | 'webhook' | 'pulse';
+    /** Reasons why its filter may select less than expected, such as a misspelt column. */
+    warnings?: string[];
 }
 
 /** A message as a receive returns it. */

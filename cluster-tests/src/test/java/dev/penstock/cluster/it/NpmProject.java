@@ -50,7 +50,7 @@ final class NpmProject {
                         + "; the JavaScript clients need Node.js 18 or newer with npm (apt-get install nodejs npm)");
     }
 
-    private static boolean isInstalled(String program) {
+    static boolean isInstalled(String program) {
         return Stream.of(System.getenv().getOrDefault("PATH", "").split(":"))
                 .anyMatch(directory -> Files.isExecutable(Path.of(directory, program)));
     }
@@ -103,7 +103,12 @@ final class NpmProject {
 
     /** Runs a command in the project. Throws with its output if it fails. */
     void run(String... command) throws IOException, InterruptedException {
-        Path log = Files.createTempFile(directory, "npm-", ".log");
+        runIn(directory, command);
+    }
+
+    /** Runs a command in any directory. Throws with its output if it fails. */
+    static void runIn(Path directory, String... command) throws IOException, InterruptedException {
+        Path log = Files.createTempFile(Path.of("target"), "npm-", ".log");
         Process process = new ProcessBuilder(command)
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
@@ -116,6 +121,7 @@ final class NpmProject {
         if (process.exitValue() != 0) {
             throw new IOException(String.join(" ", command) + " in " + directory + " failed: " + Files.readString(log));
         }
+        Files.delete(log);
     }
 
     /** Runs the command and wraps its exceptions, for use in a future. */

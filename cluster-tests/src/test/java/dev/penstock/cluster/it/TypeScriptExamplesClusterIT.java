@@ -82,7 +82,7 @@ class TypeScriptExamplesClusterIT {
                 .map((MatchResult block) -> block.group(1))
                 .toList();
 
-        assertThat(shown).containsExactly(source("follow"), source("consume"), source("queue"));
+        assertThat(shown).containsExactly(source("follow"), source("consume"), source("queue"), source("tables"));
     }
 
     private static String source(String program) throws IOException {
