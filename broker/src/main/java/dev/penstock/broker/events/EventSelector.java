@@ -3,8 +3,13 @@ package dev.penstock.broker.events;
 import dev.penstock.broker.plan.GroupFilter;
 import dev.penstock.broker.plan.LogBatch;
 import dev.penstock.broker.plan.filter.FilterResult;
+import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.EventFilter;
+import dev.penstock.storage.model.EventSubject;
+import dev.penstock.storage.model.QueueConfig;
+import java.util.Arrays;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Selects the events of a stream that a reader gets: those it asks for, among those it may see. An expression that
@@ -13,18 +18,38 @@ import java.util.Optional;
  *
  * @param asked empty = all
  * @param granted empty = all
+ * @param queues whether the messages to the queue of this name may be seen
  */
-public record EventSelector(Optional<GroupFilter> asked, Optional<GroupFilter> granted) {
+public record EventSelector(Optional<GroupFilter> asked, Optional<GroupFilter> granted, Predicate<String> queues) {
 
-    public static final EventSelector ALL = new EventSelector(Optional.empty(), Optional.empty());
+    /** The log as it is, with the messages to all queues. */
+    public static final EventSelector ALL = withQueues(queue -> true);
 
-    /** Throws {@link IllegalArgumentException} saying what is wrong with a filter. */
+    /** The log without a filter, but with the messages to these queues only. */
+    public static EventSelector withQueues(Predicate<String> queues) {
+        return new EventSelector(Optional.empty(), Optional.empty(), queues);
+    }
+
+    /** For a reader that may see the whole stream. Throws {@link IllegalArgumentException} saying what is wrong with the filter. */
+    public static EventSelector of(EventFilter asked) {
+        boolean named = namesMessages(asked);
+        return new EventSelector(compile(asked), Optional.empty(), queue -> named);
+    }
+
+    /**
+     * For a reader that may see what {@code granted} selects. It gets messages to queues only if that filter names them,
+     * because the reader chooses {@code asked} itself. Throws as {@link #of(EventFilter)} does.
+     */
     public static EventSelector of(EventFilter asked, EventFilter granted) {
-        return new EventSelector(compile(asked), compile(granted));
+        boolean named = namesMessages(granted);
+        return new EventSelector(compile(asked), compile(granted), queue -> named);
+    }
+
+    private static boolean namesMessages(EventFilter filter) {
+        return filter.actions().contains(Action.MESSAGE.word());
     }
 
     private static Optional<GroupFilter> compile(EventFilter filter) {
-        // Without a filter a reader gets the log as it is; a group without one does not get messages to queues.
         return filter.equals(EventFilter.ALL) ? Optional.empty() : Optional.of(GroupFilter.compile(filter));
     }
 
@@ -37,22 +62,38 @@ public record EventSelector(Optional<GroupFilter> asked, Optional<GroupFilter> g
     final class InBatch {
         private final LogBatch batch;
         private final boolean[] askedSubjects;
-        private final boolean[] grantedSubjects;
+
+        /** The subjects that the reader may see. */
+        private final boolean[] visibleSubjects;
 
         InBatch(LogBatch batch) {
             this.batch = batch;
             this.askedSubjects = subjects(asked);
-            this.grantedSubjects = subjects(granted);
+            this.visibleSubjects = subjects(granted);
+            for (int i = 0; i < visibleSubjects.length; i++) {
+                visibleSubjects[i] &= !isHiddenQueue(batch.header().subjects().get(i));
+            }
         }
 
         private boolean[] subjects(Optional<GroupFilter> filter) {
-            return filter.map(one -> one.subjects(batch.header())).orElse(new boolean[0]);
+            if (filter.isPresent()) {
+                return filter.get().subjects(batch.header());
+            }
+            boolean[] all = new boolean[batch.header().subjects().size()];
+            Arrays.fill(all, true);
+            return all;
+        }
+
+        private boolean isHiddenQueue(EventSubject subject) {
+            return subject.kind() == EventSubject.Type.MESSAGE
+                    && QueueConfig.isPrefix(subject.name())
+                    && !queues.test(QueueConfig.groupOf(subject.name()));
         }
 
         /** False if no event of the batch can be wanted, whatever its values. */
         boolean mayHaveSome() {
-            for (int subject = 0; subject < batch.header().subjects().size(); subject++) {
-                if ((asked.isEmpty() || askedSubjects[subject]) && (granted.isEmpty() || grantedSubjects[subject])) {
+            for (int subject = 0; subject < visibleSubjects.length; subject++) {
+                if (askedSubjects[subject] && visibleSubjects[subject]) {
                     return true;
                 }
             }
@@ -60,15 +101,14 @@ public record EventSelector(Optional<GroupFilter> asked, Optional<GroupFilter> g
         }
 
         boolean has(int i) {
-            return granted.filter(filter -> !isGranted(filter, i)).isEmpty()
+            return visibleSubjects[batch.columns().subject(i)]
+                    && granted.filter(filter -> !isGranted(filter, i)).isEmpty()
                     && asked.filter(filter -> !filter.matches(askedSubjects, batch, i))
                             .isEmpty();
         }
 
         private boolean isGranted(GroupFilter filter, int i) {
-            return grantedSubjects[batch.columns().subject(i)]
-                    && filter.wants(batch, i)
-                    && filter.evaluate(batch, i).verdict() == FilterResult.Verdict.MATCHES;
+            return filter.wants(batch, i) && filter.evaluate(batch, i).verdict() == FilterResult.Verdict.MATCHES;
         }
     }
 }

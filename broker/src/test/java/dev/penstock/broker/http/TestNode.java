@@ -159,6 +159,9 @@ public final class TestNode implements AutoCloseable {
     /** Whether the node has all events of the cluster. */
     public volatile CompletableFuture<Boolean> caughtUp = CompletableFuture.completedFuture(true);
 
+    /** Whether reads without a filter also come from {@link #stored}, instead of {@link #log}. */
+    public volatile boolean readsStored;
+
     public final FakeDatabases databases = new FakeDatabases();
 
     /** Applied index of the keys' log that other nodes report. */
@@ -317,7 +320,7 @@ public final class TestNode implements AutoCloseable {
 
     /** Filters evaluate real events. */
     private EventReader.Page read(String stream, long offset, EventSelector selector, int limit, long maxBytes) {
-        return selector.equals(EventSelector.ALL)
+        return !readsStored && selector.asked().isEmpty() && selector.granted().isEmpty()
                 ? log.read(stream, offset, selector, limit, maxBytes)
                 : storedEvents.read(stream, offset, selector, limit, maxBytes);
     }

@@ -6,11 +6,15 @@ import dev.penstock.broker.http.groups.ReaderPool;
 import dev.penstock.broker.http.route.Exchange;
 import dev.penstock.broker.ports.ErrorCode;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
 /** A long poll: reads a stream, and waits for events if there are none. Thread-safe. */
 final class EventPoll {
+
+    /** How long after the end of its wait a request goes on reading past events that are not selected. */
+    private static final long SEARCH_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final StreamGrowth growth;
     private final ReaderPool readers;
@@ -21,7 +25,7 @@ final class EventPoll {
     }
 
     /**
-     * The page has no events if the time is over.
+     * The page has no events if the time is over. It is at the end of the stream then, unless the search took too long.
      *
      * @param first reads where the client wants it
      * @param from reads from an offset
@@ -36,14 +40,20 @@ final class EventPoll {
                     }
                 })
                 .thenCompose(page -> {
-                    boolean waits =
-                            page.events().isEmpty() && untilNanos - System.nanoTime() > 0 && !exchange.abandoned();
-                    if (waits) {
+                    boolean wantsMore = page.events().isEmpty() && !exchange.abandoned();
+                    long leftNanos = untilNanos - System.nanoTime();
+                    if (wantsMore && page.atEnd() && leftNanos > 0) {
                         return readLater(exchange, grown, page, from, untilNanos);
                     }
                     grown.leave();
-                    return CompletableFuture.completedFuture(page);
+                    return wantsMore && !page.atEnd() && leftNanos > -SEARCH_NANOS
+                            ? readOn(exchange, page, from, untilNanos)
+                            : CompletableFuture.completedFuture(page);
                 });
+    }
+
+    private CompletableFuture<Page> readOn(Exchange exchange, Page empty, LongFunction<Page> from, long untilNanos) {
+        return read(exchange, () -> from.apply(empty.next()), from, untilNanos);
     }
 
     private CompletableFuture<Page> readLater(
@@ -57,7 +67,7 @@ final class EventPoll {
                                         new HttpFailure(ErrorCode.OVERLOADED, "nobody waits any more"));
                             }
                             return more
-                                    ? read(exchange, () -> from.apply(empty.next()), from, untilNanos)
+                                    ? readOn(exchange, empty, from, untilNanos)
                                     : CompletableFuture.completedFuture(empty);
                         },
                         exchange.executor());

@@ -6,7 +6,6 @@ import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.OffsetInput;
 import dev.penstock.broker.http.Request;
 import dev.penstock.broker.http.Response;
-import dev.penstock.broker.http.auth.StreamToken;
 import dev.penstock.broker.http.auth.StreamTokens;
 import dev.penstock.broker.http.groups.ReaderPool;
 import dev.penstock.broker.http.route.Exchange;
@@ -150,16 +149,17 @@ final class FollowStream {
         return page.atEnd() ? whole.with("Stream-Up-To-Date", "true") : whole;
     }
 
-    /** What the client asks for, and what its token lets it see. */
+    /** What the client asks for and, if it has a token, what that lets it see. */
     private static List<EventFilter> filters(Exchange exchange) {
-        return List.of(
-                FilterMembers.of(exchange.request()),
-                exchange.token().map(StreamToken::filter).orElse(EventFilter.ALL));
+        EventFilter asked = FilterMembers.of(exchange.request());
+        return exchange.token().map(token -> List.of(asked, token.filter())).orElse(List.of(asked));
     }
 
     private static EventSelector selector(List<EventFilter> filters) {
         try {
-            return EventSelector.of(filters.get(0), filters.get(1));
+            return filters.size() == 1
+                    ? EventSelector.of(filters.get(0))
+                    : EventSelector.of(filters.get(0), filters.get(1));
         } catch (IllegalArgumentException wrong) {
             throw HttpFailure.invalid(String.valueOf(wrong.getMessage()));
         }

@@ -8,6 +8,7 @@ import dev.penstock.broker.http.Durations;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.OffsetInput;
 import dev.penstock.broker.http.Response;
+import dev.penstock.broker.http.auth.Scope;
 import dev.penstock.broker.http.route.Exchange;
 import dev.penstock.broker.http.route.RouteHandler;
 import dev.penstock.broker.ports.AppliedState;
@@ -63,7 +64,10 @@ final class ReadEvents implements RouteHandler {
         Optional<Long> offset = exchange.request().query("offset").map(OffsetInput::parse);
         int limit = exchange.request().query("limit").map(ReadEvents::limit).orElse(DEFAULT_EVENTS);
         long until = untilNanos(exchange, 0);
-        LongFunction<Page> from = next -> pages.read(stream, next, EventSelector.ALL, limit, MAX_BYTES);
+        // This route has no filter that could name the messages to queues, so the key's scopes decide.
+        EventSelector selector =
+                EventSelector.withQueues(queue -> exchange.identity().may(Scope.CONSUME, queue));
+        LongFunction<Page> from = next -> pages.read(stream, next, selector, limit, MAX_BYTES);
         return poll.read(exchange, () -> from.apply(offset.orElseGet(() -> earliest(stream))), from, until)
                 .thenApply(ReadEvents::render);
     }
