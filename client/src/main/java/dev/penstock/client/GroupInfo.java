@@ -35,6 +35,11 @@ public record GroupInfo(@JsonValue ObjectNode json) {
         return json.path("scan").asText();
     }
 
+    /** {@code pull}, {@code webhook} or {@code pulse}; empty if the node is of a version that does not say it. */
+    public String delivery() {
+        return json.path("delivery").asText("");
+    }
+
     /** {@code none} or {@code key}. */
     public String ordering() {
         return json.path("ordering").asText();

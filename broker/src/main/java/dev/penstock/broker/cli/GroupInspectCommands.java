@@ -34,6 +34,7 @@ final class GroupInspectCommands {
                     .row("group", group.name())
                     .row("stream", group.stream())
                     .row("state", group.state())
+                    .row("delivery", group.delivery())
                     .row("ordering", group.ordering())
                     .row("mode", group.mode())
                     .row("tables", tables(group))

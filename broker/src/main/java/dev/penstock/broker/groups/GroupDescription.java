@@ -19,6 +19,7 @@ public record GroupDescription(
         GroupState group,
         SortedMap<String, String> attributes,
         String stream,
+        GroupDelivery delivery,
         long lowWatermark,
         long backlog,
         long delayedBacklog,

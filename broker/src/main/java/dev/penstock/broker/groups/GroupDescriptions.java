@@ -76,6 +76,7 @@ final class GroupDescriptions {
                 group,
                 view.attributes(group),
                 stream.name(),
+                GroupDelivery.of(view, group),
                 lowWatermark,
                 backlog.events(),
                 backlog.delayed(),

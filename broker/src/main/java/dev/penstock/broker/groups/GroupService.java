@@ -298,6 +298,26 @@ public final class GroupService implements AutoCloseable {
         }
     }
 
+    public GroupDelivery deliveryOf(GroupState group) {
+        try (MachineView view = state.openView()) {
+            return GroupDelivery.of(view, group);
+        }
+    }
+
+    /** False if there is no such group. */
+    public boolean isWebhook(String name) {
+        try (MachineView view = state.openView()) {
+            return view.group(name).flatMap(view::webhook).isPresent();
+        }
+    }
+
+    /** Empty if the group with this id was deleted. */
+    public Optional<Boolean> isWebhook(int groupId) {
+        try (MachineView view = state.openView()) {
+            return view.group(groupId).map(group -> view.webhook(group).isPresent());
+        }
+    }
+
     /** Refused if there is no such group. */
     public GroupDescription describe(String name) {
         return descriptions.describe(name);

@@ -7,6 +7,7 @@ import dev.penstock.broker.http.auth.Scope;
 import dev.penstock.broker.http.auth.StreamTokens;
 import dev.penstock.broker.http.groups.ReaderPool;
 import dev.penstock.broker.http.groups.ReceiveResponses;
+import dev.penstock.broker.http.groups.WebhookGuard;
 import dev.penstock.broker.http.route.Access;
 import dev.penstock.broker.http.route.ErrorForm;
 import dev.penstock.broker.http.route.ProblemForm;
@@ -71,6 +72,7 @@ public final class ApiRoutes {
                         new StreamEnd(ports.state(), growth, ports.caughtUp()),
                         readers,
                         FollowStream.HEARTBEAT));
+        WebhookGuard guard = new WebhookGuard(groups);
         DeadLetterApi deadLetters = new DeadLetterApi(groups, readers);
         HealthApi health = new HealthApi(ports.health(), readers);
         TestFilter testFilter = new TestFilter(ports.filters(), readers, ports.defaultStream());
@@ -97,7 +99,12 @@ public final class ApiRoutes {
                                 form,
                                 new DescribeGroup(groups, ports.backfills(), readers))
                         .onLeader(Repeat.SAFE),
-                route("GET", "/v1/groups/{group}/messages", Access.group(), form, new InspectMessages(groups, readers))
+                route(
+                                "GET",
+                                "/v1/groups/{group}/messages",
+                                Access.group(),
+                                form,
+                                guard.around(new InspectMessages(groups, readers)))
                         .onLeader(Repeat.SAFE),
                 route("DELETE", "/v1/groups/{group}", Access.admin(), form, new DeleteGroup(groups))
                         .onLeader(Repeat.NEVER),
@@ -112,26 +119,46 @@ public final class ApiRoutes {
                                 "/v1/groups/{group}/receive",
                                 Access.group(),
                                 form,
-                                new ReceiveMessages(groups, responses))
+                                guard.around(new ReceiveMessages(groups, responses)))
                         .onLeader(Repeat.NEVER)
                         .withBatchBody()
                         .waiting(ReceiveMessages::waitMillis),
-                route("POST", "/v1/groups/{group}/ack", Access.group(), form, AcknowledgeMessages.ack(groups))
+                route(
+                                "POST",
+                                "/v1/groups/{group}/ack",
+                                Access.group(),
+                                form,
+                                guard.around(AcknowledgeMessages.ack(groups)))
                         .onLeader(Repeat.SAFE)
                         .withBatchBody(),
                 // A nack, and an extension to 0, respond LEASE_LOST when they are repeated: clients may repeat them,
                 // the server must not.
-                route("POST", "/v1/groups/{group}/nack", Access.group(), form, AcknowledgeMessages.nack(groups))
+                route(
+                                "POST",
+                                "/v1/groups/{group}/nack",
+                                Access.group(),
+                                form,
+                                guard.around(AcknowledgeMessages.nack(groups)))
                         .onLeader(Repeat.NEVER)
                         .withBatchBody(),
-                route("POST", "/v1/groups/{group}/extend", Access.group(), form, AcknowledgeMessages.extend(groups))
+                route(
+                                "POST",
+                                "/v1/groups/{group}/extend",
+                                Access.group(),
+                                form,
+                                guard.around(AcknowledgeMessages.extend(groups)))
                         .onLeader(Repeat.NEVER)
                         .withBatchBody(),
                 route("POST", "/v1/groups/{group}/seek", Access.admin(), form, new SeekGroup(groups))
                         .onLeader(Repeat.NEVER),
-                route("GET", "/v1/groups/{group}/dead-letters", Access.group(), form, deadLetters.list())
+                route("GET", "/v1/groups/{group}/dead-letters", Access.group(), form, guard.around(deadLetters.list()))
                         .onLeader(Repeat.SAFE),
-                route("GET", "/v1/groups/{group}/dead-letters/{dead_letter}", Access.group(), form, deadLetters.show())
+                route(
+                                "GET",
+                                "/v1/groups/{group}/dead-letters/{dead_letter}",
+                                Access.group(),
+                                form,
+                                guard.around(deadLetters.show()))
                         .onLeader(Repeat.SAFE),
                 route("DELETE", "/v1/groups/{group}/dead-letters", Access.admin(), form, deadLetters.purge())
                         .onLeader(Repeat.NEVER),

@@ -157,6 +157,7 @@ final class CreateGroup implements RouteHandler {
         return GroupResponses.json(created.existed() ? 200 : 201, created.logIndex(), out -> {
             out.writeStartObject();
             GroupResponses.writeConfiguration(out, created.group(), stream);
+            out.writeStringField("delivery", groups.deliveryOf(created.group()).word());
             GroupResponses.writeMissing(out, missing);
             if (begun != null) {
                 out.writeObjectField("backfills", begun);

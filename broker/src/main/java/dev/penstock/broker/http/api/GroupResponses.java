@@ -34,6 +34,7 @@ final class GroupResponses {
         GroupState group = described.group();
         out.writeStartObject();
         writeConfiguration(out, group, described.stream());
+        out.writeStringField("delivery", described.delivery().word());
         writeState(out, group);
         if (!described.attributes().isEmpty()) {
             out.writeObjectField("queue_attributes", described.attributes());

@@ -30,7 +30,7 @@ final class UpdateGroup implements RouteHandler {
             String name = GroupNames.ofGroup(exchange);
             JsonMembers.ofBody(exchange.request()).end();
             return groups.update(name, new GroupChange.Builder().paused(paused).build())
-                    .thenApply(UpdateGroup::render);
+                    .thenApply(updated -> render(groups, updated));
         };
     }
 
@@ -49,7 +49,7 @@ final class UpdateGroup implements RouteHandler {
                     checkOrdering(found, ordering.get());
                     return groups.update(name, change);
                 });
-        return updated.thenApply(UpdateGroup::render);
+        return updated.thenApply(done -> render(groups, done));
     }
 
     /** Stored rows of unsettled messages depend on the ordering. */
@@ -60,10 +60,11 @@ final class UpdateGroup implements RouteHandler {
         }
     }
 
-    private static Response render(Updated updated) {
+    private static Response render(GroupService groups, Updated updated) {
         return GroupResponses.json(200, updated.logIndex(), out -> {
             out.writeStartObject();
             GroupResponses.writeConfiguration(out, updated.group(), updated.stream());
+            out.writeStringField("delivery", groups.deliveryOf(updated.group()).word());
             GroupResponses.writeState(out, updated.group());
             out.writeEndObject();
         });

@@ -19,6 +19,7 @@ import java.util.function.LongSupplier;
 public final class ReceiveResponses {
 
     private final GroupService groups;
+    private final WebhookGuard guard;
     private final GroupCache groupCache;
     private final ResponseMemory responseMemory;
     private final LongSupplier clock;
@@ -27,6 +28,7 @@ public final class ReceiveResponses {
     public ReceiveResponses(
             GroupService groups, GroupCache groupCache, ResponseMemory responseMemory, LongSupplier clock) {
         this.groups = groups;
+        this.guard = new WebhookGuard(groups);
         this.groupCache = groupCache;
         this.responseMemory = responseMemory;
         this.clock = clock;
@@ -52,8 +54,11 @@ public final class ReceiveResponses {
             responseMemory.add(bytes);
             return visibilityMillis(request)
                     .thenApplyAsync(
-                            visibility -> render.apply(messages)
-                                    .carrying(sendDeadline(plannedNanos, visibility, releaseMessages)),
+                            visibility -> {
+                                guard.checkReceived(exchange.identity(), request.group(), messages);
+                                return render.apply(messages)
+                                        .carrying(sendDeadline(plannedNanos, visibility, releaseMessages));
+                            },
                             exchange.executor())
                     .whenComplete((response, failure) -> {
                         responseMemory.add(-bytes);

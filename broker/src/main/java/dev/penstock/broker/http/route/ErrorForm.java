@@ -51,6 +51,11 @@ public interface ErrorForm {
         };
     }
 
+    /** Whether the response of a handler, perhaps on another node, says that the key lacks a scope. */
+    default boolean isDenial(Response response) {
+        return response.status() == ErrorCode.FORBIDDEN.status();
+    }
+
     /** Whether {@link #renderAny} renders the failure itself, so that it is no fault of the node. */
     default boolean knows(Throwable failure) {
         return failure instanceof HttpFailure || failure instanceof Refused;

@@ -246,7 +246,10 @@ public final class Router implements RequestHandler {
         try {
             route.access().check(exchange);
         } catch (HttpFailure lacksScope) {
-            audit.lacksScope(exchange, route, lacksScope.code().status());
+            // The node that forwarded a request records its denial, because it knows the client's address.
+            if (exchange.key().isPresent()) {
+                audit.lacksScope(exchange, route, lacksScope.code().status());
+            }
             throw lacksScope;
         }
         if (route.handsOutEvents()) {
@@ -388,7 +391,9 @@ public final class Router implements RequestHandler {
     }
 
     private void reply(Exchange exchange, Route route, Response response) {
-        if (route.isAdministrative()) {
+        if (route.form().isDenial(response)) {
+            audit.lacksScope(exchange, route, response.status());
+        } else if (route.isAdministrative()) {
             audit.changed(exchange, route, response);
         }
         reply(exchange, route.name(), response);

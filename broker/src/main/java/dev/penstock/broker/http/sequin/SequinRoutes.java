@@ -2,6 +2,7 @@ package dev.penstock.broker.http.sequin;
 
 import dev.penstock.broker.groups.GroupService;
 import dev.penstock.broker.http.groups.ReceiveResponses;
+import dev.penstock.broker.http.groups.WebhookGuard;
 import dev.penstock.broker.http.route.Access;
 import dev.penstock.broker.http.route.ErrorForm;
 import dev.penstock.broker.http.route.Route;
@@ -27,15 +28,16 @@ public final class SequinRoutes {
     public static List<Route> of(
             GroupService groups, ReceiveResponses responses, Function<String, Optional<String>> hostOf) {
         List<Route> routes = new ArrayList<>();
-        RouteHandler receive = new ReceiveSequinMessages(groups, responses, hostOf);
+        WebhookGuard guard = new WebhookGuard(groups);
+        RouteHandler receive = guard.around(new ReceiveSequinMessages(groups, responses, hostOf));
         for (String prefix : PREFIXES) {
             routes.add(receiving("POST", prefix, receive));
             routes.add(receiving("GET", prefix, receive));
-            routes.add(route("POST", prefix + "/ack", AcknowledgeSequinMessages.ack(groups))
+            routes.add(route("POST", prefix + "/ack", guard.around(AcknowledgeSequinMessages.ack(groups)))
                     .onLeader(Repeat.SAFE)
                     .withBatchBody());
             // A repetition after it was applied could release a message that another consumer has by then.
-            routes.add(route("POST", prefix + "/nack", AcknowledgeSequinMessages.nack(groups))
+            routes.add(route("POST", prefix + "/nack", guard.around(AcknowledgeSequinMessages.nack(groups)))
                     .onLeader(Repeat.NEVER)
                     .withBatchBody());
         }

@@ -1,5 +1,6 @@
 package dev.penstock.broker.http.sqs;
 
+import dev.penstock.broker.http.Headers;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.Response;
@@ -26,6 +27,15 @@ public final class SqsForm implements ErrorForm {
     @Override
     public Response render(HttpFailure failure, String requestId) {
         return render(translate(failure), requestId, failure.code().retryAfterSeconds());
+    }
+
+    /** Some errors about limits have the status 403 too. */
+    @Override
+    public boolean isDenial(Response response) {
+        return new Headers(response.headers())
+                .first("x-amzn-query-error")
+                .filter(error -> error.startsWith(SqsError.ACCESS_DENIED.code() + ";"))
+                .isPresent();
     }
 
     private static SqsFailure translate(HttpFailure failure) {

@@ -1227,7 +1227,8 @@ paths:
         `Accept: text/event-stream`; `ndjson` for a line for each event, also with `Accept: application/x-ndjson`, unless the header has `application/json` too. With `long-poll` the
         array comes as soon as there are events, or a 204 after `wait`.
 
-        `tables`, `actions` and `where` are those of a group's filter. The server buffers 256 KiB, or one event, for a client that reads slowly.
+        `tables`, `actions` and `where` are those of a group's filter. Messages to queues are left out unless `actions` names `message`; with a
+        token, the token's filter must name it. The server buffers 256 KiB, or one event, for a client that reads slowly.
       security: [{ bearer: [read] }, { streamToken: [] }]
       parameters:
         - name: offset
@@ -1461,6 +1462,7 @@ paths:
       operationId: readEvents
       tags: [streams]
       summary: Read events from an offset on. An event has the same bytes on every node, at any time.
+      description: Messages to a queue are left out unless the key may receive from that queue. Continue with `next`.
       security: [{ bearer: [read] }]
       parameters:
         - name: offset
@@ -3241,6 +3243,8 @@ components:
         name: { $ref: '#/components/schemas/GroupName' }
         stream: { $ref: '#/components/schemas/Name' }
         sqs_queue: { type: string, description: Name of the group as an SQS queue. }
+        delivery: { enum: [pull, webhook, pulse],
+            description: 'How its messages are delivered. The messages and dead letters of a webhook need the scope `admin`.' }
         start: { $ref: '#/components/schemas/Start' }
         start_offset: { $ref: '#/components/schemas/Offset' }
         visibility_timeout: { $ref: '#/components/schemas/Duration' }

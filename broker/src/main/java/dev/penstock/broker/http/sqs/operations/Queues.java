@@ -8,7 +8,9 @@ import dev.penstock.broker.http.Headers;
 import dev.penstock.broker.http.groups.GroupCache;
 import dev.penstock.broker.http.groups.ReaderPool;
 import dev.penstock.broker.http.groups.RedriveAllowPolicy;
+import dev.penstock.broker.http.groups.WebhookGuard;
 import dev.penstock.broker.http.route.Exchange;
+import dev.penstock.broker.http.route.RouteHandler;
 import dev.penstock.broker.http.sqs.SqsDefaults;
 import dev.penstock.broker.http.sqs.SqsFailure;
 import dev.penstock.broker.http.sqs.SqsInput;
@@ -61,6 +63,18 @@ final class Queues {
     /** The queue that the request's QueueUrl names. */
     CompletableFuture<Queue> ofUrl(SqsInput input) {
         return named(lastSegment(input.requiredText("QueueUrl")));
+    }
+
+    /** Guards a handler of the messages of the queue that the request's QueueUrl names: see {@link WebhookGuard}. */
+    RouteHandler guarded(RouteHandler handler) {
+        WebhookGuard guard = new WebhookGuard(groups);
+        return exchange -> find(lastSegment(
+                        SqsInput.of(exchange).text("QueueUrl").orElse("")))
+                .thenCompose(found -> {
+                    found.ifPresent(queue ->
+                            guard.check(exchange.identity(), queue.group().name()));
+                    return handler.handle(exchange);
+                });
     }
 
     /** Only the last segment of the path counts. Clients may use any scheme, host, account and query. */

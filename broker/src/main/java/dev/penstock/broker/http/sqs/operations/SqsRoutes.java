@@ -40,13 +40,20 @@ public final class SqsRoutes {
     private static List<Route> messages(Queues queues, GroupService groups, ReceiveResponses responses) {
         ReceiveMessage receive = new ReceiveMessage(queues, groups, responses);
         return List.of(
-                consumer("ReceiveMessage", receive, Repeat.NEVER).waiting(receive::waitMillis),
-                consumer("DeleteMessage", new DeleteMessage(queues, groups), Repeat.SAFE),
-                consumer("DeleteMessageBatch", new DeleteMessageBatch(queues, groups), Repeat.SAFE)
+                consumer("ReceiveMessage", queues.guarded(receive), Repeat.NEVER)
+                        .waiting(receive::waitMillis),
+                consumer("DeleteMessage", queues.guarded(new DeleteMessage(queues, groups)), Repeat.SAFE),
+                consumer("DeleteMessageBatch", queues.guarded(new DeleteMessageBatch(queues, groups)), Repeat.SAFE)
                         .withBatchBody(),
                 // A timeout of 0 releases the message: a repetition could change another consumer's lease.
-                consumer("ChangeMessageVisibility", new ChangeMessageVisibility(queues, groups), Repeat.NEVER),
-                consumer("ChangeMessageVisibilityBatch", new ChangeMessageVisibilityBatch(queues, groups), Repeat.NEVER)
+                consumer(
+                        "ChangeMessageVisibility",
+                        queues.guarded(new ChangeMessageVisibility(queues, groups)),
+                        Repeat.NEVER),
+                consumer(
+                                "ChangeMessageVisibilityBatch",
+                                queues.guarded(new ChangeMessageVisibilityBatch(queues, groups)),
+                                Repeat.NEVER)
                         .withBatchBody());
     }
 

@@ -1,0 +1,28 @@
+package dev.penstock.broker.groups;
+
+import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.GroupState;
+import java.util.Locale;
+
+/** How the messages of a group reach their consumers. */
+public enum GroupDelivery {
+    /** Consumers receive and acknowledge them. */
+    PULL,
+    /** The leader sends them to an endpoint. A group is a webhook's from its creation to its deletion, or never. */
+    WEBHOOK,
+    /** The group is the cursor of a named stream of Prisma Pulse's client. */
+    PULSE;
+
+    private static final String PULSE_TAG = "pulse";
+
+    static GroupDelivery of(MachineView view, GroupState group) {
+        if (view.webhook(group).isPresent()) {
+            return WEBHOOK;
+        }
+        return view.tags(group).containsKey(PULSE_TAG) ? PULSE : PULL;
+    }
+
+    public String word() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,62 @@
+package dev.penstock.broker.http.groups;
+
+import dev.penstock.broker.deliver.ReceiveResult;
+import dev.penstock.broker.groups.GroupService;
+import dev.penstock.broker.http.HttpFailure;
+import dev.penstock.broker.http.auth.Identity;
+import dev.penstock.broker.http.auth.Scope;
+import dev.penstock.broker.http.route.RouteHandler;
+import dev.penstock.broker.ports.ErrorCode;
+import dev.penstock.broker.ports.Refused;
+import dev.penstock.storage.model.GroupName;
+
+/**
+ * Keeps keys without {@code admin} from the messages of a webhook's group, which belong to its endpoint. It decides on the
+ * leader, because a follower may not know yet what a name stands for. Thread-safe.
+ */
+public final class WebhookGuard {
+
+    private final GroupService groups;
+
+    public WebhookGuard(GroupService groups) {
+        this.groups = groups;
+    }
+
+    /** Guards a handler of the messages or dead letters of the group that {@code {group}} in its path names. */
+    public RouteHandler around(RouteHandler handler) {
+        return exchange -> {
+            check(exchange.identity(), exchange.parameter("group"));
+            return handler.handle(exchange);
+        };
+    }
+
+    /** Throws {@link HttpFailure} (FORBIDDEN) if the group is a webhook's and the key lacks {@code admin}. */
+    public void check(Identity identity, String group) {
+        if (!identity.may(Scope.ADMIN) && GroupName.isValid(group) && groups.isWebhook(group)) {
+            throw forbidden(identity, group);
+        }
+    }
+
+    /**
+     * Checks the group that the messages came from, because the name may have passed to a webhook while the receive waited.
+     * The caller releases the messages if this throws.
+     */
+    void checkReceived(Identity identity, String group, ReceiveResult received) {
+        if (identity.may(Scope.ADMIN)) {
+            return;
+        }
+        boolean isWebhook = groups.isWebhook(
+                        received.deliveries().get(0).lease().groupId())
+                .orElseThrow(() -> new Refused(ErrorCode.UNKNOWN_GROUP, "group '" + group + "' was deleted meanwhile"));
+        if (isWebhook) {
+            throw forbidden(identity, group);
+        }
+    }
+
+    private static HttpFailure forbidden(Identity identity, String group) {
+        return new HttpFailure(
+                ErrorCode.FORBIDDEN,
+                "the key '" + identity.keyId() + "' lacks the scope admin, which is needed because group '" + group
+                        + "' delivers its messages to a webhook");
+    }
+}
