@@ -5,13 +5,13 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 
 /**
- * An administrative change, or a denied request.
+ * A change, a new token, or a denied request.
  *
  * @param reason of a denial, as in the metric; empty if the request was allowed, and the status has its result
  * @param key id of the key; empty if the request names none that exists or existed
  * @param operation the route, as in the metrics
  * @param object named by the request: text of the client
- * @param address of the client, or of the last proxy
+ * @param address of the client, or of the last proxy that is not trusted
  */
 public record AuditEntry(
         String reason, int status, String key, String operation, String object, String address, String requestId) {
@@ -26,7 +26,7 @@ public record AuditEntry(
     /**
      * One line of JSON in ASCII, whatever the client wrote.
      *
-     * @param leftOut denials before this one that have no line
+     * @param leftOut entries of its kind before this one that have no line
      */
     String line(Instant at, String node, long leftOut) {
         byte[] json = Json.bytes(out -> {

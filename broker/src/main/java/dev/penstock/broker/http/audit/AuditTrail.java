@@ -1,8 +1,10 @@
 package dev.penstock.broker.http.audit;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.LineLimit;
+import dev.penstock.broker.ports.ErrorCode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -12,19 +14,23 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The audit trail of one node. Each entry is a line of its own logger, and kept in files of bounded size. Denials have
- * files of their own and are limited, so that clients without a key cannot displace changes. Thread-safe, never blocks.
+ * The audit trail of one node. Each entry is a line of its own logger, and is kept in the files of its {@link AuditKind}, which
+ * have a bounded size. Thread-safe, never blocks.
  */
 public final class AuditTrail implements AutoCloseable {
 
@@ -33,44 +39,75 @@ public final class AuditTrail implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(AuditTrail.class);
 
-    /** Some 4,000 entries; twice that is kept of changes, and twice of denials. */
+    /** About 4,000 entries. Each kind has two such files. */
     private static final long FILE_BYTES = 1 << 20;
 
-    private static final int MAX_WAITING = 1_000;
+    /** Of the entries of each kind that wait for the disk: as many as its files hold. */
+    private static final int MAX_WAITING_ENTRIES = 8_000;
+
+    private static final int MAX_WAITING_READS = 1_000;
+
+    private record Part(AuditFile file, Semaphore room) {}
 
     private final String node;
     private final Clock clock;
-    private final AuditFile changes;
-    private final AuditFile denials;
-    private final LineLimit limit = new LineLimit(System::nanoTime);
+    private final Map<AuditKind, Part> parts = new EnumMap<>(AuditKind.class);
+    private final Semaphore reads = new Semaphore(MAX_WAITING_READS);
+    private final LineLimit denials = new LineLimit(System::nanoTime);
+    private final LineLimit tokens = new LineLimit(System::nanoTime);
     private final LineLimit faults = new LineLimit(System::nanoTime);
-    private final ThreadPoolExecutor thread =
-            new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new ArrayBlockingQueue<>(MAX_WAITING), task -> {
-                Thread writer = new Thread(task, "penstock-audit");
-                writer.setDaemon(true);
-                return writer;
-            });
+
+    /** The semaphores bound its queue. */
+    private final ExecutorService thread = Executors.newSingleThreadExecutor(task -> {
+        Thread writer = new Thread(task, "penstock-audit");
+        writer.setDaemon(true);
+        return writer;
+    });
 
     /** @param directory made with the first entry */
     public AuditTrail(String node, Path directory, Clock clock) {
         this.node = node;
         this.clock = clock;
-        this.changes = new AuditFile(directory.resolve("changes.jsonl"), FILE_BYTES);
-        this.denials = new AuditFile(directory.resolve("denials.jsonl"), FILE_BYTES);
+        for (AuditKind kind : AuditKind.values()) {
+            AuditFile file = new AuditFile(directory.resolve(kind.file()), FILE_BYTES);
+            parts.put(kind, new Part(file, new Semaphore(MAX_WAITING_ENTRIES)));
+        }
     }
 
+    /** Adds a denial, or a change that is not administrative. */
     public void add(AuditEntry entry) {
-        OptionalLong leftOut =
-                entry.isDenied() ? limit.next(entry.reason() + " " + entry.address()) : OptionalLong.of(0);
-        if (leftOut.isEmpty()) {
+        add(entry, entry.isDenied() ? AuditKind.DENIAL : AuditKind.CLIENT);
+    }
+
+    /** Frequent denials and tokens are only counted, so that they do not hide other entries in a list. The log has every token. */
+    public void add(AuditEntry entry, AuditKind kind) {
+        OptionalLong leftOut = switch (kind) {
+            case DENIAL -> denials.next(entry.reason() + " " + entry.address());
+            case TOKEN -> tokens.next(entry.key());
+            case ADMINISTRATIVE, CLIENT -> OptionalLong.of(0);
+        };
+        if (leftOut.isEmpty() && kind == AuditKind.DENIAL) {
             return;
         }
-        String line = entry.line(clock.instant().truncatedTo(ChronoUnit.MICROS), node, leftOut.getAsLong());
+        String line = entry.line(clock.instant().truncatedTo(ChronoUnit.MICROS), node, leftOut.orElse(0));
         AUDIT.info("{}", line);
+        if (leftOut.isPresent()) {
+            keep(Objects.requireNonNull(parts.get(kind)), line);
+        }
+    }
+
+    private void keep(Part part, String line) {
+        if (!part.room().tryAcquire()) {
+            warn("too many entries wait for the disk");
+            return;
+        }
         try {
-            thread.execute(() -> write(entry.isDenied() ? denials : changes, line));
-        } catch (RejectedExecutionException full) {
-            // The log has it.
+            thread.execute(() -> {
+                part.room().release();
+                write(part.file(), line);
+            });
+        } catch (RejectedExecutionException closed) {
+            warn("the node is stopping");
         }
     }
 
@@ -78,25 +115,38 @@ public final class AuditTrail implements AutoCloseable {
         try {
             file.append(line);
         } catch (IOException | RuntimeException e) {
-            if (faults.next("").isPresent()) {
-                LOG.warn("An entry of the audit trail could not be kept; it is in the log only: {}", e.toString());
-            }
+            warn(e.toString());
+        }
+    }
+
+    private void warn(String cause) {
+        if (faults.next("").isPresent()) {
+            LOG.warn("An entry of the audit trail could not be kept; it is in the log only: {}", cause);
         }
     }
 
     /** Entries of this node, newest first. Fails if too many requests read them. */
     public CompletableFuture<List<ObjectNode>> newest(AuditQuery query) {
+        if (!reads.tryAcquire()) {
+            return CompletableFuture.failedFuture(
+                    new HttpFailure(ErrorCode.OVERLOADED, "too many requests are reading the audit trail; come again"));
+        }
         try {
             return CompletableFuture.supplyAsync(() -> read(query), thread);
-        } catch (RejectedExecutionException full) {
-            return CompletableFuture.failedFuture(full);
+        } catch (RejectedExecutionException closed) {
+            return CompletableFuture.failedFuture(closed);
         }
     }
 
     private List<ObjectNode> read(AuditQuery query) {
+        reads.release();
         try {
-            List<ObjectNode> found = new ArrayList<>(matching(changes.newestFirst(), query));
-            found.addAll(matching(denials.newestFirst(), query));
+            List<ObjectNode> found = new ArrayList<>();
+            for (Map.Entry<AuditKind, Part> part : parts.entrySet()) {
+                if (query.wants(part.getKey())) {
+                    found.addAll(matching(part.getValue().file().newestFirst(), query));
+                }
+            }
             return merged(found, query);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -117,9 +117,13 @@ public record Route(
         return named != Wait.NOT_NAMED;
     }
 
+    boolean makesTokens() {
+        return path.endsWith("/tokens");
+    }
+
     /** Whether it is a change that only administrators may make, or gives access to others. */
     boolean isAdministrative() {
-        return path.endsWith("/tokens")
+        return makesTokens()
                 || (access.equals(Access.admin())
                         && method.filter("GET"::equals).isEmpty()
                         && !path.startsWith("AmazonSQS.List"));

@@ -6,8 +6,10 @@ import dev.penstock.broker.http.HttpCounters;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.audit.AuditEntry;
+import dev.penstock.broker.http.audit.AuditKind;
 import dev.penstock.broker.http.audit.AuditTrail;
 import dev.penstock.broker.http.auth.Authenticator;
+import dev.penstock.broker.http.auth.Scope;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -58,14 +60,23 @@ final class RouteAudit {
                 .first("Location")
                 .map(location -> location.substring(location.lastIndexOf('/') + 1))
                 .orElseGet(() -> object(exchange, route));
-        trail.add(new AuditEntry(
-                "",
-                response.status(),
-                exchange.identity().keyId(),
-                route.name(),
-                object,
-                address(exchange),
-                exchange.requestId()));
+        trail.add(
+                new AuditEntry(
+                        "",
+                        response.status(),
+                        exchange.identity().keyId(),
+                        route.name(),
+                        object,
+                        address(exchange),
+                        exchange.requestId()),
+                kind(exchange, route));
+    }
+
+    private static AuditKind kind(Exchange exchange, Route route) {
+        if (route.makesTokens()) {
+            return AuditKind.TOKEN;
+        }
+        return exchange.identity().may(Scope.ADMIN) ? AuditKind.ADMINISTRATIVE : AuditKind.CLIENT;
     }
 
     private static String address(Exchange exchange) {

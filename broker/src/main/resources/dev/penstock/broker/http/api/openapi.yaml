@@ -1796,6 +1796,10 @@ paths:
         - name: outcome
           in: query
           schema: { enum: [allowed, denied] }
+        - name: administrative
+          in: query
+          description: Return only changes by keys with the scope `admin`, without new tokens. Nodes before version 0.2.0 do not answer this.
+          schema: { type: boolean, default: false }
       responses:
         '200':
           description: The entries, and the nodes that did not respond.
@@ -3457,7 +3461,7 @@ components:
         object: { type: string, description: 'Object of the request, as the client wrote it.' }
         address: { type: string, description: 'Address of the client, or of the proxy that forwarded the request.' }
         request_id: { type: string }
-        left_out: { type: integer, minimum: 1, description: Number of earlier denials without an entry of their own. }
+        left_out: { type: integer, minimum: 1, description: 'Number of earlier denials, or tokens, without an entry of their own.' }
     IssuedKey:
       type: object
       required: [id, secret, token, scopes]

@@ -134,4 +134,18 @@ class AuditApiTest extends OnTestNode {
                     .isEqualTo(400);
         }
     }
+
+    @Test
+    void shouldNotLetTokensHideAdministrativeChanges() throws IOException {
+        client.call("POST", "/v1/groups", TestNode.ADMIN, "{\"name\":\"orders\"}");
+        for (int i = 0; i < 60; i++) {
+            client.call("POST", "/v1/streams/main/tokens", TestNode.READER, "{}");
+            client.call("POST", "/v1/streams/main/tokens", TestNode.ADMIN, "{}");
+        }
+
+        assertThat(entries(""))
+                .endsWith("- 201 ADMIN POST /v1/groups orders")
+                .contains("- 201 READER POST /v1/streams/{stream}/tokens main");
+        assertThat(entries("?administrative=true")).containsExactly("- 201 ADMIN POST /v1/groups orders");
+    }
 }

@@ -16,10 +16,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class AuditTrailTest {
 
-    private static final AuditQuery ALL = new AuditQuery(10, Optional.empty(), Optional.empty());
+    private static final AuditQuery ALL = new AuditQuery(10, Optional.empty(), Optional.empty(), false);
 
     @TempDir
     private Path directory;
@@ -43,12 +45,12 @@ class AuditTrailTest {
     @Test
     void shouldHaveItsEntriesAfterARestartAlsoOneThatCameInTheMiddle() throws IOException {
         try (AuditTrail before = new AuditTrail("n1", directory, Clock.systemUTC())) {
-            before.add(entry("first"));
+            before.add(entry("first"), AuditKind.ADMINISTRATIVE);
         }
         Files.writeString(directory.resolve("changes.jsonl"), "{\"at\":\"20", StandardOpenOption.APPEND);
 
         try (AuditTrail after = new AuditTrail("n1", directory, Clock.systemUTC())) {
-            after.add(entry("second"));
+            after.add(entry("second"), AuditKind.ADMINISTRATIVE);
 
             assertThat(after.newest(ALL).join())
                     .extracting(found -> found.get("object").asText())
@@ -74,5 +76,24 @@ class AuditTrailTest {
         }
 
         assertThat(file.newestFirst()).startsWith("line 999", "line 998").hasSizeBetween(10, 25);
+    }
+
+    /** The entries are long, so that few of them fill both files of their kind. */
+    @ParameterizedTest
+    @EnumSource(names = {"CLIENT", "TOKEN", "DENIAL"})
+    void shouldKeepAdministrativeEntriesAmongManyOthers(AuditKind kind) {
+        try (AuditTrail trail = new AuditTrail("n1", directory, Clock.systemUTC())) {
+            trail.add(entry("before"), AuditKind.ADMINISTRATIVE);
+            for (int i = 0; i < 40; i++) {
+                trail.add(
+                        new AuditEntry("", 201, "app" + i, "POST /", "x".repeat(60_000), "10.0.0." + i, "9f0c"), kind);
+            }
+            trail.add(entry("after"), AuditKind.ADMINISTRATIVE);
+
+            assertThat(trail.newest(new AuditQuery(10, Optional.empty(), Optional.empty(), true))
+                            .join())
+                    .extracting(found -> found.get("object").asText())
+                    .containsExactly("after", "before");
+        }
     }
 }
