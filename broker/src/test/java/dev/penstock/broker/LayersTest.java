@@ -123,6 +123,7 @@ class LayersTest {
         confine(
                 "com.fasterxml.jackson..",
                 "dev.penstock.broker.plan.filter..",
+                "dev.penstock.broker.webhooks..",
                 "dev.penstock.broker.http..",
                 "dev.penstock.broker.config..",
                 "dev.penstock.broker.cli..",

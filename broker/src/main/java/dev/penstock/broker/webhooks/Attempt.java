@@ -1,6 +1,8 @@
 package dev.penstock.broker.webhooks;
 
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 
 /**
  * A request to an endpoint, and what came of it.
@@ -9,6 +11,8 @@ import java.util.List;
  * @param events ids of its events
  * @param deliveries of the first event, this one included
  * @param failed number of events that will be sent again
+ * @param failure why there was no response, or why its body could not be read; or empty
+ * @param headers the header fields that explain the response
  * @param body first bytes of the response's body
  */
 public record Attempt(
@@ -19,8 +23,32 @@ public record Attempt(
         int status,
         String failure,
         long millis,
+        Map<String, String> headers,
         byte[] body) {
+
+    static final int MAX_BODY_BYTES = 1_024;
+
     public Attempt {
         events = List.copyOf(events);
+    }
+
+    static Attempt of(
+            long wallMillis,
+            List<String> events,
+            int deliveries,
+            int failed,
+            EndpointResponse response,
+            ResponseEffect effect) {
+        byte[] body = response.body();
+        return new Attempt(
+                wallMillis,
+                events,
+                deliveries,
+                failed,
+                response.status(),
+                effect.doubt().isEmpty() ? response.failure() : effect.doubt(),
+                response.millis(),
+                response.headers(),
+                body.length <= MAX_BODY_BYTES ? body : Arrays.copyOf(body, MAX_BODY_BYTES));
     }
 }

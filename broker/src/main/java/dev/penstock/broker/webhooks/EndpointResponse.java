@@ -1,17 +1,36 @@
 package dev.penstock.broker.webhooks;
 
+import java.util.Collections;
+import java.util.Map;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 
 /**
  * What came of a request to an endpoint.
  *
- * @param status the status code of HTTP, or 0 without a response
+ * @param status the status code of HTTP, or 0 if the head of a response did not arrive
  * @param failure why there is no response, or not all of its body, as a sentence; or empty
  * @param retryAfterMillis how long the endpoint wants to be left alone, from now on
+ * @param headers the header fields that explain the response, by name in lower case
  * @param body the first bytes of the response's body, at most 64 KiB
  * @param millis how long it took
  */
-public record EndpointResponse(int status, String failure, OptionalLong retryAfterMillis, byte[] body, long millis) {
+public record EndpointResponse(
+        int status,
+        String failure,
+        OptionalLong retryAfterMillis,
+        Map<String, String> headers,
+        byte[] body,
+        long millis) {
+
+    public EndpointResponse {
+        headers = headers.isEmpty() ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(headers));
+    }
+
+    /** A response without header fields. */
+    public EndpointResponse(int status, String failure, OptionalLong retryAfterMillis, byte[] body, long millis) {
+        this(status, failure, retryAfterMillis, Map.of(), body, millis);
+    }
 
     /** A request that got no response. */
     public static EndpointResponse failed(String failure, long millis) {

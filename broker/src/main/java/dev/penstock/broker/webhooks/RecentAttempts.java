@@ -2,7 +2,6 @@ package dev.penstock.broker.webhooks;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /** The last requests to one endpoint, in memory. Thread-safe. */
@@ -11,8 +10,6 @@ final class RecentAttempts {
     static final int MAX_ATTEMPTS = 200;
     /** Ids of events, in all attempts together. */
     static final int MAX_EVENTS = 2_000;
-
-    static final int MAX_BODY_BYTES = 1_024;
 
     private final ArrayDeque<Attempt> attempts = new ArrayDeque<>();
     private int events;
@@ -28,9 +25,5 @@ final class RecentAttempts {
     /** Newest first. */
     synchronized List<Attempt> all() {
         return new ArrayList<>(attempts);
-    }
-
-    static byte[] kept(byte[] body) {
-        return body.length <= MAX_BODY_BYTES ? body : Arrays.copyOf(body, MAX_BODY_BYTES);
     }
 }

@@ -1,23 +1,16 @@
 package dev.penstock.broker.webhooks;
 
-import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * What a response means for the events of its request, and for the endpoint.
  *
  * @param failed ids of the events to send again; all others are acknowledged
+ * @param doubt why a 2xx response to a batch acknowledges none of its events; else empty
  */
-public record ResponseEffect(Set<String> failed, Pace pace) {
-
-    /** A member {@code failed} with an array. Within a string the quotes would be escaped. */
-    private static final Pattern FAILED = Pattern.compile("\"failed\"\\s*+:\\s*+\\[([^\\]]*+)(\\]?)");
-
-    private static final Pattern ITEM = Pattern.compile("[^\\s,]++");
+public record ResponseEffect(Set<String> failed, Pace pace, String doubt) {
 
     /** What the endpoint asks of its requests from now on. */
     public enum Pace {
@@ -33,39 +26,17 @@ public record ResponseEffect(Set<String> failed, Pace pace) {
      */
     public static ResponseEffect of(EndpointResponse response, Collection<String> sent, boolean batch) {
         int status = response.status();
-        if (status >= 200 && status < 300) {
-            return new ResponseEffect(batch ? failedOf(response, sent) : Set.of(), Pace.UNCHANGED);
+        if (status / 100 == 2) {
+            FailedEvents failed = batch ? FailedEvents.of(response, sent) : new FailedEvents(Set.of(), "");
+            return new ResponseEffect(failed.ids(), Pace.UNCHANGED, failed.doubt());
         }
         Pace pace = switch (status) {
             case 410 -> Pace.STOP;
             case 429, 502, 504 -> Pace.SLOWER;
+            // RFC 9110, 10.2.3: with Retry-After it says how long the whole service is unavailable.
+            case 503 -> response.retryAfterMillis().isPresent() ? Pace.SLOWER : Pace.UNCHANGED;
             default -> Pace.UNCHANGED;
         };
-        return new ResponseEffect(new LinkedHashSet<>(sent), pace);
-    }
-
-    /** A failure that no event of the request can be found for is taken as one of all. */
-    private static Set<String> failedOf(EndpointResponse response, Collection<String> sent) {
-        if (!response.failure().isEmpty()) {
-            // The list may be in the rest of the body.
-            return new LinkedHashSet<>(sent);
-        }
-        Set<String> failed = new LinkedHashSet<>();
-        Matcher lists = FAILED.matcher(new String(response.body(), StandardCharsets.ISO_8859_1));
-        while (lists.find()) {
-            if (lists.group(2).isEmpty()) {
-                // The rest of the list was cut off.
-                return new LinkedHashSet<>(sent);
-            }
-            Matcher items = ITEM.matcher(lists.group(1));
-            while (items.find()) {
-                String id = items.group().replace("\"", "");
-                if (!sent.contains(id)) {
-                    return new LinkedHashSet<>(sent);
-                }
-                failed.add(id);
-            }
-        }
-        return failed;
+        return new ResponseEffect(new LinkedHashSet<>(sent), pace, "");
     }
 }

@@ -352,15 +352,8 @@ final class WebhookDelivery {
         int again = failed.size() + behind.size();
         attempts.accept(
                 endpoint.group(),
-                new Attempt(
-                        request.wallMillis(),
-                        ids,
-                        batch.deliveries().get(0).deliveryCount(),
-                        again,
-                        response.status(),
-                        response.failure(),
-                        response.millis(),
-                        RecentAttempts.kept(response.body())));
+                Attempt.of(
+                        request.wallMillis(), ids, batch.deliveries().get(0).deliveryCount(), again, response, effect));
         parts.observer().answered(endpoint.group(), response.status(), again, response.millis());
         acknowledger.ack(accepted);
         if (!failed.isEmpty()) {

@@ -28,7 +28,7 @@ class RecentAttemptsTest {
     }
 
     private static Attempt attempt(long wallMillis, int events) {
-        return new Attempt(wallMillis, Collections.nCopies(events, "01H"), 1, 0, 200, "", 3, new byte[0]);
+        return new Attempt(wallMillis, Collections.nCopies(events, "01H"), 1, 0, 200, "", 3, Map.of(), new byte[0]);
     }
 
     @Test

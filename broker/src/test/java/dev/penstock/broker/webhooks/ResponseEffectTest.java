@@ -3,10 +3,15 @@ package dev.penstock.broker.webhooks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.broker.webhooks.ResponseEffect.Pace;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,16 +32,35 @@ class ResponseEffectTest {
                 "{\"failed\" : [ \n ]}",
                 "{\"failed\":0}",
                 "{\"note\":\"\\\"failed\\\":[1]\"}",
-                "[{\"failed\":false}"
+                "[{\"failed\":false}]",
+                "{\"failed\":null}",
+                "{\"stats\":{\"ok\":2,\"failed\":0}}",
+                "{\"received\":[\"" + ONE + "\"],\"failed\":[]}",
+                "\"OK\"",
+                "[accepted]",
+                " \r\n",
+                "processed 2, failed 0",
+                "<html><body>Gr\u00fc\u00dfe</body></html>"
             })
     void shouldAcknowledgeOnSuccess(String body) {
-        assertThat(effect(204, body)).isEqualTo(new ResponseEffect(Set.of(), Pace.UNCHANGED));
+        assertThat(effect(204, body)).isEqualTo(new ResponseEffect(Set.of(), Pace.UNCHANGED, ""));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"{\"failed\":[\"" + TWO + "\"]}", "{\"ok\":1, \"failed\" :\n[ \"" + TWO + "\" ] }"})
+    @ValueSource(
+            strings = {
+                "{\"failed\":[\"" + TWO + "\"]}",
+                "{\"ok\":1, \"failed\" :\n[ \"" + TWO + "\" ] }",
+                "{\"f\\u0061iled\":[\"" + TWO + "\"]}",
+                "{\"failed\":[\"\\u00301M7YRRTBV000G0000000004K8\"]}",
+                "\uFEFF{\"failed\":[\"" + TWO + "\"]}",
+                "{\"Failed\":[\"" + TWO + "\"]}",
+                "{\"data\":{\"failed\":[\"" + TWO + "\"]},\"failed\":[]}",
+                "{\"failed\":[\"" + TWO + "\"],\"failed\":[]}",
+                "{\"ok\":true}\n{\"failed\":[\"" + TWO + "\"]}\n"
+            })
     void shouldSendAgainWhatFailedOfABatch(String body) {
-        assertThat(effect(200, body)).isEqualTo(new ResponseEffect(Set.of(TWO), Pace.UNCHANGED));
+        assertThat(effect(200, body)).isEqualTo(new ResponseEffect(Set.of(TWO), Pace.UNCHANGED, ""));
     }
 
     /** Acknowledging them could lose one. */
@@ -46,10 +70,65 @@ class ResponseEffectTest {
                 "{\"failed\":[42]}",
                 "{\"failed\":[\"" + ONE + "\",\"another\"]}",
                 "{\"failed\":[{\"id\":\"" + ONE + "\"}]}",
-                "{\"failed\":[\"" + ONE + "\","
+                "{\"failed\":[\"" + ONE + "\",",
+                "{\"failed\":[\"" + ONE + "\"]",
+                "{\"fai",
+                "[{\"failed\":false}",
+                "{'failed':['" + ONE + "']}",
+                "{\"failed\":\"" + ONE + "\"}",
+                "{\"failed\":{\"" + ONE + "\":\"busy\"}}",
+                "{\"failed\":1}",
+                "{\"results\":[{\"failed\":false},{\"failed\":true}]}",
+                "{\"data\":{\"failed\":[\"another\"]}}",
+                "{\"body\":\"{\\\"failed\\\":[\\\"" + ONE + "\\\"]}\"}",
+                "\"{\\\"failed\\\":[\\\"" + ONE + "\\\"]}\"",
+                "Warning: undefined index\n{\"failed\":[7]}",
+                "failed=" + ONE
             })
     void shouldSendAllAgainIfItIsUnclearWhatFailed(String body) {
         assertThat(effect(200, body).failed()).containsExactlyInAnyOrder(ONE, TWO);
+        assertThat(effect(200, body).doubt()).isNotEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"UTF-16, 1", "x-UTF-16LE-BOM, 1", "ISO-8859-1, 1", "UTF-16LE, 2", "X-UTF-32LE-BOM, 2", "IBM037, 2"})
+    void shouldNeverAcknowledgeAFailedEventInAnotherCharacterSet(String charset, int failed) {
+        byte[] body = ("{\"why\":\"\u00e4\",\"failed\":[\"" + TWO + "\"]}").getBytes(Charset.forName(charset));
+
+        assertThat(effect(Map.of(), body).failed()).contains(TWO).hasSize(failed);
+    }
+
+    @Test
+    void shouldSendAllAgainIfTheBodyIsCompressed() throws IOException {
+        ByteArrayOutputStream body = new ByteArrayOutputStream();
+        try (GZIPOutputStream gzip = new GZIPOutputStream(body)) {
+            gzip.write(("{\"failed\":[\"" + TWO + "\"]}").getBytes(StandardCharsets.UTF_8));
+        }
+
+        for (String field : List.of("content-encoding", "transfer-encoding", "content-type")) {
+            assertThat(effect(Map.of(field, "gzip"), body.toByteArray()).failed())
+                    .hasSize(2);
+        }
+        assertThat(effect(Map.of("content-encoding", "br"), new byte[] {'o', 'k'})
+                        .doubt())
+                .isEqualTo("the body has the content-encoding br, although the request asked for identity");
+        assertThat(effect(Map.of("content-encoding", "gzip"), new byte[0]).failed())
+                .isEmpty();
+        assertThat(effect(Map.of("content-encoding", "UTF-8"), new byte[] {'o', 'k'})
+                        .failed())
+                .isEmpty();
+    }
+
+    @Test
+    void shouldSlowDownForAnEndpointThatSaysHowLongItIsUnavailable() {
+        EndpointResponse unavailable = new EndpointResponse(503, "", OptionalLong.of(9_000), new byte[0], 1);
+
+        assertThat(ResponseEffect.of(unavailable, SENT, true).pace()).isEqualTo(Pace.SLOWER);
+        assertThat(effect(503, "").pace()).isEqualTo(Pace.UNCHANGED);
+    }
+
+    private static ResponseEffect effect(Map<String, String> headers, byte[] body) {
+        return ResponseEffect.of(new EndpointResponse(200, "", OptionalLong.empty(), headers, body, 1), SENT, true);
     }
 
     /** The list of failed events may be in what was not read. */
@@ -74,7 +153,7 @@ class ResponseEffectTest {
         "504, SLOWER"
     })
     void shouldAcknowledgeNothingWithoutSuccess(int status, Pace pace) {
-        assertThat(effect(status, "{\"failed\":[]}")).isEqualTo(new ResponseEffect(Set.of(ONE, TWO), pace));
+        assertThat(effect(status, "{\"failed\":[]}")).isEqualTo(new ResponseEffect(Set.of(ONE, TWO), pace, ""));
     }
 
     /** Some endpoints return what another service told them. */

@@ -11,6 +11,7 @@ import dev.penstock.storage.machine.Machine;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Queue;
@@ -27,6 +28,9 @@ public final class ServedWebhooks implements AutoCloseable, EndpointClient, Webh
 
     /** Status of the responses. */
     public volatile int status = 200;
+
+    /** Header fields of the responses. */
+    public volatile Map<String, String> headers = Map.of();
 
     public volatile List<String> disabled = List.of();
 
@@ -64,8 +68,8 @@ public final class ServedWebhooks implements AutoCloseable, EndpointClient, Webh
     @Override
     public CompletableFuture<EndpointResponse> send(EndpointRequest request) {
         requests.add(request);
-        return CompletableFuture.completedFuture(
-                new EndpointResponse(status, "", OptionalLong.empty(), "answer".getBytes(StandardCharsets.UTF_8), 3));
+        return CompletableFuture.completedFuture(new EndpointResponse(
+                status, "", OptionalLong.empty(), headers, "answer".getBytes(StandardCharsets.UTF_8), 3));
     }
 
     @Override
