@@ -10,6 +10,7 @@ import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.SourceSetup;
 import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.Webhook;
+import dev.penstock.storage.model.WebhookTransport;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -268,6 +269,14 @@ public final class ModelCodec {
                 .zigzag(webhook.previousUntilWallMillis())
                 .zigzag(webhook.failingSinceWallMillis())
                 .text(webhook.disabled());
+    }
+
+    public static void writeTransport(ByteWriter out, WebhookTransport transport) {
+        out.zigzag(transport.longTimeoutMillis()).sized(transport.proxy()).sized(transport.clientCertificate());
+    }
+
+    public static WebhookTransport readTransport(ByteReader in) {
+        return new WebhookTransport(in.zigzag(), in.sized(), in.sized());
     }
 
     public static Webhook readWebhook(ByteReader in) {

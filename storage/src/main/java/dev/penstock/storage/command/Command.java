@@ -13,6 +13,7 @@ import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.SourceSetup;
 import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.Webhook;
+import dev.penstock.storage.model.WebhookTransport;
 import java.util.List;
 import java.util.SortedMap;
 
@@ -227,6 +228,12 @@ public sealed interface Command {
      * Repeated: refused, because the revision has changed.
      */
     record UpdateWebhook(UpdateGroup update, long revision, Webhook webhook) implements Command {}
+
+    /** Creates a webhook with its transport. Repeated: returns the existing group. */
+    record CreateWebhookWithTransport(CreateWebhook create, WebhookTransport transport) implements Command {}
+
+    /** Updates a webhook and replaces its transport. Repeated: refused, because the revision has changed. */
+    record UpdateWebhookWithTransport(UpdateWebhook update, WebhookTransport transport) implements Command {}
 
     /**
      * Leases messages, as the leader planned. Refused as a whole for another generation, plan version, planning term or

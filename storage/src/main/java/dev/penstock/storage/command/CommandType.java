@@ -321,7 +321,27 @@ public enum CommandType {
                             c.release().generation(),
                             c.release().leases())
                     .zigzag(c.deadlineMillis()),
-            in -> new Command.ReleaseGrant(LeaseCodec.read(in, Command.Release::new), in.zigzag()));
+            in -> new Command.ReleaseGrant(LeaseCodec.read(in, Command.Release::new), in.zigzag())),
+    CREATE_WEBHOOK_WITH_TRANSPORT(
+            57,
+            5,
+            Command.CreateWebhookWithTransport.class,
+            (out, c) -> {
+                CREATE_WEBHOOK.write(out, c.create());
+                ModelCodec.writeTransport(out, c.transport());
+            },
+            in -> new Command.CreateWebhookWithTransport(
+                    (Command.CreateWebhook) CREATE_WEBHOOK.read(in), ModelCodec.readTransport(in))),
+    UPDATE_WEBHOOK_WITH_TRANSPORT(
+            58,
+            5,
+            Command.UpdateWebhookWithTransport.class,
+            (out, c) -> {
+                UPDATE_WEBHOOK.write(out, c.update());
+                ModelCodec.writeTransport(out, c.transport());
+            },
+            in -> new Command.UpdateWebhookWithTransport(
+                    (Command.UpdateWebhook) UPDATE_WEBHOOK.read(in), ModelCodec.readTransport(in)));
 
     private static final int LARGEST = 64;
     private static final @Nullable CommandType[] BY_TAG = new CommandType[LARGEST];
@@ -384,7 +404,7 @@ public enum CommandType {
     static CommandType ofTag(int tag) {
         CommandType type = tag < LARGEST ? BY_TAG[tag] : null;
         if (type == null) {
-            throw new UnknownFormatException("command tag", tag, "1 to 56");
+            throw new UnknownFormatException("command tag", tag, "1 to 58");
         }
         return type;
     }

@@ -237,6 +237,8 @@ public final class Machine {
             }
             case CREATE_WEBHOOK -> webhooks.create(entry, (Command.CreateWebhook) command);
             case UPDATE_WEBHOOK -> webhooks.update(entry, (Command.UpdateWebhook) command);
+            case CREATE_WEBHOOK_WITH_TRANSPORT -> webhooks.create(entry, (Command.CreateWebhookWithTransport) command);
+            case UPDATE_WEBHOOK_WITH_TRANSPORT -> webhooks.update(entry, (Command.UpdateWebhookWithTransport) command);
             case PUT_KEY -> keys.put(entry, (Command.PutKey) command);
             case REVOKE_KEY -> keys.revoke(entry, (Command.RevokeKey) command);
             case GRANT -> grants.grant(entry, (Command.Grant) command);

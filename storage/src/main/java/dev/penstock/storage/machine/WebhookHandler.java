@@ -6,11 +6,12 @@ import dev.penstock.storage.command.Reply.Rejected;
 import dev.penstock.storage.command.Reply.Rejection;
 import dev.penstock.storage.model.Webhook;
 import dev.penstock.storage.model.WebhookState;
+import dev.penstock.storage.model.WebhookTransport;
 import dev.penstock.storage.table.WebhookTable;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Creates and changes groups with their endpoints. Touches one row more than the group's handlers. */
+/** Creates and changes groups with their endpoints. Touches up to two rows more than the group's handlers. */
 final class WebhookHandler {
 
     private final GroupHandler groups;
@@ -21,20 +22,39 @@ final class WebhookHandler {
         this.updates = updates;
     }
 
-    /** Leaves an existing group as it is, with or without an endpoint. */
     Reply create(ApplyContext entry, Command.CreateWebhook c) {
+        return create(entry, c, WebhookTransport.NONE);
+    }
+
+    Reply create(ApplyContext entry, Command.CreateWebhookWithTransport c) {
+        String fault = faultOf(c.transport());
+        return fault != null ? Refusal.malformed(fault) : create(entry, c.create(), c.transport());
+    }
+
+    /** Leaves an existing group as it is, with or without an endpoint. */
+    private Reply create(ApplyContext entry, Command.CreateWebhook c, WebhookTransport transport) {
         String fault = faultOf(c.webhook());
         if (fault != null) {
             return Refusal.malformed(fault);
         }
         Reply reply = groups.create(entry, c.create());
         if (reply instanceof Reply.GroupCreated created && !created.existed()) {
-            WebhookTable.insert(entry.tx, new WebhookState(created.groupId(), entry.index, c.webhook()));
+            WebhookTable.insert(entry.tx, new WebhookState(created.groupId(), entry.index, c.webhook(), transport));
         }
         return reply;
     }
 
     Reply update(ApplyContext entry, Command.UpdateWebhook c) {
+        return update(entry, c, Optional.empty());
+    }
+
+    Reply update(ApplyContext entry, Command.UpdateWebhookWithTransport c) {
+        String fault = faultOf(c.transport());
+        return fault != null ? Refusal.malformed(fault) : update(entry, c.update(), Optional.of(c.transport()));
+    }
+
+    /** @param transport empty = it stays as it is */
+    private Reply update(ApplyContext entry, Command.UpdateWebhook c, Optional<WebhookTransport> transport) {
         String fault = faultOf(c.webhook());
         if (fault != null) {
             return Refusal.malformed(fault);
@@ -54,9 +74,24 @@ final class WebhookHandler {
         }
         Reply reply = updates.update(entry, c.update());
         if (reply instanceof Reply.Done) {
-            WebhookTable.update(entry.tx, new WebhookState(groupId, entry.index, c.webhook()));
+            WebhookTransport after = transport.orElse(known.get().transport());
+            WebhookTable.update(entry.tx, new WebhookState(groupId, entry.index, c.webhook(), after));
         }
         return reply;
+    }
+
+    private static @Nullable String faultOf(WebhookTransport transport) {
+        if (transport.longTimeoutMillis() < 0 || transport.longTimeoutMillis() > WebhookTransport.MAX_TIMEOUT_MILLIS) {
+            return "expected a timeout of at most " + WebhookTransport.MAX_TIMEOUT_MILLIS + " ms";
+        }
+        if (transport.proxy().length > WebhookTransport.MAX_PROXY_BYTES) {
+            return "expected a sealed proxy of at most " + WebhookTransport.MAX_PROXY_BYTES + " bytes";
+        }
+        if (transport.clientCertificate().length > WebhookTransport.MAX_CERTIFICATE_BYTES) {
+            return "expected a sealed client certificate of at most " + WebhookTransport.MAX_CERTIFICATE_BYTES
+                    + " bytes";
+        }
+        return null;
     }
 
     private static @Nullable String faultOf(Webhook webhook) {

@@ -25,7 +25,10 @@ public record Webhook(
         String disabled) {
 
     public static final int MAX_URL_CHARACTERS = 2_048;
+
+    /** A longer timeout is stored in {@link WebhookTransport}. */
     public static final long MAX_TIMEOUT_MILLIS = 60_000;
+
     public static final int MAX_BATCH_SIZE = 100;
     public static final int MAX_CONCURRENCY = 256;
 

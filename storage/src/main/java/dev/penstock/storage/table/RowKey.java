@@ -36,6 +36,7 @@ final class RowKey {
     static final int SKIPPED_ENTRY = 0x1a;
     static final int ATTRIBUTES = 0x1b;
     static final int WEBHOOK = 0x1c;
+    static final int WEBHOOK_TRANSPORT = 0x1d;
 
     /** Value of a row whose key says everything. */
     static final byte[] NOTHING = new byte[0];

@@ -24,6 +24,7 @@ class CommandCodecTest {
                     GoldenCommands.all(),
                     GoldenCommands.added(),
                     GoldenCommands.ofQueues(),
+                    GoldenCommands.ofWebhookTransports(),
                     GoldenCommands.ofWebhooks())
             .flatMap(List::stream)
             .toList();

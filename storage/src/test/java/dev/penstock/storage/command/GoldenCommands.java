@@ -17,6 +17,7 @@ import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.SourceSetup;
 import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.Webhook;
+import dev.penstock.storage.model.WebhookTransport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -320,6 +321,18 @@ public final class GoldenCommands {
                                 -1,
                                 Long.MAX_VALUE,
                                 "")));
+    }
+
+    /** Commands of feature level 5 for webhooks. */
+    public static List<Command> ofWebhookTransports() {
+        List<Command> plain = ofWebhooks();
+        return List.of(
+                new Command.CreateWebhookWithTransport(
+                        (Command.CreateWebhook) plain.get(0),
+                        new WebhookTransport(600_000, new byte[] {5, 6}, new byte[] {7, (byte) 0xff})),
+                new Command.UpdateWebhookWithTransport((Command.UpdateWebhook) plain.get(1), WebhookTransport.NONE),
+                new Command.UpdateWebhookWithTransport(
+                        (Command.UpdateWebhook) plain.get(1), new WebhookTransport(-1, new byte[0], new byte[0])));
     }
 
     public static Webhook webhook(String disabled) {

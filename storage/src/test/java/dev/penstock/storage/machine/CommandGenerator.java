@@ -17,6 +17,7 @@ import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.UnsettledMessage.State;
 import dev.penstock.storage.model.Webhook;
+import dev.penstock.storage.model.WebhookTransport;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -137,7 +138,8 @@ final class CommandGenerator {
         Command.CreateGroup create = new Command.CreateGroup(name, rarely() ? 9 : 1 + random.nextInt(2), start, config);
         return switch (random.nextInt(8)) {
             case 0, 1 -> new Command.CreateQueue(create, attributes(1));
-            case 2, 3 -> new Command.CreateWebhook(create, webhook());
+            case 2 -> new Command.CreateWebhook(create, webhook());
+            case 3 -> new Command.CreateWebhookWithTransport(new Command.CreateWebhook(create, webhook()), transport());
             default -> create;
         };
     }
@@ -151,6 +153,11 @@ final class CommandGenerator {
             attributes.put("", "x");
         }
         return attributes;
+    }
+
+    private WebhookTransport transport() {
+        return new WebhookTransport(
+                rarely() ? -1 : 90_000L * random.nextInt(2), new byte[random.nextInt(2)], new byte[random.nextInt(2)]);
     }
 
     private Webhook webhook() {
@@ -229,7 +236,9 @@ final class CommandGenerator {
                 change.build());
         if (!g.webhook.isEmpty() || rarely()) {
             long revision = g.webhook.keySet().stream().findFirst().orElse(0L);
-            return new Command.UpdateWebhook(update, rarely() ? revision - 1 : revision, webhook());
+            Command.UpdateWebhook plain =
+                    new Command.UpdateWebhook(update, rarely() ? revision - 1 : revision, webhook());
+            return random.nextBoolean() ? plain : new Command.UpdateWebhookWithTransport(plain, transport());
         }
         return random.nextInt(4) > 0 ? update : new Command.UpdateQueue(update, attributes(0));
     }

@@ -14,6 +14,7 @@ import dev.penstock.storage.model.MoveTask;
 import dev.penstock.storage.model.RedrivenOffset;
 import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.UnsettledMessage.State;
+import dev.penstock.storage.model.WebhookTransport;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -55,6 +56,8 @@ final class Model {
         TreeMap<String, String> attributes = new TreeMap<>();
         /** Revision and URL; empty without an endpoint. */
         Map<Long, String> webhook = Map.of();
+
+        WebhookTransport transport = WebhookTransport.NONE;
 
         Map<Long, Message> messages = new HashMap<>();
         Map<Long, BlockedKey> blocked = new HashMap<>();
@@ -156,6 +159,8 @@ final class Model {
             case UPDATE_QUEUE -> groupModels.update((Command.UpdateQueue) command);
             case CREATE_WEBHOOK -> groupModels.create((Command.CreateWebhook) command);
             case UPDATE_WEBHOOK -> groupModels.update((Command.UpdateWebhook) command);
+            case CREATE_WEBHOOK_WITH_TRANSPORT -> groupModels.create((Command.CreateWebhookWithTransport) command);
+            case UPDATE_WEBHOOK_WITH_TRANSPORT -> groupModels.update((Command.UpdateWebhookWithTransport) command);
             case PUT_KEY -> keys.put((Command.PutKey) command, index, clock);
             case REVOKE_KEY -> keys.revoke((Command.RevokeKey) command, index);
             case GRANT -> leases.grant((Command.Grant) command);

@@ -130,6 +130,22 @@ final class ModelGroups {
         return reply;
     }
 
+    Reply create(Command.CreateWebhookWithTransport c) {
+        Reply reply = c.transport().longTimeoutMillis() < 0 ? Model.no(Rejection.MALFORMED) : create(c.create());
+        if (reply instanceof Reply.GroupCreated created && !created.existed()) {
+            Objects.requireNonNull(model.groups.get(created.groupId())).transport = c.transport();
+        }
+        return reply;
+    }
+
+    Reply update(Command.UpdateWebhookWithTransport c) {
+        Reply reply = c.transport().longTimeoutMillis() < 0 ? Model.no(Rejection.MALFORMED) : update(c.update());
+        if (reply instanceof Reply.Done) {
+            Objects.requireNonNull(model.groups.get(c.update().update().groupId())).transport = c.transport();
+        }
+        return reply;
+    }
+
     private static long resolve(Source s, StartPosition position) {
         if (position instanceof StartPosition.Earliest) {
             return s.earliest;

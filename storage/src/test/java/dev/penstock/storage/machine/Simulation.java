@@ -258,6 +258,7 @@ final class Simulation {
                         .collect(Collectors.toMap(
                                 WebhookState::revision, state -> state.webhook().url())))
                 .isEqualTo(expected.webhook);
+        view.webhook(seen).ifPresent(state -> assertThat(state.transport()).hasToString(expected.transport.toString()));
         assertThat(seen.losses()).isEqualTo(new Losses(expected.lost, expected.lostWall));
         assertThat(seen.readPosition()).isEqualTo(expected.readPosition);
         assertThat(seen.startOffset()).isEqualTo(expected.start);

@@ -125,6 +125,12 @@ public final class Invariants {
         WebhookTable.all(reader)
                 .forEach(webhook ->
                         require(groups.contains(webhook.groupId()), "a webhook is of a live group", webhook));
+        try (Cursor cursor = reader.cursor(ColumnFamily.STATE, table(RowKey.WEBHOOK_TRANSPORT))) {
+            for (; cursor.isValid(); cursor.next()) {
+                int groupId = RowKey.intAt(cursor.key(), 1);
+                require(WebhookTable.get(reader, groupId).isPresent(), "a transport is of a webhook", groupId);
+            }
+        }
     }
 
     private void messages() {
