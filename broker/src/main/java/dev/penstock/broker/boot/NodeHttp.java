@@ -145,7 +145,8 @@ final class NodeHttp implements AutoCloseable {
         others.remove(config.node().id());
         routes.add(AuditApi.route(services.audit, others, network.client(), network.handlers()));
         routes.addAll(KeyRoutes.of(services.keys, NodeSettings.keys(config), readers));
-        routes.addAll(WebhookRoutes.of(groups, services.webhooks.service(), services.webhooks.task(), readers, stream));
+        routes.addAll(WebhookRoutes.of(
+                groups, services.backfills, services.webhooks.service(), services.webhooks.task(), readers, stream));
         SqsDefaults sqs = new SqsDefaults(
                 config.sqs().account(), config.sqs().region(), config.limits().purgeIntervalMillis(), stream);
         routes.addAll(SqsRoutes.of(groups, groupCache, readers, responses, services.sending::send, sqs));

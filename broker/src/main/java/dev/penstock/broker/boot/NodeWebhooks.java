@@ -10,6 +10,7 @@ import dev.penstock.broker.raft.disk.StartRefused.Reason;
 import dev.penstock.broker.webhooks.AddressRule;
 import dev.penstock.broker.webhooks.DeliveryParts;
 import dev.penstock.broker.webhooks.EndpointClient;
+import dev.penstock.broker.webhooks.EndpointProxy;
 import dev.penstock.broker.webhooks.WebhookObserver;
 import dev.penstock.broker.webhooks.WebhookService;
 import dev.penstock.broker.webhooks.WebhookTask;
@@ -53,8 +54,10 @@ record NodeWebhooks(WebhookService service, WebhookTask task) {
 
     private static HttpEndpointClient openClient(NodeConfig config, EventLoops loops) throws StartRefused {
         AddressRule rule = AddressRule.allowing(config.webhooks().allowedNetworks());
+        EndpointProxy proxy = EndpointProxy.parse(
+                config.webhooks().proxy().map(url -> url.reveal().strip()).orElse(EndpointProxy.NONE));
         try {
-            return HttpEndpointClient.open(loops, rule, config.webhooks().authoritiesFile());
+            return HttpEndpointClient.open(loops, rule, config.webhooks().authoritiesFile(), proxy);
         } catch (IOException e) {
             throw new StartRefused(Reason.TLS, "The file of webhooks.ca_file is of no use: " + e.getMessage() + ".", e);
         }

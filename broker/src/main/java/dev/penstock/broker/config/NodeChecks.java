@@ -1,6 +1,7 @@
 package dev.penstock.broker.config;
 
 import dev.penstock.broker.webhooks.AddressRule;
+import dev.penstock.broker.webhooks.EndpointProxy;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -40,6 +41,7 @@ final class NodeChecks {
         checkPortsDiffer();
         new RaftTlsChecks(bound, problems).run();
         checkNetworks();
+        checkProxy();
         checkOrder("timeouts.election_min", "timeouts.election_max", true);
         checkOrder("limits.connections_per_address", "limits.connections", false);
         checkOrder("limits.body", "limits.batch_body", false);
@@ -209,6 +211,16 @@ final class NodeChecks {
                 }
             });
         }
+    }
+
+    private void checkProxy() {
+        bound.get("webhooks.proxy", Secret.class).ifPresent(url -> {
+            try {
+                EndpointProxy.parse(url.reveal().strip());
+            } catch (IllegalArgumentException e) {
+                add("webhooks.proxy", String.valueOf(e.getMessage()));
+            }
+        });
     }
 
     private void checkOrder(String lowerKey, String upperKey, boolean strictly) {

@@ -16,6 +16,14 @@ public record WebhookSettings(
         Optional<Path> authoritiesFile,
 
         @Setting(
+                key = "proxy",
+                doc =
+                        "[Proxy](webhooks.md#proxy) for the webhooks that name none, such as `http://proxy:3128`. The URL may"
+                                + " have a user and a password.",
+                inlineSecret = true)
+        Optional<Secret> proxy,
+
+        @Setting(
                 key = "disable_after",
                 doc = "Disables a webhook whose endpoint has failed for this long without a success.",
                 fallback = "5d",

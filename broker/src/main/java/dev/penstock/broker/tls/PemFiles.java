@@ -67,7 +67,11 @@ public final class PemFiles {
 
     /** Returns at least one certificate. */
     public static List<X509Certificate> certificates(Path file) throws IOException {
-        byte[] pem = bytes(file);
+        return certificates(bytes(file), file.toString());
+    }
+
+    /** @param file names the text in messages */
+    public static List<X509Certificate> certificates(byte[] pem, String file) throws IOException {
         List<X509Certificate> chain = new ArrayList<>();
         try {
             for (Certificate certificate :
@@ -84,7 +88,12 @@ public final class PemFiles {
     }
 
     public static PrivateKey key(Path file) throws IOException {
-        Matcher matcher = KEY.matcher(new String(bytes(file), StandardCharsets.ISO_8859_1));
+        return key(bytes(file), file.toString());
+    }
+
+    /** @param file names the text in messages */
+    public static PrivateKey key(byte[] pem, String file) throws IOException {
+        Matcher matcher = KEY.matcher(new String(pem, StandardCharsets.ISO_8859_1));
         if (!matcher.find()) {
             throw new IOException("expected a private key in PEM in " + file + ", but it has none");
         }

@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param revision of the stored webhook
  * @param source URI reference of the stream, for CloudEvents
  * @param ordered whether the group's messages come in order of their keys
+ * @param webhook with the timeout that applies
  * @param headers further header fields
  * @param previousSecret signs too, until {@link Webhook#previousUntilWallMillis}
  */
@@ -24,7 +25,8 @@ record Endpoint(
         Webhook webhook,
         Map<String, String> headers,
         SigningSecret secret,
-        Optional<SigningSecret> previousSecret) {
+        Optional<SigningSecret> previousSecret,
+        EndpointTransport transport) {
 
     List<SigningSecret> secretsAt(long wallMillis) {
         return previousSecret

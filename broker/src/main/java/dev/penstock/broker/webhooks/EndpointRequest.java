@@ -4,13 +4,26 @@ import java.net.URI;
 import java.util.Map;
 
 /**
- * One request to an endpoint. The client adds {@code host} and {@code content-length}.
+ * One request to an endpoint. The client adds {@code host}, {@code content-length} and {@code accept-encoding}.
  *
  * @param url http or https
  * @param body nobody changes it
  * @param timeoutMillis for all of it, from the look-up of the name to the last byte of the response
+ * @param batch whether the body of a 2xx response may name failed events, so that its end must be awaited
  */
-public record EndpointRequest(URI url, String method, Map<String, String> headers, byte[] body, long timeoutMillis) {
+public record EndpointRequest(
+        URI url,
+        String method,
+        Map<String, String> headers,
+        byte[] body,
+        long timeoutMillis,
+        boolean batch,
+        EndpointTransport transport) {
+
+    /** A request with a single event and the default transport. */
+    public EndpointRequest(URI url, String method, Map<String, String> headers, byte[] body, long timeoutMillis) {
+        this(url, method, headers, body, timeoutMillis, false, EndpointTransport.DEFAULT);
+    }
 
     /** Without the values of the headers, and without the path, which may be secret too. */
     @Override

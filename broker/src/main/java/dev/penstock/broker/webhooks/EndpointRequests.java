@@ -36,7 +36,13 @@ final class EndpointRequests {
         headers.putAll(RequestSignature.headers(
                 idOf(events), wallMillis / 1_000, body.bytes(), endpoint.secretsAt(wallMillis)));
         return new EndpointRequest(
-                endpoint.url(), webhook.method().name(), headers, body.bytes(), webhook.timeoutMillis());
+                endpoint.url(),
+                webhook.method().name(),
+                headers,
+                body.bytes(),
+                webhook.timeoutMillis(),
+                batch,
+                endpoint.transport());
     }
 
     /** An event for a test: a message that is in no stream. */

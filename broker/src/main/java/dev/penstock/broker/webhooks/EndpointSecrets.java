@@ -3,13 +3,14 @@ package dev.penstock.broker.webhooks;
 import dev.penstock.broker.keys.MasterKey;
 import dev.penstock.broker.ports.ErrorCode;
 import dev.penstock.broker.ports.Refused;
-import dev.penstock.storage.model.Webhook;
+import dev.penstock.storage.model.WebhookState;
+import dev.penstock.storage.model.WebhookTransport;
 import java.security.SecureRandom;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Encrypts headers and signing secrets of webhooks for the log, and decrypts them. Thread-safe. */
+/** Encrypts the headers, signing secrets, proxies and client certificates of webhooks, and decrypts them. Thread-safe. */
 final class EndpointSecrets {
 
     private static final byte[] NONE = new byte[0];
@@ -30,16 +31,17 @@ final class EndpointSecrets {
     }
 
     byte[] encrypt(String group, Map<String, String> headers) {
-        if (headers.isEmpty()) {
-            return NONE;
-        }
         StringBuilder lines = new StringBuilder();
         headers.forEach(
                 (name, value) -> lines.append(name).append(':').append(value).append('\n'));
         return encrypt(group, lines.toString());
     }
 
-    private byte[] encrypt(String group, String text) {
+    /** An empty text is stored as no bytes. */
+    byte[] encrypt(String group, String text) {
+        if (text.isEmpty()) {
+            return NONE;
+        }
         return masterKey
                 .orElseThrow(() -> new Refused(
                         ErrorCode.MASTER_KEY,
@@ -54,10 +56,7 @@ final class EndpointSecrets {
 
     /** None if they were encrypted with another master key: they can be shown and replaced all the same. */
     Map<String, String> headersIfReadable(String group, byte[] encrypted) {
-        return masterKey
-                .flatMap(master -> master.decryptWebhook(group, encrypted))
-                .map(EndpointSecrets::parsed)
-                .orElse(Map.of());
+        return readable(group, encrypted).map(EndpointSecrets::parsed).orElse(Map.of());
     }
 
     private static Map<String, String> parsed(String lines) {
@@ -75,25 +74,45 @@ final class EndpointSecrets {
 
     /** None if there is none, or if it was encrypted with another master key. */
     Optional<SigningSecret> secretIfReadable(String group, byte[] encrypted) {
-        return masterKey
-                .flatMap(master -> master.decryptWebhook(group, encrypted))
-                .map(SigningSecret::parse);
+        return readable(group, encrypted).map(SigningSecret::parse);
+    }
+
+    /** Refused if a part cannot be read, so that no request bypasses its proxy. */
+    EndpointTransport transport(String group, WebhookTransport stored) {
+        byte[] proxy = stored.proxy();
+        byte[] certificate = stored.clientCertificate();
+        return new EndpointTransport(
+                proxy.length == 0 ? new EndpointProxy.Default() : EndpointProxy.parse(decrypt(group, proxy, "proxy")),
+                certificate.length == 0
+                        ? Optional.empty()
+                        : Optional.of(new ClientCertificate(decrypt(group, certificate, "client certificate"))));
+    }
+
+    /** The default if it was encrypted with another master key: it can be shown and replaced all the same. */
+    EndpointTransport transportIfReadable(String group, WebhookTransport stored) {
+        return new EndpointTransport(
+                readable(group, stored.proxy()).map(EndpointProxy::parse).orElseGet(EndpointProxy.Default::new),
+                readable(group, stored.clientCertificate()).map(ClientCertificate::new));
     }
 
     /** Why no request can be made; empty if one can. */
-    String faultOf(String group, Webhook webhook) {
+    String faultOf(String group, WebhookState state) {
         try {
-            headers(group, webhook.headers());
-            secret(group, webhook.secret());
+            headers(group, state.webhook().headers());
+            secret(group, state.webhook().secret());
+            transport(group, state.transport());
             return "";
         } catch (Refused refused) {
             return String.valueOf(refused.getMessage());
         }
     }
 
+    private Optional<String> readable(String group, byte[] stored) {
+        return masterKey.flatMap(master -> master.decryptWebhook(group, stored));
+    }
+
     private String decrypt(String group, byte[] encrypted, String what) {
-        return masterKey
-                .flatMap(master -> master.decryptWebhook(group, encrypted))
+        return readable(group, encrypted)
                 .orElseThrow(() -> new Refused(
                         ErrorCode.MASTER_KEY,
                         "the " + what + " of webhook '" + group

@@ -1,17 +1,21 @@
 package dev.penstock.broker.webhooks;
 
 import dev.penstock.storage.model.Webhook;
+import dev.penstock.storage.model.WebhookTransport;
 import java.net.URI;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * Settings of a webhook that are given; the others keep their values, or their defaults.
  *
  * @param headers values by name in lower case; an empty value removes one
+ * @param proxy text for {@link EndpointProxy#parse}; an empty one returns to the default of the nodes
+ * @param clientCertificate a {@link ClientCertificate#pem}; an empty text removes it
  */
 public record WebhookChange(
         Optional<URI> url,
@@ -20,18 +24,32 @@ public record WebhookChange(
         OptionalLong timeoutMillis,
         OptionalInt batchSize,
         OptionalInt concurrency,
-        Map<String, String> headers) {
+        Map<String, String> headers,
+        Optional<String> proxy,
+        Optional<String> clientCertificate) {
 
     public WebhookChange {
         headers = Map.copyOf(headers);
     }
 
-    /** Applies all but the headers, which are encrypted. */
+    /** A change that names neither a proxy nor a client certificate. */
+    public WebhookChange(
+            Optional<URI> url,
+            Optional<Webhook.Method> method,
+            Optional<Webhook.Format> format,
+            OptionalLong timeoutMillis,
+            OptionalInt batchSize,
+            OptionalInt concurrency,
+            Map<String, String> headers) {
+        this(url, method, format, timeoutMillis, batchSize, concurrency, headers, Optional.empty(), Optional.empty());
+    }
+
+    /** Applies all but the headers, which are encrypted, and the transport. */
     Webhook.Builder applyTo(Webhook.Builder webhook) {
         url.ifPresent(to -> webhook.url(to.toString()));
         method.ifPresent(webhook::method);
         format.ifPresent(webhook::format);
-        timeoutMillis.ifPresent(webhook::timeoutMillis);
+        timeoutMillis.ifPresent(millis -> webhook.timeoutMillis(Math.min(millis, Webhook.MAX_TIMEOUT_MILLIS)));
         batchSize.ifPresent(webhook::batchSize);
         concurrency.ifPresent(webhook::concurrency);
         return webhook;
@@ -51,7 +69,17 @@ public record WebhookChange(
         return after;
     }
 
-    /** Without the values of the headers. */
+    /** Returns the changed transport, or nothing if the change needs no command of feature level 5. */
+    Optional<WebhookTransport> applyTo(WebhookTransport before, Function<String, byte[]> encrypt) {
+        long timeout = timeoutMillis.orElse(before.longTimeoutMillis());
+        WebhookTransport after = new WebhookTransport(
+                timeout > Webhook.MAX_TIMEOUT_MILLIS ? timeout : 0,
+                proxy.map(encrypt).orElse(before.proxy()),
+                clientCertificate.map(encrypt).orElse(before.clientCertificate()));
+        return before.isNone() && after.isNone() ? Optional.empty() : Optional.of(after);
+    }
+
+    /** Without the values of the headers, the proxy and the certificate. */
     @Override
     public String toString() {
         return "WebhookChange[" + headers.keySet() + "]";

@@ -20,6 +20,7 @@ import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.model.Webhook;
 import dev.penstock.storage.model.WebhookState;
+import dev.penstock.storage.model.WebhookTransport;
 import java.net.URI;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -32,6 +33,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,7 +57,12 @@ public final class WebhookService {
      * @param pausedUntilWallMillis end of the pause that the endpoint has asked for, or needs; 0 = none
      */
     public record Shown(
-            GroupDescription group, Webhook webhook, List<String> headers, String fault, long pausedUntilWallMillis) {
+            GroupDescription group,
+            Webhook webhook,
+            List<String> headers,
+            EndpointTransport transport,
+            String fault,
+            long pausedUntilWallMillis) {
         public Shown {
             headers = List.copyOf(headers);
         }
@@ -133,7 +140,10 @@ public final class WebhookService {
                     .headers(secrets.encrypt(name, settings.applyTo(Map.of())))
                     .secret(secrets.encrypt(name, secret))
                     .build();
-            return groups.create(name, stream, start, config, create -> new Command.CreateWebhook(create, webhook))
+            Optional<WebhookTransport> transport =
+                    settings.applyTo(WebhookTransport.NONE, text -> secrets.encrypt(name, text));
+            return groups.create(
+                            name, stream, start, config, create -> WebhookWrites.create(create, webhook, transport))
                     .thenApply(created -> {
                         if (created.existed()) {
                             throw new Refused(
@@ -150,12 +160,8 @@ public final class WebhookService {
     }
 
     public CompletableFuture<Long> update(String name, WebhookChange settings) {
-        return change(name, NO_CHANGE, before -> {
-            Map<String, String> headers = settings.applyTo(secrets.headersIfReadable(name, before.headers()));
-            return settings.applyTo(before)
-                    .headers(settings.headers().isEmpty() ? before.headers() : secrets.encrypt(name, headers))
-                    .build();
-        });
+        return submit(
+                name, NO_CHANGE, (update, before) -> WebhookWrites.update(name, update, before, settings, secrets));
     }
 
     /** Deletes the group with its endpoint. */
@@ -265,13 +271,19 @@ public final class WebhookService {
     /** @param revision that the webhook must have, if any */
     private CompletableFuture<Long> change(
             String name, OptionalLong revision, GroupChange change, Function<Webhook, Webhook> webhook) {
+        return submit(name, change, (update, before) -> {
+            if (revision.orElse(before.revision()) != before.revision()) {
+                throw new Refused(ErrorCode.GROUP_CHANGED, "webhook '" + name + "' was changed meanwhile");
+            }
+            return new Command.UpdateWebhook(update, before.revision(), webhook.apply(before.webhook()));
+        });
+    }
+
+    private CompletableFuture<Long> submit(
+            String name, GroupChange change, BiFunction<Command.UpdateGroup, WebhookState, Command> command) {
         return groups.update(name, change, update -> {
                     try (MachineView view = state.openView()) {
-                        WebhookState before = named(view, name);
-                        if (revision.orElse(before.revision()) != before.revision()) {
-                            throw new Refused(ErrorCode.GROUP_CHANGED, "webhook '" + name + "' was changed meanwhile");
-                        }
-                        return new Command.UpdateWebhook(update, before.revision(), webhook.apply(before.webhook()));
+                        return command.apply(update, named(view, name));
                     }
                 })
                 .thenApply(updated -> {
@@ -294,13 +306,13 @@ public final class WebhookService {
 
     /** All webhooks in order of name. Reads the store. */
     public List<Shown> list() {
-        Map<Integer, Webhook> webhooks = new HashMap<>();
+        Map<Integer, WebhookState> webhooks = new HashMap<>();
         try (MachineView view = state.openView()) {
-            view.webhooks().forEach(webhook -> webhooks.put(webhook.groupId(), webhook.webhook()));
+            view.webhooks().forEach(webhook -> webhooks.put(webhook.groupId(), webhook));
         }
         List<Shown> shown = new ArrayList<>();
         for (GroupDescription group : groups.list()) {
-            Webhook webhook = webhooks.get(group.group().id());
+            WebhookState webhook = webhooks.get(group.group().id());
             if (webhook != null) {
                 shown.add(shown(group, webhook));
             }
@@ -311,7 +323,7 @@ public final class WebhookService {
     /** Refused if there is no such webhook. Reads the store. */
     public Shown describe(String name) {
         try (MachineView view = state.openView()) {
-            return shown(groups.describe(name), named(view, name).webhook());
+            return shown(groups.describe(name), named(view, name));
         }
     }
 
@@ -328,15 +340,26 @@ public final class WebhookService {
         }
     }
 
-    private Shown shown(GroupDescription group, Webhook webhook) {
+    private Shown shown(GroupDescription group, WebhookState state) {
+        Webhook webhook = state.effective();
         String name = group.group().name();
         long pausedUntil = pauses.getOrDefault(name, 0L);
         return new Shown(
                 group,
                 webhook,
                 List.copyOf(secrets.headersIfReadable(name, webhook.headers()).keySet()),
-                secrets.faultOf(name, webhook),
+                secrets.transportIfReadable(name, state.transport()),
+                secrets.faultOf(name, state),
                 pausedUntil > wallClock.millis() ? pausedUntil : 0);
+    }
+
+    /** The timeout of a webhook's requests, as far as this node has applied it; 0 if it knows no such webhook. */
+    public long timeoutMillis(String name) {
+        try (MachineView view = state.openView()) {
+            return named(view, name).effective().timeoutMillis();
+        } catch (Refused unknown) {
+            return 0;
+        }
     }
 
     /** Endpoint of a webhook, for a single request. */
@@ -379,7 +402,7 @@ public final class WebhookService {
     }
 
     private Endpoint open(MachineView view, GroupState group, WebhookState state) {
-        Webhook webhook = state.webhook();
+        Webhook webhook = state.effective();
         String name = group.name();
         String stream = view.stream(group.streamId()).map(StreamState::name).orElseThrow();
         return new Endpoint(
@@ -391,6 +414,7 @@ public final class WebhookService {
                 webhook,
                 secrets.headers(name, webhook.headers()),
                 secrets.secret(name, webhook.secret()),
-                secrets.secretIfReadable(name, webhook.previousSecret()));
+                secrets.secretIfReadable(name, webhook.previousSecret()),
+                secrets.transport(name, state.transport()));
     }
 }

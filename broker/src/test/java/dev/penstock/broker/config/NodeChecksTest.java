@@ -37,6 +37,15 @@ class NodeChecksTest {
     }
 
     @Test
+    void shouldRefuseAProxyThatIsNoneWithoutShowingItsPassword() {
+        assertThat(problems("webhooks: { proxy: 'socks5://me:hunter2@proxy:1080' }\n"))
+                .singleElement()
+                .asString()
+                .contains("webhooks.proxy", "URL of an HTTP proxy")
+                .doesNotContain("hunter2");
+    }
+
+    @Test
     void shouldAskForEachOpenPort() {
         String http = "http: { bind: '0.0.0.0:7800', advertise: 'a:7800', insecure: %s }\n";
         String raft = "raft: { bind: '0.0.0.0:7900', advertise: 'a:7900', insecure: %s }\n";

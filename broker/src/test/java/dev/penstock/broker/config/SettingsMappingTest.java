@@ -84,6 +84,7 @@ class SettingsMappingTest {
             webhooks:
               allowed_networks: [10.1.0.0/16, "::1"]
               ca_file: ca.pem
+              proxy: http://proxy:3128
               disable_after: 2h
             storage:
               block_cache: 128MiB
@@ -172,7 +173,10 @@ class SettingsMappingTest {
                                 3_000, 300, 32 << 10, 3 << 20, 9 << 20, 6_000, 16_000, 120_000, 31_000, 1_000, 60_000),
                         new SqsSettings("eu-west-1", "123456789012"),
                         new WebhookSettings(
-                                List.of("10.1.0.0/16", "::1"), Optional.of(directory.resolve("ca.pem")), 7_200_000),
+                                List.of("10.1.0.0/16", "::1"),
+                                Optional.of(directory.resolve("ca.pem")),
+                                Optional.of(new Secret.Inline("http://proxy:3128")),
+                                7_200_000),
                         new StorageSettings(128 << 20, 96 << 20, 1 << 30, 3_600_000, 2L << 30, 10_000_000_000L),
                         new TimeoutSettings(1_000, 2_000, 3_000, 3_000, 20_000),
                         new LogSettings(

@@ -258,7 +258,7 @@ public final class TestNode implements AutoCloseable {
         trail = new AuditTrail(id, trailDirectory, Clock.systemUTC());
         routes.add(AuditApi.route(trail, peers, peerClient, peerHandlers));
         routes.addAll(KeyRoutes.of(keys, KEYS, readers));
-        routes.addAll(WebhookRoutes.of(webhooks.groups, webhooks.service, webhooks.task, readers, "main"));
+        routes.addAll(WebhookRoutes.of(webhooks.groups, backfills, webhooks.service, webhooks.task, readers, "main"));
         routes.addAll(
                 SqsRoutes.of(service, groupCache, readers, responses, groups.sending::send, SqsDefaults.defaults()));
         routes.addAll(SequinRoutes.of(service, responses, stream -> Optional.of("db.internal")));

@@ -14,13 +14,18 @@ import dev.penstock.broker.keys.MasterKey;
 import dev.penstock.broker.leader.LeaderSteps;
 import dev.penstock.broker.plan.BatchCache;
 import dev.penstock.broker.ports.LocalLog;
+import dev.penstock.storage.command.Command;
 import dev.penstock.storage.kv.InMemoryStore;
 import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.StartPosition;
+import dev.penstock.storage.model.Webhook;
+import dev.penstock.storage.model.WebhookState;
+import dev.penstock.storage.model.WebhookTransport;
 import java.net.URI;
 import java.time.Clock;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -123,6 +128,53 @@ class WebhookServiceTest {
         later.look(monday + TimeUnit.HOURS.toMillis(15));
 
         assertThat(failingSince()).isZero();
+    }
+
+    @Test
+    void shouldNeedFeatureLevelFiveOnlyForATransport() {
+        WebhookState before = new WebhookState(1, 1, new Webhook.Builder().build(), WebhookTransport.NONE);
+        Command.UpdateGroup group = new Command.UpdateGroup(1, 1, 1, new GroupChange.Builder().build());
+        EndpointSecrets secrets =
+                new EndpointSecrets(Optional.of(new MasterKey("a master key of 32 characters or more")));
+
+        assertThat(List.of(change(60_000, ""), change(60_001, ""), change(1_000, "none")))
+                .map(change -> WebhookWrites.update("hook", group, before, change, secrets)
+                        .type()
+                        .level())
+                .containsExactly(4, 5, 5);
+    }
+
+    @Test
+    void shouldSendNothingPastAProxyThatItCannotRead() {
+        create();
+        service.update("hook", change(1_000, "http://proxy:3128")).join();
+        WebhookService other = new WebhookService(
+                groups.service(),
+                log,
+                Optional.of(new MasterKey("another master key of 32 characters")),
+                Clock.systemUTC(),
+                "demo",
+                1);
+
+        other.rotate("hook", 0).join();
+
+        assertThat(other.current().active()).isEmpty();
+        assertThat(other.describe("hook").fault()).contains("replace the proxy");
+        other.update("hook", change(1_000, "http://proxy:3128")).join();
+        assertThat(other.current().active()).hasSize(1);
+    }
+
+    private static WebhookChange change(long timeoutMillis, String proxy) {
+        return new WebhookChange(
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                OptionalLong.of(timeoutMillis),
+                OptionalInt.empty(),
+                OptionalInt.empty(),
+                Map.of(),
+                Optional.of(proxy),
+                Optional.empty());
     }
 
     private long failingSince() {

@@ -1,5 +1,6 @@
 package dev.penstock.broker.http.api;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.broker.events.EventId;
 import dev.penstock.broker.events.Offsets;
 import dev.penstock.broker.groups.GroupService;
@@ -9,13 +10,18 @@ import dev.penstock.broker.http.JsonMembers;
 import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.groups.ReaderPool;
 import dev.penstock.broker.http.route.Exchange;
+import dev.penstock.broker.sources.BackfillService;
 import dev.penstock.broker.webhooks.Attempt;
 import dev.penstock.broker.webhooks.WebhookChange;
 import dev.penstock.broker.webhooks.WebhookService;
 import dev.penstock.broker.webhooks.WebhookTask;
+import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.ApiKeyState;
+import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.StartPosition;
+import dev.penstock.storage.model.TableFilter;
+import dev.penstock.storage.model.Webhook;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
@@ -25,6 +31,7 @@ import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -34,14 +41,21 @@ final class WebhookApi {
     private static final long DEFAULT_OVERLAP_MILLIS = TimeUnit.HOURS.toMillis(24);
 
     private final GroupService groups;
+    private final BackfillService backfills;
     private final WebhookService webhooks;
     private final WebhookTask task;
     private final ReaderPool readers;
     private final String defaultStream;
 
     WebhookApi(
-            GroupService groups, WebhookService webhooks, WebhookTask task, ReaderPool readers, String defaultStream) {
+            GroupService groups,
+            BackfillService backfills,
+            WebhookService webhooks,
+            WebhookTask task,
+            ReaderPool readers,
+            String defaultStream) {
         this.groups = groups;
+        this.backfills = backfills;
         this.webhooks = webhooks;
         this.task = task;
         this.readers = readers;
@@ -63,11 +77,43 @@ final class WebhookApi {
             throw HttpFailure.invalid("expected 'timeout', the time for a request, instead of 'visibility_timeout'");
         }
         GroupConfig config = CreateGroup.config(members, false);
+        boolean backfill = members.flag("backfill", false);
         members.end();
         CreateGroup.checkDeadLetterGroup(groups, name, config.deadLetterGroup());
+        List<String> tables = backfill ? tablesToBackfill(stream, config.filter()) : List.of();
         return webhooks.create(name, stream, start, config, settings)
-                .thenCompose(issued -> shown(201, issued))
+                .thenCompose(issued -> backfill ? withBackfill(issued, stream, tables) : shown(201, issued))
                 .thenApply(response -> response.with("Location", "/v1/webhooks/" + name));
+    }
+
+    private List<String> tablesToBackfill(String stream, EventFilter filter) {
+        if (!filter.actions().isEmpty() && !filter.actions().contains(Action.READ.word())) {
+            throw HttpFailure.invalid("expected \"read\" in 'filter.actions', by which existing rows come: without it"
+                    + " 'backfill' gives the webhook nothing");
+        }
+        return backfills.tables(stream, new TableFilter(filter.tables()));
+    }
+
+    /** A backfill that does not start is a warning, because an error would lose the signing secret. */
+    private CompletableFuture<Response> withBackfill(WebhookService.Issued issued, String stream, List<String> tables) {
+        return backfills
+                .startAll(stream, tables, Long.MAX_VALUE)
+                .handle(WebhookApi::backfillMembers)
+                .thenCompose(members -> shown(201, issued).thenApply(response -> {
+                    ObjectNode body = Json.trustedObject(response.body().get(0));
+                    members.accept(body);
+                    return GroupResponses.json(201, issued.logIndex(), out -> out.writeTree(body))
+                            .with("Cache-Control", "no-store");
+                }));
+    }
+
+    private static Consumer<ObjectNode> backfillMembers(List<Long> ids, @Nullable Throwable failure) {
+        if (failure == null) {
+            return body -> ids.forEach(body.putArray("backfills")::add);
+        }
+        Throwable cause = failure.getCause() == null ? failure : failure.getCause();
+        return body -> body.withArrayProperty("warnings")
+                .add("the backfill may not have started (see penstock backfill ls): " + cause.getMessage());
     }
 
     /** {@code GET /v1/webhooks}. */
@@ -120,6 +166,11 @@ final class WebhookApi {
     CompletableFuture<Response> test(Exchange exchange) {
         exchange.request().onlyQuery();
         return task.test(name(exchange)).thenApply(WebhookResponses::tested);
+    }
+
+    /** How long a test may take. At least a minute, because a follower may not know the webhook yet. */
+    long testMillis(Exchange exchange) {
+        return Math.max(Webhook.MAX_TIMEOUT_MILLIS, webhooks.timeoutMillis(exchange.parameter("webhook")));
     }
 
     /** {@code GET /v1/webhooks/{webhook}/attempts}: the newest first. */

@@ -3,13 +3,17 @@ package dev.penstock.broker.http.api;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.JsonMembers;
-import dev.penstock.broker.http.webhooks.EndpointAddress;
+import dev.penstock.broker.webhooks.ClientCertificate;
+import dev.penstock.broker.webhooks.EndpointAddress;
+import dev.penstock.broker.webhooks.EndpointProxy;
 import dev.penstock.broker.webhooks.WebhookChange;
 import dev.penstock.storage.model.Webhook;
+import dev.penstock.storage.model.WebhookTransport;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -51,7 +55,35 @@ final class WebhookMembers {
                 timeout(members),
                 integer(members, "batch_size", Webhook.MAX_BATCH_SIZE),
                 integer(members, "concurrency", Webhook.MAX_CONCURRENCY),
-                headers(members));
+                headers(members),
+                proxy(members),
+                clientCertificate(members));
+    }
+
+    /** Returns an empty text for null, which stands for the default of the nodes. */
+    private static Optional<String> proxy(JsonMembers members) {
+        Optional<String> url = members.text("proxy");
+        try {
+            url.ifPresent(EndpointProxy::parse);
+        } catch (IllegalArgumentException e) {
+            throw HttpFailure.invalid("in 'proxy': " + e.getMessage());
+        }
+        return members.has("proxy") ? Optional.of(url.orElse("")) : Optional.empty();
+    }
+
+    /** Returns an empty text for null, which removes the certificate. */
+    private static Optional<String> clientCertificate(JsonMembers members) {
+        Optional<String> pem = members.object("client_certificate").map(object -> {
+            String certificate = object.requiredText("certificate");
+            String key = object.requiredText("key");
+            object.end();
+            try {
+                return ClientCertificate.of(certificate, key).pem();
+            } catch (IllegalArgumentException e) {
+                throw HttpFailure.invalid(String.valueOf(e.getMessage()));
+            }
+        });
+        return members.has("client_certificate") ? Optional.of(pem.orElse("")) : Optional.empty();
     }
 
     private static URI url(String text) {
@@ -69,7 +101,7 @@ final class WebhookMembers {
     }
 
     private static OptionalLong timeout(JsonMembers members) {
-        OptionalLong millis = members.durationMillis("timeout", Webhook.MAX_TIMEOUT_MILLIS);
+        OptionalLong millis = members.durationMillis("timeout", WebhookTransport.MAX_TIMEOUT_MILLIS);
         if (millis.isPresent() && millis.getAsLong() < 1) {
             throw HttpFailure.invalid("expected a duration above 0 for 'timeout'");
         }

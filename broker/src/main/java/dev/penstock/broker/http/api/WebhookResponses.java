@@ -5,13 +5,16 @@ import dev.penstock.broker.http.Durations;
 import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.Response;
 import dev.penstock.broker.webhooks.Attempt;
+import dev.penstock.broker.webhooks.EndpointProxy;
 import dev.penstock.broker.webhooks.EndpointResponse;
+import dev.penstock.broker.webhooks.EndpointTransport;
 import dev.penstock.broker.webhooks.WebhookService;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.Webhook;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -58,6 +61,7 @@ final class WebhookResponses {
         out.writeNumberField("batch_size", webhook.batchSize());
         out.writeNumberField("concurrency", webhook.concurrency());
         out.writeObjectField("headers", shown.headers());
+        writeTransport(out, shown.transport());
         boolean disabled = group.paused() && !webhook.disabled().isEmpty();
         out.writeStringField("state", disabled ? "disabled" : group.paused() ? "paused" : "active");
         String reason = disabled ? webhook.disabled() : shown.fault();
@@ -72,6 +76,26 @@ final class WebhookResponses {
         out.writeNumberField("dead_letters", group.deadLetters());
     }
 
+    /** Without the credentials of the proxy and the key of the certificate. */
+    private static void writeTransport(JsonGenerator out, EndpointTransport transport) throws IOException {
+        if (transport.proxy() instanceof EndpointProxy.Through through) {
+            out.writeStringField("proxy", through.toString());
+        } else {
+            out.writeStringField(
+                    "proxy", transport.proxy() instanceof EndpointProxy.Direct ? EndpointProxy.NONE : null);
+        }
+        if (transport.clientCertificate().isEmpty()) {
+            out.writeNullField("client_certificate");
+            return;
+        }
+        X509Certificate certificate =
+                transport.clientCertificate().get().pair().chain().get(0);
+        out.writeObjectFieldStart("client_certificate");
+        out.writeStringField("subject", certificate.getSubjectX500Principal().getName());
+        out.writeStringField("expires_at", certificate.getNotAfter().toInstant().toString());
+        out.writeEndObject();
+    }
+
     static Response attempts(List<Attempt> attempts) {
         return Response.of(200, Response.JSON, Json.bytes(out -> {
             out.writeStartObject();
@@ -83,6 +107,7 @@ final class WebhookResponses {
                 out.writeNumberField("delivery_count", attempt.deliveries());
                 out.writeNumberField("failed", attempt.failed());
                 writeResponse(out, attempt.status(), attempt.failure(), attempt.millis(), attempt.body());
+                out.writeObjectField("headers", attempt.headers());
                 out.writeEndObject();
             }
             out.writeEndArray();
@@ -95,6 +120,7 @@ final class WebhookResponses {
             out.writeStartObject();
             out.writeBooleanField("ok", response.status() / 100 == 2);
             writeResponse(out, response.status(), response.failure(), response.millis(), response.body());
+            out.writeObjectField("headers", response.headers());
             out.writeEndObject();
         }));
     }

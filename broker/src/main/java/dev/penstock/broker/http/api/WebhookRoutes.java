@@ -7,9 +7,9 @@ import dev.penstock.broker.http.route.ProblemForm;
 import dev.penstock.broker.http.route.Route;
 import dev.penstock.broker.http.route.Route.Repeat;
 import dev.penstock.broker.http.route.RouteHandler;
+import dev.penstock.broker.sources.BackfillService;
 import dev.penstock.broker.webhooks.WebhookService;
 import dev.penstock.broker.webhooks.WebhookTask;
-import dev.penstock.storage.model.Webhook;
 import java.util.List;
 
 /** The webhooks' part of the table of routes. Stateless. */
@@ -19,8 +19,13 @@ public final class WebhookRoutes {
 
     /** @param defaultStream of webhooks that name none */
     public static List<Route> of(
-            GroupService groups, WebhookService webhooks, WebhookTask task, ReaderPool readers, String defaultStream) {
-        WebhookApi api = new WebhookApi(groups, webhooks, task, readers, defaultStream);
+            GroupService groups,
+            BackfillService backfills,
+            WebhookService webhooks,
+            WebhookTask task,
+            ReaderPool readers,
+            String defaultStream) {
+        WebhookApi api = new WebhookApi(groups, backfills, webhooks, task, readers, defaultStream);
         return List.of(
                 route("GET", "", api::list).onLeader(Repeat.SAFE),
                 // A repeated creation or rotation would not return the secret that is used.
@@ -34,7 +39,7 @@ public final class WebhookRoutes {
                         .onLeader(Repeat.SAFE),
                 route("POST", "/{webhook}/test", api::test)
                         .onLeader(Repeat.NEVER)
-                        .waiting(exchange -> Webhook.MAX_TIMEOUT_MILLIS),
+                        .waiting(api::testMillis),
                 route("GET", "/{webhook}/attempts", api::attempts).onLeader(Repeat.SAFE),
                 route("POST", "/{webhook}/rotate-secret", api::rotate).onLeader(Repeat.NEVER),
                 route("POST", "/{webhook}/recover", api::recover).onLeader(Repeat.NEVER));

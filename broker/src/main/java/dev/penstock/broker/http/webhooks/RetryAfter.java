@@ -1,6 +1,7 @@
 package dev.penstock.broker.http.webhooks;
 
 import io.netty.handler.codec.DateFormatter;
+import java.math.BigInteger;
 import java.util.Date;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -8,22 +9,35 @@ import org.jspecify.annotations.Nullable;
 /** The header field {@code Retry-After}: seconds or a date. Stateless. */
 final class RetryAfter {
 
-    private static final int MAX_DIGITS = 12;
+    /** Longer than any delay that is obeyed, and far from an overflow. */
+    private static final BigInteger MAX_SECONDS = BigInteger.TEN.pow(12);
 
     private RetryAfter() {}
 
-    /** Milliseconds from now on; empty if there is none that can be read. */
-    static OptionalLong millis(@Nullable String value, long nowWallMillis) {
+    /**
+     * Milliseconds from now on; empty if there is none that can be read.
+     *
+     * @param date the field {@code Date} of the response, from which a date counts, because the clocks may differ
+     */
+    static OptionalLong millis(@Nullable String value, @Nullable String date, long nowWallMillis) {
         if (value == null || value.isBlank()) {
             return OptionalLong.empty();
         }
         String text = value.strip();
-        if (text.length() <= MAX_DIGITS && text.chars().allMatch(c -> c >= '0' && c <= '9')) {
-            return OptionalLong.of(Long.parseLong(text) * 1_000);
+        if (text.chars().allMatch(c -> c >= '0' && c <= '9')) {
+            return OptionalLong.of(new BigInteger(text).min(MAX_SECONDS).longValue() * 1_000);
         }
-        Date date = DateFormatter.parseHttpDate(text);
+        OptionalLong until = wallMillis(text);
+        return until.isEmpty()
+                ? until
+                : OptionalLong.of(
+                        Math.max(0, until.getAsLong() - wallMillis(date).orElse(nowWallMillis)));
+    }
+
+    private static OptionalLong wallMillis(@Nullable String text) {
+        Date date = text == null ? null : DateFormatter.parseHttpDate(text);
         return date == null
                 ? OptionalLong.empty()
-                : OptionalLong.of(Math.max(0, date.toInstant().toEpochMilli() - nowWallMillis));
+                : OptionalLong.of(date.toInstant().toEpochMilli());
     }
 }

@@ -856,10 +856,12 @@ paths:
                 url: { $ref: '#/components/schemas/WebhookUrl' }
                 method: { $ref: '#/components/schemas/WebhookMethod', default: POST }
                 format: { $ref: '#/components/schemas/WebhookFormat', default: native }
-                timeout: { $ref: '#/components/schemas/DurationInput', default: 15s, description: 'Time limit of a request, up to 1m.' }
+                timeout: { $ref: '#/components/schemas/DurationInput', default: 15s, description: 'Time limit of a request, up to 1h.' }
                 batch_size: { type: integer, minimum: 1, maximum: 100, default: 1, description: Maximum number of events in a request. Above 1 the body is an array. }
                 concurrency: { type: integer, minimum: 1, maximum: 256, default: 16, description: Maximum number of concurrent requests. }
                 headers: { $ref: '#/components/schemas/WebhookHeaders' }
+                proxy: { $ref: '#/components/schemas/WebhookProxy' }
+                client_certificate: { $ref: '#/components/schemas/WebhookClientCertificate' }
                 stream: { $ref: '#/components/schemas/Name', description: 'Default: the stream of the default source.' }
                 start: { $ref: '#/components/schemas/Start', default: latest }
                 delay: { $ref: '#/components/schemas/DurationInput', default: 0s }
@@ -870,6 +872,7 @@ paths:
                 mode: { enum: [changes, rows], default: changes }
                 retention: { enum: [trim, hold], default: trim }
                 filter: { $ref: '#/components/schemas/Filter' }
+                backfill: { type: boolean, default: false, description: 'Also send the existing rows of its tables, as `backfill` of a group does.' }
             examples:
               created:
                 value: { name: new-hook, url: 'https://example.com/hook', headers: { authorization: Bearer token }, ordering: key,
@@ -890,7 +893,7 @@ paths:
               examples:
                 created:
                   value: { name: new-hook, url: 'https://example.com/hook', method: POST, format: native, timeout: 15s, batch_size: 1,
-                      concurrency: 16, headers: [authorization], state: active, reason: null, failing_since: null, paused_until: null, stream: main,
+                      concurrency: 16, headers: [authorization], proxy: null, client_certificate: null, state: active, reason: null, failing_since: null, paused_until: null, stream: main,
                       ordering: key, backlog: 0, in_flight: 0, delayed: 0, dead_letters: 0, secret: whsec_c2VjcmV0 }
         '400':
           description: The settings are not valid. `detail` says what was expected.
@@ -958,6 +961,8 @@ paths:
                 batch_size: { type: integer, minimum: 1, maximum: 100 }
                 concurrency: { type: integer, minimum: 1, maximum: 256 }
                 headers: { $ref: '#/components/schemas/WebhookHeaders' }
+                proxy: { $ref: '#/components/schemas/WebhookProxy' }
+                client_certificate: { $ref: '#/components/schemas/WebhookClientCertificate' }
             examples:
               changed:
                 value: { timeout: 5s, format: cloudevents, headers: { authorization: Bearer other } }
@@ -1070,9 +1075,10 @@ paths:
                   failure: { type: [string, 'null'], description: Why there was no response. }
                   took: { $ref: '#/components/schemas/Duration' }
                   body: { type: string, description: The first bytes of the response. }
+                  headers: { $ref: '#/components/schemas/WebhookResponseHeaders' }
               examples:
                 nothing:
-                  value: { ok: true, status: 200, failure: null, took: 12ms, body: ok }
+                  value: { ok: true, status: 200, failure: null, took: 12ms, body: ok, headers: {} }
         '400': { $ref: '#/components/responses/Invalid' }
         '401': { $ref: '#/components/responses/Unauthenticated' }
         '403': { $ref: '#/components/responses/Forbidden' }
@@ -3308,6 +3314,18 @@ components:
     WebhookFormat: { enum: [native, cloudevents], description: 'Events as in this API, or in CloudEvents 1.0.' }
     WebhookHeaders: { type: object, maxProperties: 20, additionalProperties: { type: [string, 'null'], maxLength: 4096 },
         description: Additional header fields of each request; null removes one. Values are stored encrypted. }
+    WebhookProxy: { type: [string, 'null'], maxLength: 2048,
+        description: 'URL of an HTTP proxy, or `none`; null stands for the default of the nodes. Its user and password are stored encrypted and never returned.' }
+    WebhookClientCertificate:
+      type: [object, 'null']
+      description: Certificate for an endpoint that requires one; null removes it. It is stored encrypted.
+      additionalProperties: false
+      required: [certificate, key]
+      properties:
+        certificate: { type: string, description: 'The certificate and its intermediates, in PEM.' }
+        key: { type: string, description: 'Its private key, in PEM (PKCS #8, not encrypted).' }
+    WebhookResponseHeaders: { type: object, additionalProperties: { type: string },
+        description: 'Header fields that explain the response, such as `location`, by name in lower case.' }
     Webhook:
       type: object
       required: [name, url, method, format, timeout, batch_size, concurrency, headers, state, reason, failing_since, paused_until, stream, ordering,
@@ -3321,6 +3339,12 @@ components:
         batch_size: { type: integer, minimum: 1 }
         concurrency: { type: integer, minimum: 1 }
         headers: { type: array, items: { type: string }, description: Names of the additional header fields. }
+        proxy: { $ref: '#/components/schemas/WebhookProxy' }
+        client_certificate:
+          type: [object, 'null']
+          required: [subject, expires_at]
+          properties: { subject: { type: string }, expires_at: { $ref: '#/components/schemas/Time' } }
+        backfills: { type: array, items: { type: integer }, description: 'Numbers of the backfills, if `backfill` was requested.' }
         state: { enum: [active, paused, disabled] }
         reason: { type: [string, 'null'], description: 'Why it is disabled, or why nothing can be sent.' }
         failing_since: { $ref: '#/components/schemas/TimeOrNull', description: Time since which all requests have failed. }
@@ -3342,8 +3366,9 @@ components:
         delivery_count: { type: integer, minimum: 1, description: 'Deliveries of the first event, including this one.' }
         failed: { type: integer, minimum: 0, description: Number of events that are sent again. }
         status: { type: [integer, 'null'] }
-        failure: { type: [string, 'null'], description: Why there was no response. }
+        failure: { type: [string, 'null'], description: 'Why there was no response, or why its body could not be read.' }
         took: { $ref: '#/components/schemas/Duration' }
+        headers: { $ref: '#/components/schemas/WebhookResponseHeaders' }
         body: { type: string, description: The first bytes of the response. }
 
     Message:

@@ -9,9 +9,16 @@ import dev.penstock.broker.events.EventId;
 import dev.penstock.broker.events.Events;
 import dev.penstock.broker.http.RawClient;
 import dev.penstock.broker.http.TestNode;
+import dev.penstock.broker.tls.CertificateAuthority;
+import dev.penstock.broker.tls.CertificateAuthority.Issued;
+import dev.penstock.broker.webhooks.ClientCertificate;
+import dev.penstock.broker.webhooks.EndpointProxy;
+import dev.penstock.broker.webhooks.EndpointRequest;
+import dev.penstock.broker.webhooks.EndpointTransport;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.StartPosition;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -77,6 +84,95 @@ class WebhooksApiTest {
         assertThat(node.webhooks.requests.remove().headers())
                 .containsEntry("x-tenant", "7")
                 .doesNotContainKey("authorization");
+    }
+
+    @Test
+    void shouldKeepProxyCertificateAndLongTimeoutUntilTheyAreChanged() throws IOException {
+        // given
+        Issued issued = CertificateAuthority.create("own", Instant.now()).issue("orders", Instant.now());
+        String both = issued.key() + issued.certificate();
+        call(201, "POST", "", "{\"name\":\"other\",\"url\":\"https://example.com/other\"}");
+        call(201, "POST", "", HOOK);
+        call(200, "PATCH", "/hook", "{\"proxy\":\"http://me:s3cret@proxy:3128\",\"timeout\":\"20m\"}");
+        call(200, "PATCH", "/hook", certificate(both, both));
+
+        // when
+        call(200, "POST", "/hook/pause", "{}");
+        call(200, "POST", "/hook/resume", "{}");
+        call(200, "POST", "/hook/rotate-secret", "{}");
+        JsonNode kept = call(200, "PATCH", "/hook", "{\"batch_size\":5}");
+        call(200, "POST", "/hook/test", "{}");
+        call(200, "POST", "/other/test", "{}");
+
+        // then
+        assertThat(kept.path("proxy").asText()).isEqualTo("http://proxy:3128");
+        assertThat(kept.path("timeout").asText()).isEqualTo("1200s");
+        assertThat(kept.path("client_certificate").path("subject").asText()).isEqualTo("CN=orders");
+        assertThat(call(200, "GET", "", "").toString()).doesNotContain("s3cret", "PRIVATE");
+        EndpointRequest request = node.webhooks.requests.remove();
+        assertThat(request.timeoutMillis()).isEqualTo(1_200_000);
+        assertThat(request.transport().proxy()).isEqualTo(EndpointProxy.parse("http://me:s3cret@proxy:3128"));
+        assertThat(request.transport().clientCertificate()).contains(ClientCertificate.of(both, both));
+        assertThat(node.webhooks.requests.remove().transport()).isEqualTo(EndpointTransport.DEFAULT);
+
+        // when, then
+        assertThat(call(200, "PATCH", "/hook", "{\"proxy\":\"none\"}")
+                        .path("proxy")
+                        .asText())
+                .isEqualTo("none");
+        call(200, "PATCH", "/hook", "{\"proxy\":null,\"client_certificate\":null,\"timeout\":\"5s\"}");
+        call(200, "POST", "/hook/test", "{}");
+        assertThat(node.webhooks.requests.element().transport()).isEqualTo(EndpointTransport.DEFAULT);
+        assertThat(node.webhooks.requests.element().timeoutMillis()).isEqualTo(5_000);
+    }
+
+    @Test
+    void shouldRefuseAClientCertificateThatCannotBeUsed() throws IOException {
+        CertificateAuthority authority = CertificateAuthority.create("own", Instant.now());
+        Issued issued = authority.issue("orders", Instant.now());
+        call(201, "POST", "", HOOK);
+
+        assertThat(refusal(issued.certificate(), authority.keyPem())).contains("the key of the first certificate");
+        assertThat(refusal(issued.key(), issued.key())).contains("'client_certificate.certificate'");
+        assertThat(refusal(issued.certificate(), issued.key().replace("PRIVATE", "EC PRIVATE")))
+                .contains("openssl pkcs8");
+        assertThat(refusal(issued.certificate().repeat(100), issued.key())).contains("at most 32768 bytes");
+    }
+
+    private String refusal(String certificate, String key) throws IOException {
+        return call(400, "PATCH", "/hook", certificate(certificate, key))
+                .path("detail")
+                .asText();
+    }
+
+    private static String certificate(String certificate, String key) throws IOException {
+        return new ObjectMapper()
+                .writeValueAsString(Map.of("client_certificate", Map.of("certificate", certificate, "key", key)));
+    }
+
+    @Test
+    void shouldShowInAnAttemptWhyABatchWasNotAcknowledged() throws IOException {
+        node.webhooks.headers = Map.of("content-encoding", "br");
+        call(201, "POST", "", "{\"name\":\"hook\",\"url\":\"http://a/\",\"batch_size\":10}");
+
+        node.webhooks.events.insert(Events.ORDERS, 1);
+
+        await().until(() -> !node.webhooks.task.attempts("hook").isEmpty());
+        JsonNode attempt =
+                call(200, "GET", "/hook/attempts", "").path("attempts").path(0);
+        assertThat(attempt.path("status").asInt()).isEqualTo(200);
+        assertThat(attempt.path("failed").asInt()).isEqualTo(1);
+        assertThat(attempt.path("failure").asText()).contains("asked for identity");
+        assertThat(attempt.path("headers").toString()).isEqualTo("{\"content-encoding\":\"br\"}");
+    }
+
+    @Test
+    void shouldRefuseABackfillWhoseRowsTheFilterLeavesOut() throws IOException {
+        String body =
+                "{\"name\":\"hook\",\"url\":\"http://a/\",\"backfill\":true,\"filter\":{\"actions\":[\"insert\"]}}";
+
+        assertThat(call(400, "POST", "", body).path("detail").asText()).contains("\"read\" in 'filter.actions'");
+        assertThat(call(200, "GET", "", "").path("webhooks")).isEmpty();
     }
 
     @Test
@@ -166,7 +262,7 @@ class WebhooksApiTest {
                 "\"url\":\"https://example.com/#a\"                                | fragment",
                 "\"url\":\"/hook\"                                                 | 'url'",
                 "\"url\":\"http://a/\",\"batch_size\":0                            | 'batch_size'",
-                "\"url\":\"http://a/\",\"timeout\":\"2m\"                          | 'timeout'",
+                "\"url\":\"http://a/\",\"timeout\":\"61m\"                         | 'timeout'",
                 "\"url\":\"http://a/\",\"timeout\":0                               | 'timeout'",
                 "\"url\":\"http://a/\",\"method\":\"GET\"                          | 'method'",
                 "\"url\":\"http://a/\",\"format\":\"xml\"                          | 'format'",
@@ -174,12 +270,17 @@ class WebhooksApiTest {
                 "\"url\":\"http://a/\",\"headers\":{\"a\":\"b\\r\\nc: d\"}         | header 'a'",
                 "\"url\":\"http://a/\",\"headers\":{\"a\":7}                       | header 'a'",
                 "\"url\":\"http://a/\",\"visibility_timeout\":\"1m\"               | 'timeout'",
+                "\"url\":\"http://a/\",\"proxy\":\"socks5://me:s3cret@p\"          | 'proxy'",
+                "\"url\":\"http://a/\",\"proxy\":\"http://me:s3cret#1@p\"          | percent-encoded",
+                "\"url\":\"http://a/\",\"proxy\":\"p:3128\"                        | 'proxy'",
+                "\"url\":\"http://a/\",\"proxy\":\"\"                              | 'proxy'",
+                "\"url\":\"http://a/\",\"client_certificate\":{\"key\":\"s3cret\"} | client_certificate.certificate",
                 "\"url\":\"http://a/\",\"concurency\":1                            | concurency",
             })
     void shouldRefuseBadSettingsByName(String settings, String expected) throws IOException {
         JsonNode problem = call(400, "POST", "", "{\"name\":\"hook\"," + settings + "}");
 
-        assertThat(problem.path("detail").asText()).contains(expected);
+        assertThat(problem.path("detail").asText()).contains(expected).doesNotContain("s3cret");
         assertThat(call(200, "GET", "", "").path("webhooks")).isEmpty();
     }
 }

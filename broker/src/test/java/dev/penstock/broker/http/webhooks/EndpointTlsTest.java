@@ -1,31 +1,35 @@
 package dev.penstock.broker.http.webhooks;
 
-import static java.util.concurrent.TimeUnit.SECONDS;
+import static dev.penstock.broker.http.webhooks.Senders.post;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.penstock.broker.http.peer.EventLoops;
 import dev.penstock.broker.tls.CertificateAuthority;
 import dev.penstock.broker.tls.CertificateAuthority.Issued;
-import dev.penstock.broker.tls.NodeFiles;
-import dev.penstock.broker.tls.PemFiles;
-import dev.penstock.broker.webhooks.AddressRule;
-import dev.penstock.broker.webhooks.EndpointRequest;
+import dev.penstock.broker.webhooks.ClientCertificate;
+import dev.penstock.broker.webhooks.EndpointProxy;
 import dev.penstock.broker.webhooks.EndpointResponse;
-import java.net.InetAddress;
+import dev.penstock.broker.webhooks.EndpointTransport;
+import java.io.IOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import javax.net.ServerSocketFactory;
-import javax.net.ssl.KeyManagerFactory;
-import javax.net.ssl.SSLContext;
+import javax.net.ssl.SNIMatcher;
+import javax.net.ssl.SNIServerName;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.StandardConstants;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class EndpointTlsTest {
 
@@ -36,6 +40,13 @@ class EndpointTlsTest {
 
     @TempDir
     Path directory;
+
+    private final Senders senders = new Senders();
+
+    @AfterEach
+    void close() {
+        senders.close();
+    }
 
     @Test
     void shouldTrustTheAuthorityOfTheFile() throws Exception {
@@ -68,32 +79,91 @@ class EndpointTlsTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"shop.test, shop.test", "shop.test., shop.test", "shop, shop", "127.0.0.1, ''"})
+    void shouldNameTheServerByItsHostNameWithoutADotAndNeverByItsAddress(String host, String named) throws Exception {
+        // given
+        List<String> names = new CopyOnWriteArrayList<>();
+        SNIMatcher recording = new SNIMatcher(StandardConstants.SNI_HOST_NAME) {
+            @Override
+            public boolean matches(SNIServerName name) {
+                return names.add(new String(name.getEncoded(), StandardCharsets.US_ASCII));
+            }
+        };
+        Issued issued = authority.issue(named.isEmpty() ? "other.test" : named, now);
+        try (LoopbackServer server = LoopbackServer.startTls(issued, authority, peer -> {
+            SSLParameters parameters = ((SSLSocket) peer.socket()).getSSLParameters();
+            parameters.setSNIMatchers(List.of(recording));
+            ((SSLSocket) peer.socket()).setSSLParameters(parameters);
+            peer.answerAll(OK);
+        })) {
+            // when
+            EndpointResponse response = send(server.url(host, "/"), trusted());
+
+            // then
+            assertThat(String.join(",", names)).isEqualTo(named);
+            assertThat(response.status()).isEqualTo(named.isEmpty() ? 0 : 200);
+        }
+    }
+
+    @Test
+    void shouldRefuseACertificateThatHasTheHostOnlyAsItsCommonName() throws Exception {
+        CertificateAuthority selfSigned = CertificateAuthority.create("shop.test", now);
+        Path trusted = Files.writeString(directory.resolve("own.pem"), selfSigned.certificatePem());
+        Issued issued = new Issued(selfSigned.certificatePem(), selfSigned.keyPem());
+        try (LoopbackServer server = LoopbackServer.startTls(issued, authority, peer -> peer.answerAll(OK))) {
+            assertThat(send(server.url("shop.test", "/"), Optional.of(trusted)).failure())
+                    .contains("needs the subject alternative name DNS:shop.test");
+        }
+    }
+
+    @Test
+    void shouldIdentifyEachWebhookByItsOwnCertificate() throws Exception {
+        // given
+        List<String> clients = new CopyOnWriteArrayList<>();
+        senders.hosts.put("shop.test", "127.0.0.1");
+        HttpEndpointClient client = senders.open(trusted());
+        try (LoopbackServer server = LoopbackServer.startTls(authority.issue("shop.test", now), authority, peer -> {
+            SSLSocket socket = (SSLSocket) peer.socket();
+            socket.setNeedClientAuth(true);
+            while (!peer.read().isEmpty()) {
+                clients.add(socket.getSession().getPeerPrincipal().getName());
+                peer.write(OK);
+            }
+        })) {
+            URI url = server.url("shop.test", "/");
+            EndpointTransport orders = identifiedAs("orders");
+
+            // when
+            post(client, url, orders);
+            post(client, url, identifiedAs("invoices"));
+            EndpointResponse anonymous = post(client, url, EndpointTransport.DEFAULT);
+            post(client, url, orders);
+
+            // then
+            assertThat(clients).containsExactly("CN=orders", "CN=invoices", "CN=orders");
+            assertThat(anonymous.status()).isZero();
+        }
+    }
+
+    private EndpointTransport identifiedAs(String name) {
+        Issued issued = authority.issue(name, now);
+        return new EndpointTransport(
+                new EndpointProxy.Default(), Optional.of(ClientCertificate.of(issued.certificate(), issued.key())));
+    }
+
+    private Optional<Path> trusted() throws IOException {
+        return Optional.of(Files.writeString(directory.resolve("ca.pem"), authority.certificatePem()));
+    }
+
     private EndpointResponse answer(Issued issued, boolean trusted) throws Exception {
-        NodeFiles files = NodeFiles.in(directory).write(issued, authority);
-        try (LoopbackServer server = LoopbackServer.start(sockets(files), "https", peer -> peer.answerAll(OK))) {
-            return send(server.url("shop.test", "/"), trusted ? Optional.of(files.authorities()) : Optional.empty());
+        try (LoopbackServer server = LoopbackServer.startTls(issued, authority, peer -> peer.answerAll(OK))) {
+            return send(server.url("shop.test", "/"), trusted ? trusted() : Optional.empty());
         }
     }
 
-    private static EndpointResponse send(URI url, Optional<Path> authorities) throws Exception {
-        try (EventLoops loops = new EventLoops(1);
-                HttpEndpointClient client = new HttpEndpointClient(
-                        loops, AddressRule.allowing(List.of("127.0.0.1")), EndpointTls.open(authorities), host ->
-                                new InetAddress[] {InetAddress.getLoopbackAddress()})) {
-            return client.send(new EndpointRequest(url, "POST", Map.of(), new byte[0], 20_000))
-                    .get(30, SECONDS);
-        }
-    }
-
-    private static ServerSocketFactory sockets(NodeFiles files) throws Exception {
-        PemFiles.Pair pair = PemFiles.read(files.certificate(), files.key());
-        KeyStore store = KeyStore.getInstance("PKCS12");
-        store.load(null, null);
-        store.setKeyEntry("own", pair.key(), new char[0], pair.chain().toArray(new Certificate[0]));
-        KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-        keys.init(store, new char[0]);
-        SSLContext context = SSLContext.getInstance("TLS");
-        context.init(keys.getKeyManagers(), null, null);
-        return context.getServerSocketFactory();
+    private EndpointResponse send(URI url, Optional<Path> authorities) throws Exception {
+        senders.hosts.put(url.getHost(), "127.0.0.1");
+        return post(senders.open(authorities), url, EndpointTransport.DEFAULT);
     }
 }

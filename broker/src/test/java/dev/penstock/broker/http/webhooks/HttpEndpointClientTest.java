@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.penstock.broker.http.ClosedPort;
 import dev.penstock.broker.http.peer.EventLoops;
 import dev.penstock.broker.webhooks.AddressRule;
+import dev.penstock.broker.webhooks.EndpointProxy;
 import dev.penstock.broker.webhooks.EndpointRequest;
 import dev.penstock.broker.webhooks.EndpointResponse;
 import java.io.IOException;
@@ -41,7 +42,7 @@ class HttpEndpointClientTest {
     @BeforeAll
     static void open() throws IOException {
         loops = new EventLoops(2);
-        client = HttpEndpointClient.open(loops, LOOPBACK, Optional.empty());
+        client = HttpEndpointClient.open(loops, LOOPBACK, Optional.empty(), new EndpointProxy.Direct());
     }
 
     @AfterAll
@@ -67,7 +68,15 @@ class HttpEndpointClientTest {
             EndpointResponse first = client.send(new EndpointRequest(
                             url,
                             "PUT",
-                            Map.of("webhook-id", "1", "Host", "elsewhere", "Transfer-Encoding", "chunked"),
+                            Map.of(
+                                    "webhook-id",
+                                    "1",
+                                    "Host",
+                                    "elsewhere",
+                                    "Transfer-Encoding",
+                                    "chunked",
+                                    "accept-encoding",
+                                    "gzip"),
                             utf8("{\"a\":\"\u00eb\"}"),
                             10_000))
                     .get(20, SECONDS);
@@ -75,11 +84,12 @@ class HttpEndpointClientTest {
 
             // then
             assertThat(requests.take())
-                    .startsWith("PUT /hook/%C3%A9?a=b HTTP/1.1\r\n")
+                    .startsWith("PUT /hook/%C3%A9?a=b HTTP/1.1\r\nhost: ")
+                    .containsOnlyOnce("accept-encoding: identity\r\n")
                     .containsOnlyOnce("host: " + url.getAuthority() + "\r\n")
                     .containsOnlyOnce("content-length: 10\r\n")
                     .contains("webhook-id: 1\r\n")
-                    .doesNotContain("elsewhere", "chunked")
+                    .doesNotContain("elsewhere", "chunked", "gzip")
                     .endsWith("\r\n\r\n{\"a\":\"\u00eb\"}");
             assertThat(first.status()).isEqualTo(429);
             assertThat(first.failure()).isEmpty();
@@ -152,9 +162,8 @@ class HttpEndpointClientTest {
             delimiter = '|',
             value = {
                 "''                                                     | closed the connection",
-                "HTTP/1.1 200 OK~Content-Length: 9~~half                | closed the connection",
-                "HTTP/1.1 200 OK~Transfer-Encoding: chunked~~4~half     | closed the connection",
-                "HTTP/1.1 200 OK~Transfer-Encoding: chunked~~none~      | not valid HTTP",
+                "HTTP/1.1 100 Continue~~                                | closed the connection",
+                "HTTP/1.1 200 OK~Content-Length: 1~Content-Length: 2~~a | not valid HTTP",
                 "HTTP/1.1 200 OK~Content-Le                             | not valid HTTP",
                 "220 mail.example ESMTP~                                | not valid HTTP",
             })
@@ -212,7 +221,7 @@ class HttpEndpointClientTest {
         CountDownLatch closed = new CountDownLatch(1);
         try (LoopbackServer server = LoopbackServer.start(peer -> {
             peer.read();
-            peer.write("HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\nhalf");
+            peer.write("HTTP/1.1 102 Processing\r\n\r\n");
             peer.read();
             closed.countDown();
         })) {
@@ -295,11 +304,10 @@ class HttpEndpointClientTest {
     void shouldConnectToAHostWithAnUnderscore(String host) throws Exception {
         List<String> asked = new CopyOnWriteArrayList<>();
         try (LoopbackServer server = LoopbackServer.start(peer -> peer.answerAll(OK));
-                HttpEndpointClient named =
-                        new HttpEndpointClient(loops, LOOPBACK, EndpointTls.open(Optional.empty()), name -> {
-                            asked.add(name);
-                            return new InetAddress[] {InetAddress.getLoopbackAddress()};
-                        })) {
+                HttpEndpointClient named = resolving(LOOPBACK, name -> {
+                    asked.add(name);
+                    return new InetAddress[] {InetAddress.getLoopbackAddress()};
+                })) {
             URI url = URI.create("http://" + host + ":" + server.url("/").getPort() + "/hook");
 
             assertThat(post(named, url, 10_000).get(20, SECONDS).status()).isEqualTo(200);
@@ -309,10 +317,9 @@ class HttpEndpointClientTest {
 
     @Test
     void shouldNameAHostThatDoesNotExist() throws Exception {
-        try (HttpEndpointClient lost =
-                new HttpEndpointClient(loops, LOOPBACK, EndpointTls.open(Optional.empty()), host -> {
-                    throw new UnknownHostException(host);
-                })) {
+        try (HttpEndpointClient lost = resolving(LOOPBACK, host -> {
+            throw new UnknownHostException(host);
+        })) {
             assertThat(post(lost, URI.create("http://shop.test/"), 10_000)
                             .get(20, SECONDS)
                             .failure())
@@ -376,7 +383,17 @@ class HttpEndpointClientTest {
     }
 
     private static HttpEndpointClient resolving(AddressRule rule, InetAddress... addresses) throws IOException {
-        return new HttpEndpointClient(loops, rule, EndpointTls.open(Optional.empty()), host -> addresses);
+        return resolving(rule, host -> addresses);
+    }
+
+    private static HttpEndpointClient resolving(AddressRule rule, AddressLookup.Resolver resolver) throws IOException {
+        return new HttpEndpointClient(
+                loops,
+                rule,
+                EndpointTls.open(Optional.empty()),
+                new EndpointProxy.Direct(),
+                resolver,
+                System::nanoTime);
     }
 
     private static InetAddress address(String literal) throws UnknownHostException {

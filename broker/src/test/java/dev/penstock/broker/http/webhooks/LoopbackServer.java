@@ -1,5 +1,9 @@
 package dev.penstock.broker.http.webhooks;
 
+import dev.penstock.broker.tls.CertificateAuthority;
+import dev.penstock.broker.tls.CertificateAuthority.Issued;
+import dev.penstock.broker.tls.PemFiles;
+import dev.penstock.broker.webhooks.ClientCertificate;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -9,11 +13,17 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ServerSocketFactory;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
 
 /** An endpoint on loopback that does with its connections what a test says. */
 final class LoopbackServer implements AutoCloseable {
@@ -24,7 +34,7 @@ final class LoopbackServer implements AutoCloseable {
     }
 
     /** The server's side of a connection, numbered from 1. */
-    record Peer(int number, InputStream in, OutputStream out) {
+    record Peer(int number, Socket socket, InputStream in, OutputStream out) {
 
         /** The next request, head and body; empty at the end of the connection. */
         String read() throws IOException {
@@ -38,12 +48,28 @@ final class LoopbackServer implements AutoCloseable {
             }
             String length =
                     text.toString().toLowerCase(Locale.ROOT).replaceFirst("(?s).*content-length: (\\d+).*", "$1");
-            return text + new String(in.readNBytes(Integer.parseInt(length)), StandardCharsets.UTF_8);
+            int bytes = text.indexOf("CONNECT ") == 0 ? 0 : Integer.parseInt(length);
+            return text + new String(in.readNBytes(bytes), StandardCharsets.UTF_8);
         }
 
         void write(String text) throws IOException {
             out.write(text.getBytes(StandardCharsets.ISO_8859_1));
             out.flush();
+        }
+
+        /** Passes bytes between the client and another server of the test, as a proxy does in a tunnel. */
+        void relayTo(LoopbackServer other) throws IOException {
+            try (Socket onward = new Socket(InetAddress.getLoopbackAddress(), other.listener.getLocalPort())) {
+                InputStream back = onward.getInputStream();
+                run(() -> {
+                    try (socket) {
+                        back.transferTo(out);
+                    } catch (IOException closed) {
+                        // By either side.
+                    }
+                });
+                in.transferTo(onward.getOutputStream());
+            }
         }
 
         /** Answers all requests of the connection alike. */
@@ -77,6 +103,26 @@ final class LoopbackServer implements AutoCloseable {
         return server;
     }
 
+    /** A server with this certificate, which trusts the clients of this authority. */
+    static LoopbackServer startTls(Issued issued, CertificateAuthority clients, Behaviour behaviour)
+            throws IOException, GeneralSecurityException {
+        PemFiles.Pair pair =
+                ClientCertificate.of(issued.certificate(), issued.key()).pair();
+        KeyStore store = KeyStore.getInstance("JKS");
+        store.load(null, null);
+        store.setKeyEntry("own", pair.key(), new char[0], pair.chain().toArray(new Certificate[0]));
+        byte[] authority = clients.certificatePem().getBytes(StandardCharsets.UTF_8);
+        store.setCertificateEntry(
+                "clients", PemFiles.certificates(authority, "the authority").get(0));
+        KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+        keys.init(store, new char[0]);
+        TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        trust.init(store);
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
+        return start(context.getServerSocketFactory(), "https", behaviour);
+    }
+
     private void accept() {
         try {
             while (true) {
@@ -93,8 +139,8 @@ final class LoopbackServer implements AutoCloseable {
 
     private void serve(Socket socket, int number) {
         try (socket) {
-            behaviour.serve(
-                    new Peer(number, new BufferedInputStream(socket.getInputStream()), socket.getOutputStream()));
+            behaviour.serve(new Peer(
+                    number, socket, new BufferedInputStream(socket.getInputStream()), socket.getOutputStream()));
         } catch (IOException closed) {
             // By the client.
         }

@@ -1,4 +1,4 @@
-package dev.penstock.broker.http.webhooks;
+package dev.penstock.broker.webhooks;
 
 import java.net.URI;
 import java.util.regex.Matcher;
@@ -40,14 +40,34 @@ public record EndpointAddress(boolean tls, String host, int port, String path) {
         return new EndpointAddress(tls, place.group(1).replace("[", "").replace("]", ""), port, path + query);
     }
 
-    /** Requests to the same origin share connections. */
-    String origin() {
+    /** Scheme, host and port as in a URL. */
+    public String origin() {
         return (tls ? "https://" : "http://") + authority();
     }
 
     /** The header field {@code Host}. */
-    String authority() {
-        String name = host.indexOf(':') < 0 ? host : "[" + host + "]";
-        return port == (tls ? 443 : 80) ? name : name + ":" + port;
+    public String authority() {
+        return port == (tls ? 443 : 80) ? hostInUrl() : hostAndPort();
+    }
+
+    /** The target of {@code CONNECT}, which has no default port. */
+    public String hostAndPort() {
+        return hostInUrl() + ":" + port;
+    }
+
+    /** The zone of an IPv6 address has a meaning only on this machine, so it is never sent. */
+    private String hostInUrl() {
+        return host.indexOf(':') < 0 ? host : "[" + host.replaceFirst("%.*", "") + "]";
+    }
+
+    /** The host as certificates and the server name of TLS have it: without a dot at the end (RFC 6066, 3). */
+    public String bareHost() {
+        return host.endsWith(".") ? host.substring(0, host.length() - 1) : host;
+    }
+
+    /** Without the path, which may be secret. */
+    @Override
+    public String toString() {
+        return origin();
     }
 }
