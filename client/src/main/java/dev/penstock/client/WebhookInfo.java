@@ -2,7 +2,9 @@ package dev.penstock.client;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
 
 /**
  * Description of a webhook. {@link #json} also has members that this version does not know.
@@ -20,6 +22,21 @@ public record WebhookInfo(@JsonValue ObjectNode json) {
 
     public String url() {
         return json.path("url").asText();
+    }
+
+    /** URL of its proxy without the credentials, or {@code none}; empty if the default of the nodes applies. */
+    public String proxy() {
+        return json.path("proxy").asText("");
+    }
+
+    /** Subject of its client certificate; empty if it has none. */
+    public String clientCertificateSubject() {
+        return json.path("client_certificate").path("subject").asText("");
+    }
+
+    /** What the cluster has noticed about the settings, such as a filter that can never match. */
+    public List<String> warnings() {
+        return json.path("warnings").valueStream().map(JsonNode::asText).toList();
     }
 
     /** {@code active}, {@code paused} or {@code disabled}. */

@@ -2,9 +2,11 @@ package dev.penstock.client;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Webhooks of a cluster: groups whose messages it sends to HTTP endpoints. Thread-safe. */
@@ -13,7 +15,7 @@ public final class Webhooks {
     private static final String PATH = "/v1/webhooks";
 
     /** Longest time-out of a request to an endpoint. */
-    private static final Duration LONGEST_TEST = Duration.ofMinutes(1);
+    private static final Duration LONGEST_TEST = Duration.ofHours(1);
 
     private final PenstockClient client;
 
@@ -28,6 +30,9 @@ public final class Webhooks {
      * @param format {@code native} or {@code cloudevents}
      * @param headers further header fields of each request; null as the value removes one. The server never returns
      *     values
+     * @param proxy URL of an HTTP proxy, which may have a user and a password; {@code none} for no proxy; an empty text
+     *     for the default of the nodes
+     * @param clientCertificate {@link ClientCertificate#NONE} removes it
      */
     public record Settings(
             @Nullable String url,
@@ -36,10 +41,24 @@ public final class Webhooks {
             @Nullable Duration timeout,
             @Nullable Integer batchSize,
             @Nullable Integer concurrency,
-            Map<String, @Nullable String> headers) {
+            Map<String, @Nullable String> headers,
+            @Nullable String proxy,
+            @Nullable ClientCertificate clientCertificate) {
 
         public Settings {
             headers = new LinkedHashMap<>(headers);
+        }
+
+        /** Settings that name neither a proxy nor a client certificate. */
+        public Settings(
+                @Nullable String url,
+                @Nullable String method,
+                @Nullable String format,
+                @Nullable Duration timeout,
+                @Nullable Integer batchSize,
+                @Nullable Integer concurrency,
+                Map<String, @Nullable String> headers) {
+            this(url, method, format, timeout, batchSize, concurrency, headers, null, null);
         }
 
         /** True if nothing is given. */
@@ -59,6 +78,14 @@ public final class Webhooks {
             if (!headers.isEmpty()) {
                 members.put("headers", headers);
             }
+            if (proxy != null) {
+                members.put("proxy", proxy.isEmpty() ? null : proxy);
+            }
+            if (clientCertificate != null) {
+                members.put(
+                        "client_certificate",
+                        clientCertificate.equals(ClientCertificate.NONE) ? null : clientCertificate);
+            }
             return members;
         }
 
@@ -69,15 +96,45 @@ public final class Webhooks {
     }
 
     /**
+     * Certificate with which the requests of a webhook identify themselves. The server never returns the key.
+     *
+     * @param certificate the certificate and its intermediates, in PEM
+     * @param key its private key, in PEM (PKCS #8, not encrypted)
+     */
+    public record ClientCertificate(String certificate, String key) {
+
+        public static final ClientCertificate NONE = new ClientCertificate("", "");
+
+        @Override
+        public String toString() {
+            return "ClientCertificate";
+        }
+    }
+
+    /**
      * Result of a test request to an endpoint.
      *
      * @param status HTTP status; null without a response
-     * @param failure reason why there is no response; else null
+     * @param failure reason why there is no response, or not all of its body; else null
      * @param took duration such as {@code 12ms}
      * @param body first bytes of the response's body
+     * @param headers header fields that explain the response, such as {@code location}, by name in lower case
      */
     public record Tested(
-            boolean ok, @Nullable Integer status, @Nullable String failure, String took, String body) {
+            boolean ok,
+            @Nullable Integer status,
+            @Nullable String failure,
+            String took,
+            String body,
+            Map<String, String> headers) {
+
+        public Tested {
+            headers = sorted(headers);
+        }
+
+        public Tested(boolean ok, @Nullable Integer status, @Nullable String failure, String took, String body) {
+            this(ok, status, failure, took, body, Map.of());
+        }
 
         /** JSON of the HTTP API, in one line. */
         public String toJson() {
@@ -91,6 +148,8 @@ public final class Webhooks {
      * @param events ids of its events
      * @param deliveryCount deliveries of the first event, including this one
      * @param failed number of events that are sent again
+     * @param failure reason why there is no response, or why its body could not be read; else null
+     * @param headers header fields that explain the response, such as {@code location}, by name in lower case
      */
     public record Attempt(
             String at,
@@ -100,15 +159,34 @@ public final class Webhooks {
             @Nullable Integer status,
             @Nullable String failure,
             String took,
-            String body) {
+            String body,
+            Map<String, String> headers) {
         public Attempt {
             events = List.copyOf(events);
+            headers = sorted(headers);
+        }
+
+        public Attempt(
+                String at,
+                List<String> events,
+                int deliveryCount,
+                int failed,
+                @Nullable Integer status,
+                @Nullable String failure,
+                String took,
+                String body) {
+            this(at, events, deliveryCount, failed, status, failure, took, body, Map.of());
         }
 
         /** JSON of the HTTP API, in one line. */
         public static String toJson(List<Attempt> attempts) {
             return Json.text(Map.of("attempts", attempts));
         }
+    }
+
+    /** @param headers null in the response of an older node */
+    private static Map<String, String> sorted(@Nullable Map<String, String> headers) {
+        return headers == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(headers));
     }
 
     private record All(List<WebhookInfo> webhooks) {}
