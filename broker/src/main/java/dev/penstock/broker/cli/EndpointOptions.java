@@ -32,7 +32,7 @@ final class EndpointOptions {
     @Option(
             names = "--timeout",
             paramLabel = "DURATION",
-            description = "Time limit of a request, up to 1m. Default: 15s.")
+            description = "Time limit of a request, up to 1h. Default: 15s.")
     private @Nullable Duration timeout;
 
     @Option(
@@ -55,9 +55,64 @@ final class EndpointOptions {
                             + " is read from a file; without a value the field is removed.")
     private List<String> headers = List.of();
 
+    @Option(
+            names = "--proxy",
+            paramLabel = "URL|none|default",
+            description =
+                    "HTTP proxy for the requests, such as http://user:password@proxy:3128. It is stored encrypted."
+                            + " With @FILE the URL is read from a file. Default: webhooks.proxy of the nodes.")
+    private @Nullable String proxy;
+
+    @Option(
+            names = "--client-certificate",
+            paramLabel = "FILE|none",
+            description = "Certificate in PEM, with its intermediates, for an endpoint that requires one (mutual TLS).")
+    private @Nullable String clientCertificate;
+
+    @Option(
+            names = "--client-key",
+            paramLabel = "FILE",
+            description =
+                    "Private key of that certificate in PEM. It is stored encrypted. Default: the certificate's file.")
+    private @Nullable String clientKey;
+
     Webhooks.Settings settings(@Nullable String url) {
         return new Webhooks.Settings(
-                url, method == null ? null : method.name(), format, timeout, batchSize, concurrency, headers());
+                url,
+                method == null ? null : method.name(),
+                format,
+                timeout,
+                batchSize,
+                concurrency,
+                headers(),
+                proxy(),
+                clientCertificate());
+    }
+
+    private @Nullable String proxy() {
+        if (proxy == null) {
+            return null;
+        }
+        String url = value(proxy);
+        if (url.isEmpty()) {
+            // An unset variable in a script must not remove the proxy.
+            throw new CommandFailed(ExitCode.USAGE, "expected a URL, none or default for --proxy, but it is empty", "");
+        }
+        return url.equals("default") ? "" : url;
+    }
+
+    private Webhooks.@Nullable ClientCertificate clientCertificate() {
+        if (clientCertificate == null || clientCertificate.equals("none")) {
+            if (clientKey != null) {
+                throw new CommandFailed(ExitCode.USAGE, "expected --client-certificate FILE with --client-key", "");
+            }
+            return clientCertificate == null ? null : Webhooks.ClientCertificate.NONE;
+        }
+        String certificate = read(clientCertificate);
+        if (certificate.isEmpty()) {
+            throw new CommandFailed(ExitCode.USAGE, "the file " + clientCertificate + " is empty", "");
+        }
+        return new Webhooks.ClientCertificate(certificate, clientKey == null ? certificate : read(clientKey));
     }
 
     private Map<String, @Nullable String> headers() {
@@ -75,13 +130,14 @@ final class EndpointOptions {
     }
 
     private static String value(String text) {
-        if (!text.startsWith("@")) {
-            return text;
-        }
+        return text.startsWith("@") ? read(text.substring(1)) : text;
+    }
+
+    private static String read(String file) {
         try {
-            return Files.readString(Path.of(text.substring(1))).strip();
+            return Files.readString(Path.of(file)).strip();
         } catch (IOException e) {
-            throw new CommandFailed(ExitCode.USAGE, "the file " + text.substring(1) + " cannot be read", "");
+            throw new CommandFailed(ExitCode.USAGE, "the file " + file + " cannot be read as text", "");
         }
     }
 }

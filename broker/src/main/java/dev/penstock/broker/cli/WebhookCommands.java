@@ -1,6 +1,7 @@
 package dev.penstock.broker.cli;
 
 import dev.penstock.broker.cli.WebhooksCommand.OfWebhook;
+import dev.penstock.client.WebhookInfo;
 import dev.penstock.client.Webhooks;
 import java.time.Duration;
 import java.util.List;
@@ -15,18 +16,7 @@ final class WebhookCommands {
 
     private static final String TIMES = "a time (2026-11-21T10:00:00Z or -2h)";
 
-    /** Limit of a response's body in tables; JSON has more of it. */
-    private static final int SHOWN_CHARACTERS = 80;
-
     private WebhookCommands() {}
-
-    private static String shortened(String body) {
-        return body.length() <= SHOWN_CHARACTERS ? body : body.substring(0, SHOWN_CHARACTERS) + "…";
-    }
-
-    private static String outcome(@Nullable Integer status, @Nullable String failure) {
-        return status == null ? String.valueOf(failure) : "HTTP " + status;
-    }
 
     @Command(name = "test", description = "Sends a test event, and shows the response.")
     static final class Test extends OfWebhook implements Callable<Integer> {
@@ -37,9 +27,7 @@ final class WebhookCommands {
             if (session.isJson()) {
                 session.out().println(tested.toJson());
             } else {
-                new TextTable("result", "took", "answer")
-                        .row(outcome(tested.status(), tested.failure()), tested.took(), shortened(tested.body()))
-                        .print(session.out());
+                WebhookTables.tested(session.out(), tested);
             }
             return tested.ok() ? ExitCode.OK : ExitCode.FAILURE;
         }
@@ -59,20 +47,9 @@ final class WebhookCommands {
             List<Webhooks.Attempt> attempts = session.client().webhooks().attempts(webhook, event);
             if (session.isJson()) {
                 session.out().println(Webhooks.Attempt.toJson(attempts));
-                return;
+            } else {
+                WebhookTables.attempts(session.out(), attempts);
             }
-            TextTable table =
-                    new TextTable("at", "first event", "events", "delivery", "failed", "result", "took", "answer");
-            attempts.forEach(one -> table.row(
-                    one.at(),
-                    one.events().get(0),
-                    one.events().size(),
-                    one.deliveryCount(),
-                    one.failed(),
-                    outcome(one.status(), one.failure()),
-                    one.took(),
-                    shortened(one.body())));
-            table.print(session.out());
         }
     }
 
@@ -146,9 +123,19 @@ final class WebhookCommands {
 
         @Override
         public void run() {
-            consent.require(webhook, "webhook '" + webhook + "' would be deleted with its unsent messages", "");
-            session.client().webhooks().delete(webhook);
-            session.err().println("deleted " + webhook);
+            consent.require(
+                    webhook,
+                    "webhook '" + webhook + "' would be deleted with its unsent messages and its dead letters",
+                    "");
+            Webhooks webhooks = session.client().webhooks();
+            WebhookInfo found = webhooks.show(webhook);
+            webhooks.delete(webhook);
+            session.err().println("deleted " + webhook + " with " + contents(found));
+        }
+
+        private static String contents(WebhookInfo webhook) {
+            return "its group, its signing secret, a backlog of " + webhook.backlog() + " and " + webhook.deadLetters()
+                    + (webhook.deadLetters() == 1 ? " dead letter" : " dead letters");
         }
     }
 }

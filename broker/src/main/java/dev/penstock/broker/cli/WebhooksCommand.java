@@ -32,10 +32,7 @@ import picocli.CommandLine.Parameters;
 final class WebhooksCommand extends ParentCommand {
 
     static void print(Session session, List<WebhookInfo> webhooks) {
-        TextTable table = new TextTable("webhook", "url", "state", "backlog", "in flight", "delayed", "dead letters");
-        webhooks.forEach(one -> table.row(
-                one.name(), one.url(), one.state(), one.backlog(), one.inFlight(), one.delayed(), one.deadLetters()));
-        table.print(session.out());
+        WebhookTables.webhooks(session.out(), webhooks);
         for (WebhookInfo one : webhooks) {
             if (!one.reason().isEmpty() && !one.state().equals("disabled")) {
                 session.err().println(one.name() + " gets no events: " + one.reason());
@@ -61,6 +58,7 @@ final class WebhooksCommand extends ParentCommand {
         } else {
             print(session, List.of(webhook));
         }
+        webhook.warnings().forEach(warning -> session.err().println("warning: " + warning));
         if (!webhook.secret().isEmpty()) {
             if (!session.isJson()) {
                 session.out().println("signing secret: " + webhook.secret());
@@ -102,23 +100,27 @@ final class WebhooksCommand extends ParentCommand {
                 paramLabel = "none|key",
                 defaultValue = "none",
                 description =
-                        "key: send a change only after the earlier changes of its row were accepted. Default: none.")
+                        "key: send a change only after the earlier changes of its row were accepted. Default: none, but key with --mode rows.")
         private Ordering ordering = Ordering.none;
 
+        @Mixin
+        private final GroupOptions settings = new GroupOptions();
+
         @Option(
-                names = "--max-deliveries",
-                paramLabel = "N",
-                description = "Failed attempts after which an event becomes a dead letter. Default: no limit.")
-        private @Nullable Integer maxDeliveries;
+                names = "--backfill",
+                description =
+                        "Also send the existing rows of the selected tables, as events with the action read. To see"
+                                + " the progress: penstock backfill ls.")
+        private boolean backfill;
 
         @Mixin
         private final EndpointOptions endpoint = new EndpointOptions();
 
         @Override
         public void run() {
-            GroupSpec group = newGroup.of(webhook);
+            GroupSpec group = newGroup.of(webhook).with(settings.update());
             group = ordering == Ordering.key ? group.inOrder() : group;
-            group = maxDeliveries == null ? group : group.atMostDelivered(maxDeliveries);
+            group = backfill ? group.withExistingRows() : group;
             show(session, session.client().webhooks().create(group, endpoint.settings(url)));
             session.err().println("next: ./penstock webhooks test " + webhook);
         }
@@ -153,9 +155,14 @@ final class WebhooksCommand extends ParentCommand {
         }
 
         private static String text(JsonNode value) {
-            if (value.isArray()) {
+            if (value.isContainerNode()) {
                 List<String> items = new ArrayList<>();
-                value.forEach(item -> items.add(item.asText()));
+                if (value.isArray()) {
+                    value.forEach(item -> items.add(item.asText()));
+                }
+                value.properties()
+                        .forEach(one -> items.add(one.getKey().replace('_', ' ') + " "
+                                + one.getValue().asText()));
                 return String.join(", ", items);
             }
             return value.isNull() ? "" : value.asText();

@@ -2,6 +2,8 @@ package dev.penstock.broker.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -85,10 +87,90 @@ class WebhooksCommandTest extends OnFakeApi {
 
         assertThat(run("webhooks", "add", "orders", "https://example.com/hook").out())
                 .isEqualTo("""
-                WEBHOOK  URL  STATE   BACKLOG  IN FLIGHT  DELAYED  DEAD LETTERS
-                orders   ...  active        2          1        3             4
-                  url: https://example.com/hook
+                WEBHOOK  STATE   BACKLOG  IN FLIGHT  DELAYED  DEAD  ENDPOINT
+                orders   active        2          1        3     4  example.com/hook
                 signing secret: whsec_c2VjcmV0
+                """);
+    }
+
+    @Test
+    void shouldAddAWebhookWithTheSettingsOfAGroupAndPrintItsWarnings() {
+        api.responses("POST /v1/webhooks", WEBHOOK.replaceFirst("\\{", "{\"warnings\":[\"no table public.ordres\"],"));
+
+        CliRun run =
+                run("webhooks", "add", "orders", "http://a/", "--mode", "rows", "--backfill", "--max-deliveries", "3");
+
+        assertThat(api.asked().get(0)).contains("\"mode\":\"rows\"", "\"backfill\":true", "\"max_deliveries\":3");
+        assertThat(run.err()).contains("warning: no table public.ordres");
+    }
+
+    @Test
+    void shouldSetAndRemoveProxyAndClientCertificate() throws IOException {
+        api.responses("GET /health/live", "{\"status\":\"ok\"}").responses("PATCH /v1/webhooks/orders", WEBHOOK);
+        String proxy = "@" + Files.writeString(home.resolve("proxy"), "http://me:pw@proxy:3128\n");
+        String certificate = Files.writeString(home.resolve("crt"), "CRT\n").toString();
+        String key = Files.writeString(home.resolve("key"), "KEY\n").toString();
+
+        run("webhooks", "update", "orders", "--proxy", proxy, "--client-certificate", certificate, "--client-key", key);
+        run("webhooks", "update", "orders", "--proxy", "default", "--client-certificate", "none");
+
+        assertThat(api.asked())
+                .filteredOn(request -> request.startsWith("PATCH"))
+                .containsExactly(
+                        "PATCH /v1/webhooks/orders {\"proxy\":\"http://me:pw@proxy:3128\","
+                                + "\"client_certificate\":{\"certificate\":\"CRT\",\"key\":\"KEY\"}}",
+                        "PATCH /v1/webhooks/orders {\"proxy\":null,\"client_certificate\":null}");
+        assertThat(run("webhooks", "update", "orders", "--client-key", key).exitCode())
+                .isEqualTo(ExitCode.USAGE);
+    }
+
+    @Test
+    void shouldSayWhatItDeleted() {
+        api.responses("GET /v1/webhooks/orders", WEBHOOK).responses("DELETE /v1/webhooks/orders", "204");
+
+        assertThat(run("webhooks", "rm", "orders").exitCode()).isEqualTo(ExitCode.USAGE);
+        assertThat(api.asked()).isEmpty();
+        assertThat(run("webhooks", "rm", "orders", "--yes").err())
+                .isEqualTo("deleted orders with its group, its signing secret, a backlog of 2 and 4 dead letters\n");
+    }
+
+    @Test
+    void shouldFitLongNamesAndUrlsInto80Columns() {
+        String other = WEBHOOK.replace("orders", "invoices-to-erp").replace("/hook", "/hook".repeat(30));
+        api.responses("GET /v1/webhooks", "{\"webhooks\":[" + WEBHOOK + "," + other + "]}");
+
+        assertThat(run("webhooks", "list").out()).isEqualTo("""
+                WEBHOOK          STATE   BACKLOG  IN FLIGHT  DELAYED  DEAD  ENDPOINT
+                orders           active        2          1        3     4  example.com/hook
+                invoices-to-erp  active        2          1        3     4  example.com/hook/...
+                """);
+    }
+
+    @Test
+    void shouldExplainEachResultOfTheAttemptsOnceWithin80Columns() {
+        String common = "{\"at\":\"2026-11-21T10:00:00.123Z\",\"events\":[\"01M7YRRTBV000G0000000004K7\"],"
+                + "\"delivery_count\":12,\"failed\":1,\"took\":\"15003ms\",";
+        String moved =
+                common + "\"status\":301,\"body\":\"Moved\",\"headers\":{\"location\":\"https://example.com/new\"}}";
+        String refused =
+                common + "\"body\":\"\",\"failure\":\"shop.test has the address 127.0.0.1, which is not public;"
+                        + " webhooks.allowed_networks can allow it\"}";
+        api.responses(
+                "GET /v1/webhooks/orders/attempts", "{\"attempts\":[" + moved + "," + moved + "," + refused + "]}");
+
+        assertThat(run("webhooks", "attempts", "orders").out()).isEqualTo("""
+                AT (UTC)         FIRST EVENT                 TRY  FAILED  RESULT    TOOK
+                Nov 21 10:00:00  01M7YRRTBV000G0000000004K7   12  1/1     HTTP 301  15003ms
+                Nov 21 10:00:00  01M7YRRTBV000G0000000004K7   12  1/1     HTTP 301  15003ms
+                Nov 21 10:00:00  01M7YRRTBV000G0000000004K7   12  1/1     none      15003ms
+
+                HTTP 301, last at Nov 21 10:00:00
+                  location: https://example.com/new
+                  answer: Moved
+
+                No response, last at Nov 21 10:00:00
+                  failure: shop.test has the address 127.0.0.1, which is not public;
+                    webhooks.allowed_networks can allow it
                 """);
     }
 
