@@ -134,8 +134,9 @@ final class WebhookCommands {
         }
 
         private static String contents(WebhookInfo webhook) {
-            return "its group, its signing secret, a backlog of " + webhook.backlog() + " and " + webhook.deadLetters()
-                    + (webhook.deadLetters() == 1 ? " dead letter" : " dead letters");
+            long waiting = webhook.inFlight() + webhook.delayed();
+            return "its group and signing secret (backlog: " + webhook.backlog() + ", in flight or delayed: " + waiting
+                    + ", dead letters: " + webhook.deadLetters() + ")";
         }
     }
 }

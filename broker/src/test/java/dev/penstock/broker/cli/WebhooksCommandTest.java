@@ -131,7 +131,8 @@ class WebhooksCommandTest extends OnFakeApi {
         assertThat(run("webhooks", "rm", "orders").exitCode()).isEqualTo(ExitCode.USAGE);
         assertThat(api.asked()).isEmpty();
         assertThat(run("webhooks", "rm", "orders", "--yes").err())
-                .isEqualTo("deleted orders with its group, its signing secret, a backlog of 2 and 4 dead letters\n");
+                .isEqualTo("deleted orders with its group and signing secret"
+                        + " (backlog: 2, in flight or delayed: 4, dead letters: 4)\n");
     }
 
     @Test
