@@ -1,7 +1,9 @@
 package dev.penstock.broker.webhooks;
 
+import dev.penstock.broker.deliver.DeliveredMessage;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -63,8 +65,21 @@ final class Acknowledger {
                 }));
     }
 
+    /** Messages of an ordered group come again together: the first one decides. */
+    void releaseLater(List<DeliveredMessage> failed, boolean ordered, OptionalLong retryAfterMillis) {
+        double random = parts.random().getAsDouble();
+        if (ordered) {
+            long delay = RetryDelay.millis(failed.get(0).deliveryCount(), retryAfterMillis, random);
+            nack(failed.stream().map(DeliveredMessage::receipt).toList(), delay);
+            return;
+        }
+        for (DeliveredMessage delivery : failed) {
+            nack(List.of(delivery.receipt()), RetryDelay.millis(delivery.deliveryCount(), retryAfterMillis, random));
+        }
+    }
+
     /** If that fails, the messages come again when their leases end. */
-    void nack(List<String> receipts, long delayMillis) {
+    private void nack(List<String> receipts, long delayMillis) {
         CompletableFuture<?> unused = parts.groups()
                 .nack(group, receipts, delayMillis)
                 .exceptionally(failure -> {
