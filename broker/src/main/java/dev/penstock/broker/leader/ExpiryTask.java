@@ -1,6 +1,7 @@
 package dev.penstock.broker.leader;
 
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.CommandType;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.MachineView;
 import java.util.ArrayList;
@@ -32,7 +33,10 @@ final class ExpiryTask implements RepeatedProposal.Task {
     public List<Command> due(MachineView view, long logTimeMillis) {
         List<Command> commands = new ArrayList<>(2);
         if (view.nextDueMillis() <= logTimeMillis) {
-            commands.add(new Command.Expire(MAX_EXPIRED_PER_COMMAND));
+            commands.add(
+                    view.featureLevel() >= CommandType.EXPIRE_OR_RELEASE.level()
+                            ? new Command.ExpireOrRelease(MAX_EXPIRED_PER_COMMAND)
+                            : new Command.Expire(MAX_EXPIRED_PER_COMMAND));
         }
         if (view.sweepNeeded()) {
             commands.add(new Command.Sweep(MAX_SWEPT_PER_COMMAND));

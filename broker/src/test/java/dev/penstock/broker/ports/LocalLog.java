@@ -2,6 +2,7 @@ package dev.penstock.broker.ports;
 
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.CommandCodec;
+import dev.penstock.storage.command.CommandType;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.ApplyResult;
 import dev.penstock.storage.machine.Machine;
@@ -144,7 +145,10 @@ public final class LocalLog implements CommandSubmitter, LeaderView, AppliedStat
         synchronized (this) {
             nowMillis += millis;
         }
-        return submit(List.of(new Command.Expire(10_000))).join().replies();
+        Command expire = machine.featureLevel() >= CommandType.EXPIRE_OR_RELEASE.level()
+                ? new Command.ExpireOrRelease(10_000)
+                : new Command.Expire(10_000);
+        return submit(List.of(expire)).join().replies();
     }
 
     @Override

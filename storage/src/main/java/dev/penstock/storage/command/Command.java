@@ -344,6 +344,20 @@ public sealed interface Command {
     record Expire(int max) implements Command {}
 
     /**
+     * Like {@link Expire}, but releases the leases of groups with a webhook uncounted. The leader reports each failed
+     * request with a {@link Nack}, so a lease that runs out does not show that the endpoint got the message.
+     * Repeated: ends only what is due by then.
+     */
+    record ExpireOrRelease(int max) implements Command {}
+
+    /**
+     * Ends the delays of these messages if they wait after a failed delivery. Skips all others, such as leased ones and
+     * those that wait for their first delivery. Refused for another generation.
+     * Repeated: skips the messages unless they have failed again.
+     */
+    record RetryNow(int groupId, long generation, long[] offsets) implements Command {}
+
+    /**
      * Moves exhausted messages of a group to its dead letters: each is settled and stored atomically. Messages that are
      * not exhausted any more are skipped.
      * Repeated: changes nothing.

@@ -279,6 +279,18 @@ public enum CommandType {
                     .zigzag(c.lost()),
             in -> new Command.TrimQueue(in.integer(), in.zigzag(), in.zigzag(), in.zigzag(), in.zigzag())),
     EXPIRE(48, Command.Expire.class, (out, c) -> out.zigzag(c.max()), in -> new Command.Expire(in.integer())),
+    EXPIRE_OR_RELEASE(
+            59,
+            5,
+            Command.ExpireOrRelease.class,
+            (out, c) -> out.zigzag(c.max()),
+            in -> new Command.ExpireOrRelease(in.integer())),
+    RETRY_NOW(
+            60,
+            5,
+            Command.RetryNow.class,
+            (out, c) -> out.zigzag(c.groupId()).zigzag(c.generation()).rising(c.offsets(), 0),
+            in -> new Command.RetryNow(in.integer(), in.zigzag(), in.rising(0))),
     SWEEP(49, Command.Sweep.class, (out, c) -> out.zigzag(c.max()), in -> new Command.Sweep(in.integer())),
     TRIM(
             50,

@@ -160,19 +160,13 @@ final class AcknowledgeHandler {
         return ItemResult.OK;
     }
 
-    /**
-     * Releases only a running lease, uncounted, and voids it: the message gets a lease that nobody holds. Otherwise an
-     * extend by the old lease would allow a second uncounted release.
-     */
+    /** Releases only a running lease. */
     private ItemResult releaseOne(ApplyContext entry, Group group, Stored row, LeaseRef lease) {
         UnsettledMessage message = row.message();
         if (message.state() != State.LEASED || !isNewest(message, lease)) {
             return ItemResult.LEASE_LOST;
         }
-        LeaseRef nobodys = new LeaseRef(message.offset(), entry.index, entry.takeOrdinals(1));
-        UnsettledMessage uncounted =
-                UnsettledMessages.with(message, nobodys, message.deliveries() - 1, message.lastDeliveredWallMillis());
-        messages.replace(entry, group, row, UnsettledMessages.with(uncounted, State.READY, 0));
+        messages.releaseUncounted(entry, group, row);
         return ItemResult.OK;
     }
 

@@ -11,12 +11,16 @@ import dev.penstock.storage.table.DueTable;
 import dev.penstock.storage.table.DueTable.Due;
 import dev.penstock.storage.table.UnsettledTable;
 import dev.penstock.storage.table.UnsettledTable.Stored;
+import dev.penstock.storage.table.WebhookTable;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.IntPredicate;
 
 /**
  * Ends leases and delays that are due by log time, earliest first, over all groups. Silently removes rows of ended
- * generations on its way. Touches at most five rows per due row, {@link #MAX_ROWS} due rows.
+ * generations on its way. Also ends delays early for an operator. Touches at most five rows per due row, {@link #MAX_ROWS} due rows.
  */
 final class ExpiryHandler {
 
@@ -34,14 +38,28 @@ final class ExpiryHandler {
     }
 
     Reply expire(ApplyContext entry, Command.Expire c) {
+        return expire(entry, c.max(), groupId -> false);
+    }
+
+    Reply expire(ApplyContext entry, Command.ExpireOrRelease c) {
+        Map<Integer, Boolean> hasWebhook = new HashMap<>();
+        return expire(
+                entry,
+                c.max(),
+                groupId -> hasWebhook.computeIfAbsent(
+                        groupId, id -> WebhookTable.get(entry.tx, id).isPresent()));
+    }
+
+    /** @param uncounted groups, by id, in which a lease that runs out is no failed delivery */
+    private Reply expire(ApplyContext entry, int max, IntPredicate uncounted) {
         if (!entry.isPlannedInItsTerm()) {
             return Refusal.staleTerm(entry);
         }
-        if (c.max() < 0) {
+        if (max < 0) {
             return Refusal.malformed("expected a bound of at least 0");
         }
         int freed = 0;
-        for (Due due : collect(entry, Math.min(c.max(), MAX_ROWS))) {
+        for (Due due : collect(entry, Math.min(max, MAX_ROWS))) {
             Group group = state.group(due.groupId());
             if (group == null || group.generation != due.generation()) {
                 messages.removeEnded(entry, due.groupId(), due.generation(), find(entry, due));
@@ -49,14 +67,38 @@ final class ExpiryHandler {
             }
             Stored row = find(entry, due);
             UnsettledMessage ready = UnsettledMessages.with(row.message(), State.READY, 0);
-            if (row.message().state() == State.LEASED) {
-                messages.failDelivery(entry, group, row, ready);
-            } else {
+            if (row.message().state() != State.LEASED) {
                 messages.replace(entry, group, row, ready);
+            } else if (uncounted.test(group.id)) {
+                messages.releaseUncounted(entry, group, row);
+            } else {
+                messages.failDelivery(entry, group, row, ready);
             }
             freed++;
         }
         return new Reply.Expired(freed, dueTimes.next() <= entry.clockMillis);
+    }
+
+    Reply retryNow(ApplyContext entry, Command.RetryNow c) {
+        if (c.offsets().length > MAX_ROWS || !GrantHandler.risesWithin(c.offsets(), 0, Long.MAX_VALUE)) {
+            return Refusal.malformed("expected at most " + MAX_ROWS + " rising offsets");
+        }
+        Group group = state.group(c.groupId());
+        if (group == null) {
+            return Refusal.unknownGroup(c.groupId());
+        }
+        if (group.generation != c.generation()) {
+            return Refusal.staleGeneration(group, c.generation());
+        }
+        int freed = 0;
+        for (long offset : c.offsets()) {
+            Stored row = messages.find(entry, group, offset);
+            if (row != null && row.message().awaitsRetry()) {
+                messages.replace(entry, group, row, UnsettledMessages.with(row.message(), State.READY, 0));
+                freed++;
+            }
+        }
+        return new Reply.Expired(freed, false);
     }
 
     /** Jumps from one time with rows to the next: between them are tombstones of acknowledged messages. */

@@ -257,6 +257,8 @@ public final class Machine {
             case CANCEL_MOVE -> moves.cancel(entry, (Command.CancelMove) command);
             case TRIM_QUEUE -> trims.trimQueue(entry, (Command.TrimQueue) command);
             case EXPIRE -> expiry.expire(entry, (Command.Expire) command);
+            case EXPIRE_OR_RELEASE -> expiry.expire(entry, (Command.ExpireOrRelease) command);
+            case RETRY_NOW -> expiry.retryNow(entry, (Command.RetryNow) command);
             case SWEEP -> sweeps.sweep(entry, (Command.Sweep) command);
             case TRIM -> trims.trim(entry, (Command.Trim) command);
             case SET_RETENTION -> trims.setRetention((Command.SetRetention) command);

@@ -106,6 +106,19 @@ final class UnsettledMessages {
         }
     }
 
+    /**
+     * Releases a leased message as if it had not been delivered, and voids the lease: the message gets one that nobody
+     * holds. Otherwise an extend by the old lease would allow a second uncounted release.
+     */
+    void releaseUncounted(ApplyContext entry, Group group, Stored leased) {
+        UnsettledMessage message = leased.message();
+        LeaseRef nobodys = new LeaseRef(message.offset(), entry.index, entry.takeOrdinals(1));
+        // A lenient extend can lease a message whose only delivery was released uncounted.
+        int deliveries = Math.max(0, message.deliveries() - 1);
+        UnsettledMessage uncounted = with(message, nobodys, deliveries, message.lastDeliveredWallMillis());
+        replace(entry, group, leased, with(uncounted, State.READY, 0));
+    }
+
     /** Stores an exhausted message as a dead letter, and removes it from the group. */
     void moveToDeadLetters(ApplyContext entry, Group group, Stored exhausted, Command.Dead dead, BatchHeader header) {
         takeOut(entry, group, exhausted);

@@ -34,6 +34,11 @@ public record UnsettledMessage(
         this(offset, state, lease, dueMillis, deliveries, firstDeliveredWallMillis, firstDeliveredWallMillis, order);
     }
 
+    /** True if the message waits out a delay after a failed delivery. */
+    public boolean awaitsRetry() {
+        return state == State.DELAYED && deliveries > 0;
+    }
+
     /** State of a message. The code is stored format: never renumber. */
     public enum State {
         LEASED(1),

@@ -23,6 +23,7 @@ class CommandCodecTest {
     private static final List<Command> ALL = Stream.of(
                     GoldenCommands.all(),
                     GoldenCommands.added(),
+                    GoldenCommands.ofRetries(),
                     GoldenCommands.ofQueues(),
                     GoldenCommands.ofWebhookTransports(),
                     GoldenCommands.ofWebhooks())

@@ -298,6 +298,15 @@ public final class GoldenCommands {
                         new TreeMap<>()));
     }
 
+    /** Commands of feature level 5 that end leases and delays. */
+    public static List<Command> ofRetries() {
+        return List.of(
+                new Command.ExpireOrRelease(1000),
+                new Command.ExpireOrRelease(Integer.MIN_VALUE),
+                new Command.RetryNow(4, 1234, new long[] {7, 8, 1L << 62}),
+                new Command.RetryNow(-1, Long.MIN_VALUE, new long[0]));
+    }
+
     /** Commands of feature level 4. */
     public static List<Command> ofWebhooks() {
         return List.of(

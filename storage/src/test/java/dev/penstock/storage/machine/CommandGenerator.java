@@ -84,9 +84,10 @@ final class CommandGenerator {
             long visibility = random.nextInt(20) == 0 ? -1 : random.nextInt(4) * 50L;
             return leases.extend(visibility, random.nextBoolean());
         } else if (dice < 900) {
-            return leases.release();
+            return dice < 890 ? leases.release() : leases.retryNow(anyGroup());
         } else if (dice < 955) {
-            return new Command.Expire(random.nextInt(30) - 1);
+            int max = random.nextInt(30) - 1;
+            return dice < 925 ? new Command.Expire(max) : new Command.ExpireOrRelease(max);
         } else if (dice < 990) {
             return new Command.Sweep(random.nextInt(20) - 1);
         } else if (dice < 992) {

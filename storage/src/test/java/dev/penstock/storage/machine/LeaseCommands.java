@@ -83,6 +83,14 @@ final class LeaseCommands {
         return random.nextBoolean() ? release : new Command.ReleaseGrant(release, held.deadline);
     }
 
+    /** Names messages in any state, and some that do not exist. */
+    Command retryNow(GroupModel g) {
+        TreeSet<Long> offsets = new TreeSet<>(g.messages.keySet());
+        offsets.removeIf(offset -> random.nextInt(4) == 0);
+        offsets.add(rarely() ? -1L : random.nextInt(60));
+        return new Command.RetryNow(rarely() ? 99 : g.id, g.generation - (rarely() ? 1 : 0), toArray(offsets));
+    }
+
     private Held anyHeld() {
         if (leases.isEmpty()) {
             return new Held(random.nextInt(5), random.nextInt(20), new LeaseRef(random.nextInt(10), 3, 0), 0);

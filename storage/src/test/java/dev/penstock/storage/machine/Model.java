@@ -182,7 +182,9 @@ final class Model {
             case CANCEL_MOVE -> moves.cancel((Command.CancelMove) command);
             // The simulation has no queues.
             case TRIM_QUEUE -> no(Rejection.MALFORMED);
-            case EXPIRE -> expire((Command.Expire) command);
+            case EXPIRE -> expire((Command.Expire) command, false);
+            case EXPIRE_OR_RELEASE -> expire(new Command.Expire(((Command.ExpireOrRelease) command).max()), true);
+            case RETRY_NOW -> leases.retryNow((Command.RetryNow) command);
             case SWEEP -> sweep((Command.Sweep) command);
             case TRIM -> trim((Command.Trim) command);
             case SET_RETENTION -> sources.setRetention((Command.SetRetention) command);
@@ -250,7 +252,7 @@ final class Model {
         return due.isEmpty() ? Long.MAX_VALUE : due.get(0).due();
     }
 
-    private Reply expire(Command.Expire c) {
+    private Reply expire(Command.Expire c, boolean releasesWebhooks) {
         if (envelope.planningTerm() != term) {
             return no(Rejection.STALE_TERM);
         }
@@ -265,7 +267,7 @@ final class Model {
             }
             taken++;
             if (due.live() != null) {
-                leases.expire(groups.getOrDefault(due.group(), new GroupModel()), due.live());
+                leases.expire(groups.getOrDefault(due.group(), new GroupModel()), due.live(), releasesWebhooks);
                 freed++;
             } else {
                 Ended of = new Ended(due.group(), due.generation());

@@ -314,8 +314,37 @@ final class ModelLeases {
         });
     }
 
-    void expire(GroupModel g, Message m) {
-        if (m.state == State.LEASED) {
+    Reply retryNow(Command.RetryNow c) {
+        for (int i = 0; i < c.offsets().length; i++) {
+            if (c.offsets()[i] <= (i == 0 ? -1 : c.offsets()[i - 1])) {
+                return Model.no(Rejection.MALFORMED);
+            }
+        }
+        GroupModel g = model.groups.get(c.groupId());
+        if (g == null) {
+            return Model.no(Rejection.UNKNOWN_GROUP);
+        }
+        if (g.generation != c.generation()) {
+            return Model.no(Rejection.STALE_GENERATION);
+        }
+        int freed = 0;
+        for (long offset : c.offsets()) {
+            Message m = g.messages.get(offset);
+            if (m != null && m.state == State.DELAYED && m.deliveries > 0) {
+                expire(g, m, false);
+                freed++;
+            }
+        }
+        return new Reply.Expired(freed, false);
+    }
+
+    void expire(GroupModel g, Message m, boolean releasesWebhooks) {
+        if (m.state == State.LEASED && releasesWebhooks && !g.webhook.isEmpty()) {
+            m.deliveries = Math.max(0, m.deliveries - 1);
+            m.lease = new LeaseRef(m.offset, model.index, model.ordinal++);
+            m.state = State.READY;
+            m.due = 0;
+        } else if (m.state == State.LEASED) {
             failed(g, m, State.READY, 0);
         } else {
             m.state = State.READY;
