@@ -4,6 +4,7 @@ import dev.penstock.broker.Build;
 import dev.penstock.broker.config.NodeConfig;
 import dev.penstock.broker.deliver.ReceiptHandles;
 import dev.penstock.broker.events.EventReader;
+import dev.penstock.broker.groups.GroupLimits;
 import dev.penstock.broker.groups.GroupService;
 import dev.penstock.broker.groups.StreamRetention;
 import dev.penstock.broker.http.audit.AuditTrail;
@@ -140,7 +141,10 @@ final class NodeServices {
                         grantReaders,
                         network.counters().responseMemory(),
                         Clock.systemUTC(),
-                        config.limits().inFlightPerGroup()));
+                        new GroupLimits(
+                                config.limits().inFlightPerGroup(),
+                                config.limits().groups(),
+                                config.limits().webhooks())));
     }
 
     private SendService openSending(BatchCache batches, OpenParts open) {

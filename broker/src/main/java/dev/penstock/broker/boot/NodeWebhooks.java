@@ -43,8 +43,10 @@ record NodeWebhooks(WebhookService service, WebhookTask task) {
         DeliveryParts parts = new DeliveryParts(
                 groups,
                 service,
+                ports,
                 client,
                 network.counters().responseMemory(),
+                config.limits().webhookConnections(),
                 observer,
                 clock,
                 () -> ThreadLocalRandom.current().nextDouble(),

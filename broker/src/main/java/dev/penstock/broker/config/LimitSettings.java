@@ -68,4 +68,28 @@ public record LimitSettings(
                 fallback = "0s",
                 atLeast = "0s",
                 atMost = "1h")
-        long purgeIntervalMillis) {}
+        long purgeIntervalMillis,
+
+        @Setting(
+                key = "groups",
+                doc = "Consumer groups of the cluster, with queues and webhooks. Existing ones keep working above it.",
+                fallback = "10000",
+                atLeast = "1",
+                atMost = "1000000")
+        int groups,
+
+        @Setting(
+                key = "webhooks",
+                doc = "Webhooks of the cluster. Existing ones keep working above it.",
+                fallback = "500",
+                atLeast = "0",
+                atMost = "100000")
+        int webhooks,
+
+        @Setting(
+                key = "webhook_connections",
+                doc = "Requests in flight of all webhooks together, each on a connection of its own.",
+                fallback = "2000",
+                atLeast = "1",
+                atMost = "100000")
+        int webhookConnections) {}

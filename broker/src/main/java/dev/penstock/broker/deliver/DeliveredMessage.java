@@ -21,6 +21,21 @@ public record DeliveredMessage(
         Optional<String> filterError,
         Optional<DeadLetterOrigin> deadLetterOrigin) {
 
+    /** Returns the message without the JSON of its event, for a holder that only has to settle it. */
+    public DeliveredMessage withoutJson() {
+        RenderedEvent metadata = new RenderedEvent(
+                event.offset(),
+                event.id(),
+                new byte[0],
+                event.action(),
+                event.schema(),
+                event.table(),
+                event.commitLsn(),
+                event.commitMicros());
+        return new DeliveredMessage(
+                receipt, lease, deliveryCount, firstDeliveredWallMillis, metadata, filterError, deadLetterOrigin);
+    }
+
     /**
      * @param group whose deliveries it exhausted
      * @param deliveries all before it came to this group

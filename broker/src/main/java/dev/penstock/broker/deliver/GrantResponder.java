@@ -50,16 +50,17 @@ final class GrantResponder {
         this.failures = failures;
     }
 
-    /** @param filter of the group, as it was when the grant was planned */
-    void read(
-            GroupState group,
-            GroupFilter filter,
-            CompletableFuture<ReceiveResult> response,
-            long index,
-            Reply.Granted granted,
-            long plannedNanos) {
+    /**
+     * A committed grant.
+     *
+     * @param filter of the group, as it was when the grant was planned
+     * @param index Raft index of the grant
+     */
+    record Grant(GroupState group, GroupFilter filter, long index, Reply.Granted granted, long plannedNanos) {}
+
+    void read(Grant grant, ReceiveRequest request, CompletableFuture<ReceiveResult> response) {
         try {
-            readers.execute(group.id(), () -> readNow(group, filter, response, index, granted, plannedNanos));
+            readers.execute(grant.group.id(), () -> readNow(grant, request, response));
         } catch (RejectedExecutionException e) {
             // The node stops. The messages are available again when their leases end, but the client must not wait for
             // that.
@@ -69,13 +70,9 @@ final class GrantResponder {
     }
 
     /** As {@link #read}, on this thread. */
-    void readNow(
-            GroupState group,
-            GroupFilter filter,
-            CompletableFuture<ReceiveResult> response,
-            long index,
-            Reply.Granted granted,
-            long plannedNanos) {
+    void readNow(Grant grant, ReceiveRequest request, CompletableFuture<ReceiveResult> response) {
+        GroupState group = grant.group;
+        Reply.Granted granted = grant.granted;
         try {
             responseMemory.check();
         } catch (Refused full) {
@@ -84,38 +81,58 @@ final class GrantResponder {
             return;
         }
         try {
-            List<Optional<MessageReader.Evaluated>> events =
-                    response.isDone() ? List.of() : reader.readAll(group, granted.offsets(), filter);
-            List<DeliveredMessage> deliveries = new ArrayList<>(events.size());
-            for (int i = 0; i < events.size(); i++) {
-                if (events.get(i).isEmpty()) {
-                    continue;
-                }
-                ReceiptHandles.Opened lease =
-                        new ReceiptHandles.Opened(group.id(), group.generation(), leaseAt(granted, i));
-                MessageReader.Evaluated evaluated = events.get(i).get();
-                if (evaluated.filterError().isPresent() && granted.deliveries()[i] == 1) {
-                    failures.count(group.id());
-                }
-                deliveries.add(new DeliveredMessage(
-                        receiptHandles.seal(group.id(), group.generation(), lease.lease()),
-                        lease,
-                        granted.deliveries()[i],
-                        granted.firstDeliveredWallMillis()[i],
-                        evaluated.event(),
-                        evaluated.filterError(),
-                        evaluated.origin()));
-            }
-            if (!response.complete(new ReceiveResult(index, plannedNanos, granted.deadlineMillis(), deliveries))) {
+            if (response.isDone()) {
                 release(group, granted);
+            } else if (isAdmitted(grant, request)) {
+                respond(grant, response);
             } else {
-                releaseMissing(group, granted, events);
+                Refused full = new Refused(ErrorCode.OVERLOADED, "the receiver has no memory for these events");
+                release(group, granted).thenRun(() -> response.completeExceptionally(full));
             }
         } catch (RuntimeException | VirtualMachineError e) {
             LOG.error("Granted messages of group {} could not be read; they are released", group.name(), e);
             release(group, granted);
             response.completeExceptionally(
                     new Refused(ErrorCode.OUTCOME_UNKNOWN, "the receive failed inside the node; repeat it"));
+        }
+    }
+
+    private boolean isAdmitted(Grant grant, ReceiveRequest request) {
+        long[] offsets = grant.granted.offsets();
+        return request.gate()
+                .map(gate -> gate.admits(offsets.length, reader.bodyBytes(grant.group, offsets)))
+                .orElse(true);
+    }
+
+    private void respond(Grant grant, CompletableFuture<ReceiveResult> response) {
+        GroupState group = grant.group;
+        Reply.Granted granted = grant.granted;
+        List<Optional<MessageReader.Evaluated>> events = reader.readAll(group, granted.offsets(), grant.filter);
+        List<DeliveredMessage> deliveries = new ArrayList<>(events.size());
+        for (int i = 0; i < events.size(); i++) {
+            if (events.get(i).isEmpty()) {
+                continue;
+            }
+            ReceiptHandles.Opened lease =
+                    new ReceiptHandles.Opened(group.id(), group.generation(), leaseAt(granted, i));
+            MessageReader.Evaluated evaluated = events.get(i).get();
+            if (evaluated.filterError().isPresent() && granted.deliveries()[i] == 1) {
+                failures.count(group.id());
+            }
+            deliveries.add(new DeliveredMessage(
+                    receiptHandles.seal(group.id(), group.generation(), lease.lease()),
+                    lease,
+                    granted.deliveries()[i],
+                    granted.firstDeliveredWallMillis()[i],
+                    evaluated.event(),
+                    evaluated.filterError(),
+                    evaluated.origin()));
+        }
+        if (!response.complete(
+                new ReceiveResult(grant.index, grant.plannedNanos, granted.deadlineMillis(), deliveries))) {
+            release(group, granted);
+        } else {
+            releaseMissing(group, granted, events);
         }
     }
 

@@ -12,6 +12,7 @@ import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.RedrivenOffset;
 import dev.penstock.storage.model.StreamState;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -56,6 +57,20 @@ final class MessageReader {
                 events.add(event.map(found -> evaluated(renderer, found, filter, origin(view, group, found))));
             }
             return events;
+        }
+    }
+
+    /** Returns the size of the events at {@code offsets} without their envelopes. Reads only the index of their batches. */
+    long bodyBytes(GroupState group, long[] offsets) {
+        try (MachineView view = state.openView()) {
+            long earliest =
+                    view.stream(group.streamId()).map(StreamState::earliest).orElse(0L);
+            return Arrays.stream(offsets)
+                    .filter(offset -> offset >= earliest)
+                    .map(offset -> batches.event(view, group, offset)
+                            .map(GroupEvent::bodyLength)
+                            .orElse(0))
+                    .sum();
         }
     }
 

@@ -104,11 +104,12 @@ final class PrefetchedGrants {
     }
 
     private void respond(Prefetched grant, Committed committed, CompletableFuture<ReceiveResult> response) {
+        GrantResponder.Grant read = new GrantResponder.Grant(
+                grant.group, grant.filter, committed.index, committed.granted, grant.plannedNanos);
         if (grant.expected.small) {
-            responder.readNow(
-                    grant.group, grant.filter, response, committed.index, committed.granted, grant.plannedNanos);
+            responder.readNow(read, grant.expected.like, response);
         } else {
-            responder.read(grant.group, grant.filter, response, committed.index, committed.granted, grant.plannedNanos);
+            responder.read(read, grant.expected.like, response);
         }
     }
 

@@ -46,7 +46,10 @@ final class ReceiveAttempts {
         CompletableFuture<?> unused = commands.execute(again, (index, reply) -> {
                     if (reply instanceof Reply.Granted granted) {
                         GroupFilter filter = GroupFilter.compile(group.config());
-                        responder.read(group, filter, response, index, kept(granted), plannedNanos);
+                        responder.read(
+                                new GrantResponder.Grant(group, filter, index, kept(granted), plannedNanos),
+                                request,
+                                response);
                     } else {
                         receiveNew(request, response);
                     }

@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
  * @param waitsAtLimit whether it waits while the group is at its in-flight limit; else it is refused
  * @param attempt the client's id of the attempt: repeated within five minutes it gets the same messages with the same
  *     receipts, unless one was acknowledged or had its visibility timeout changed
+ * @param gate for a receiver with a budget of its own
  */
 public record ReceiveRequest(
         String group,
@@ -25,10 +26,23 @@ public record ReceiveRequest(
         OptionalLong visibilityMillis,
         long maxBytes,
         boolean waitsAtLimit,
-        Optional<String> attempt) {
+        Optional<String> attempt,
+        Optional<ReadGate> gate) {
 
     /** Longest visibility timeout of a request or a group, as in SQS, and longest delay of a group or a nack. */
     public static final long MAX_VISIBILITY_MILLIS = TimeUnit.HOURS.toMillis(12);
+
+    /** A request without a gate. */
+    public ReceiveRequest(
+            String group,
+            int max,
+            long waitMillis,
+            OptionalLong visibilityMillis,
+            long maxBytes,
+            boolean waitsAtLimit,
+            Optional<String> attempt) {
+        this(group, max, waitMillis, visibilityMillis, maxBytes, waitsAtLimit, attempt, Optional.empty());
+    }
 
     /** A request that is refused at the in-flight limit, and cannot be repeated. */
     public ReceiveRequest(String group, int max, long waitMillis, OptionalLong visibilityMillis, long maxBytes) {
@@ -40,13 +54,15 @@ public record ReceiveRequest(
         return visibilityMillis.orElse(of.config().visibilityMillis());
     }
 
-    /** Whether the same grant would do for both. An attempt is remembered with its own. */
+    /** Whether the same grant would do for both. An attempt is remembered with its own, and a gate has to see its own. */
     boolean isLike(ReceiveRequest other) {
         return max == other.max
                 && maxBytes == other.maxBytes
                 && visibilityMillis.equals(other.visibilityMillis)
                 && attempt.isEmpty()
-                && other.attempt.isEmpty();
+                && other.attempt.isEmpty()
+                && gate.isEmpty()
+                && other.gate.isEmpty();
     }
 
     /** The attempt under which the messages are remembered; empty without a name, or without leases to repeat. */

@@ -126,7 +126,10 @@ final class RoundProposer {
             Reply reply,
             long plannedNanos) {
         if (reply instanceof Reply.Granted granted) {
-            responder.read(group, waitingGroup.filterFor(group), waiting.response, index, granted, plannedNanos);
+            responder.read(
+                    new GrantResponder.Grant(group, waitingGroup.filterFor(group), index, granted, plannedNanos),
+                    waiting.request,
+                    waiting.response);
         } else if (reply instanceof Reply.Rejected rejected && rejected.reason() == Reply.Rejection.UNKNOWN_GROUP) {
             waiting.response.completeExceptionally(
                     new Refused(ErrorCode.UNKNOWN_GROUP, rejected.detail()).withLogIndex(index));

@@ -60,6 +60,10 @@ public final class ResponseMemory {
         }
     }
 
+    public long maxBytes() {
+        return maxBytes;
+    }
+
     public long bytes() {
         return bytes.get();
     }

@@ -65,6 +65,8 @@ public final class GroupService implements AutoCloseable {
     private final GroupCommandExecutor commands;
     private final StartLookup lookup;
     private final MessageDelivery delivery;
+    private final GroupLimits.Count groupCount;
+    private final GroupLimits.Count webhookCount;
     private final GroupDescriptions descriptions;
     private final GroupInspection inspection;
     private final EventTrace trace;
@@ -79,7 +81,7 @@ public final class GroupService implements AutoCloseable {
             Executor readers,
             ResponseMemory memory,
             Clock wallClock,
-            int maxInFlightPerGroup) {
+            GroupLimits limits) {
         this(
                 submitter,
                 leader,
@@ -89,7 +91,7 @@ public final class GroupService implements AutoCloseable {
                 readers,
                 memory,
                 wallClock,
-                maxInFlightPerGroup,
+                limits,
                 new LeaseClock(System::nanoTime, wallClock));
         delivery.start();
     }
@@ -104,7 +106,7 @@ public final class GroupService implements AutoCloseable {
             Executor readers,
             ResponseMemory memory,
             Clock wallClock,
-            int maxInFlightPerGroup,
+            GroupLimits limits,
             LongSupplier nanoTime) {
         this.leader = leader;
         this.state = state;
@@ -120,8 +122,10 @@ public final class GroupService implements AutoCloseable {
                 readers,
                 memory,
                 wallClock,
-                maxInFlightPerGroup,
+                limits.inFlightPerGroup(),
                 nanoTime);
+        this.groupCount = limits.ofGroups(state);
+        this.webhookCount = limits.ofWebhooks(state);
         this.descriptions = new GroupDescriptions(state, batches, delivery.filterFailures(), wallClock, nanoTime);
         this.inspection = new GroupInspection(leader, state, batches, wallClock, nanoTime);
         this.trace = new EventTrace(leader, state, batches, wallClock, nanoTime);
@@ -177,6 +181,20 @@ public final class GroupService implements AutoCloseable {
             return CompletableFuture.failedFuture(leader.leadership().leads() ? e : Refused.notLeading());
         }
         Command create = command.apply(new Command.CreateGroup(name, streamId, from, config));
+        return groupCount.within(name, () -> execute(name, create));
+    }
+
+    /** Creates a group that also counts against the limit of webhooks. */
+    public CompletableFuture<Created> createWebhook(
+            String name,
+            String stream,
+            StartPosition start,
+            GroupConfig config,
+            Function<Command.CreateGroup, Command> command) {
+        return webhookCount.within(name, () -> create(name, stream, start, config, command));
+    }
+
+    private CompletableFuture<Created> execute(String name, Command create) {
         return commands.execute(create, (index, reply) -> {
             Reply.GroupCreated created = CommandExecutor.expect(Reply.GroupCreated.class, reply);
             try (MachineView view = state.openView()) {

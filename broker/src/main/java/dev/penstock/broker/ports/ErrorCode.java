@@ -22,6 +22,7 @@ public enum ErrorCode {
     METHOD_NOT_ALLOWED(405, "The method is not allowed here"),
     REQUEST_TIMEOUT(408, "The request took too long to arrive"),
     GROUP_EXISTS(409, "A different group has this name"),
+    GROUP_LIMIT(409, "There are too many groups or webhooks"),
     /** Changed, sought or created again while the command was on its way, several times. Nothing was applied. */
     GROUP_CHANGED(409, "The group was changed meanwhile"),
     /** The request does not fit what is known of the source, or its database is not fit to be read. */

@@ -3,14 +3,17 @@ package dev.penstock.broker.webhooks;
 import dev.penstock.broker.deliver.DeliveredMessage;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Acknowledges and releases the messages of one group. Acknowledgements that come while others are on their way go together.
- * Owned by the loop of the webhooks.
+ * Acknowledges the messages of one group, and reports their failed deliveries. Acknowledgements that come while others are
+ * in flight go together. Owned by the loop of the webhooks.
  */
 final class Acknowledger {
 
@@ -25,6 +28,7 @@ final class Acknowledger {
     private final String group;
     private List<String> waiting = new ArrayList<>();
     private boolean acknowledging;
+    private int releasing;
 
     Acknowledger(DeliveryParts parts, String group) {
         this.parts = parts;
@@ -32,7 +36,7 @@ final class Acknowledger {
     }
 
     boolean isIdle() {
-        return !acknowledging;
+        return !acknowledging && releasing == 0;
     }
 
     void ack(List<String> receipts) {
@@ -41,50 +45,52 @@ final class Acknowledger {
             List<String> next = waiting;
             waiting = new ArrayList<>();
             acknowledging = true;
-            ack(next, 0);
+            repeat(() -> parts.groups().ack(group, next), next.size(), 0, () -> {
+                acknowledging = false;
+                ack(List.of());
+            });
         }
     }
 
-    private void ack(List<String> receipts, int repeats) {
-        CompletableFuture<?> unused = CompletableFuture.completedFuture(receipts)
-                .thenCompose(all -> parts.groups().ack(group, all))
-                .whenComplete((acknowledged, failure) -> parts.execute(group, () -> {
+    /** Counts a failed delivery of each message. Those of an ordered group come again together: the first one decides when. */
+    void releaseLater(Endpoint failedAt, List<DeliveredMessage> failed, OptionalLong retryAfterMillis) {
+        if (failed.isEmpty()) {
+            return;
+        }
+        double random = parts.random().getAsDouble();
+        Map<Long, List<DeliveredMessage>> byDelay = new TreeMap<>();
+        for (DeliveredMessage delivery : failed) {
+            int deliveries = (failedAt.ordered() ? failed.get(0) : delivery).deliveryCount();
+            byDelay.computeIfAbsent(RetryDelay.millis(deliveries, retryAfterMillis, random), delay -> new ArrayList<>())
+                    .add(delivery);
+        }
+        byDelay.forEach((delayMillis, deliveries) -> {
+            List<String> receipts =
+                    deliveries.stream().map(DeliveredMessage::receipt).toList();
+            releasing++;
+            repeat(() -> parts.groups().nack(group, receipts, delayMillis), receipts.size(), 0, () -> {
+                releasing--;
+            });
+        });
+    }
+
+    /** @param ended runs on the loop after the command has succeeded, or has failed too often */
+    private void repeat(Supplier<CompletableFuture<?>> command, int messages, int repeats, Runnable ended) {
+        CompletableFuture<?> unused = CompletableFuture.completedFuture(command)
+                .thenCompose(Supplier::get)
+                .whenComplete((result, failure) -> parts.execute(group, () -> {
                     if (failure != null && repeats < MAX_REPEATS) {
-                        parts.schedule(group, () -> ack(receipts, repeats + 1), REPEAT_MILLIS);
+                        parts.schedule(group, () -> repeat(command, messages, repeats + 1, ended), REPEAT_MILLIS);
                         return;
                     }
                     if (failure != null) {
                         LOG.warn(
-                                "{} messages of webhook {} were delivered but not acknowledged, and come again: {}",
-                                receipts.size(),
+                                "The outcome of {} messages of webhook {} could not be stored, so they are sent again: {}",
+                                messages,
                                 group,
                                 failure.getMessage());
                     }
-                    acknowledging = false;
-                    ack(List.of());
+                    ended.run();
                 }));
-    }
-
-    /** Messages of an ordered group come again together: the first one decides. */
-    void releaseLater(List<DeliveredMessage> failed, boolean ordered, OptionalLong retryAfterMillis) {
-        double random = parts.random().getAsDouble();
-        if (ordered) {
-            long delay = RetryDelay.millis(failed.get(0).deliveryCount(), retryAfterMillis, random);
-            nack(failed.stream().map(DeliveredMessage::receipt).toList(), delay);
-            return;
-        }
-        for (DeliveredMessage delivery : failed) {
-            nack(List.of(delivery.receipt()), RetryDelay.millis(delivery.deliveryCount(), retryAfterMillis, random));
-        }
-    }
-
-    /** If that fails, the messages come again when their leases end. */
-    private void nack(List<String> receipts, long delayMillis) {
-        CompletableFuture<?> unused = parts.groups()
-                .nack(group, receipts, delayMillis)
-                .exceptionally(failure -> {
-                    LOG.debug("{} messages of webhook {} were not released", receipts.size(), group, failure);
-                    return null;
-                });
     }
 }

@@ -2,6 +2,7 @@ package dev.penstock.broker.webhooks;
 
 import dev.penstock.broker.events.ResponseMemory;
 import dev.penstock.broker.groups.GroupService;
+import dev.penstock.broker.ports.AppliedState;
 import java.time.Clock;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
@@ -13,21 +14,29 @@ import org.slf4j.LoggerFactory;
 /**
  * What deliveries to endpoints are made with.
  *
- * @param memory counts the events that wait for their endpoints
+ * @param memory the budget for responses, of which the events that wait for their endpoints get a part
+ * @param maxConnections requests in flight of all webhooks together
  * @param random from 0 to 1
  * @param loop single thread, which decides for all webhooks and never waits
  */
 public record DeliveryParts(
         GroupService groups,
         WebhookService service,
+        AppliedState state,
         EndpointClient client,
         ResponseMemory memory,
+        int maxConnections,
         WebhookObserver observer,
         Clock wallClock,
         DoubleSupplier random,
         ScheduledExecutorService loop) {
 
     private static final Logger LOG = LoggerFactory.getLogger(DeliveryParts.class);
+
+    /** Returns the time by the clock that measures the age of leases. */
+    long nowMillis() {
+        return groups.clock().getAsLong() / 1_000_000;
+    }
 
     /** Runs a task of a webhook on the loop. */
     void execute(String webhook, Runnable task) {

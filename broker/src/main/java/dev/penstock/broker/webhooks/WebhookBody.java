@@ -4,6 +4,7 @@ import dev.penstock.broker.events.EventRenderer;
 import dev.penstock.broker.events.Offsets;
 import dev.penstock.broker.events.RenderedEvent;
 import dev.penstock.storage.model.Action;
+import dev.penstock.storage.model.Webhook;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -50,6 +51,12 @@ public record WebhookBody(String contentType, byte[] bytes) {
         }
         return new WebhookBody(
                 batch ? "application/cloudevents-batch+json" : "application/cloudevents+json", joined(pieces, batch));
+    }
+
+    /** Returns what the event adds to the body of a batch, with the comma or bracket after it. */
+    static long bytesInBatch(Endpoint to, RenderedEvent event) {
+        boolean wrapped = to.webhook().format() == Webhook.Format.CLOUDEVENTS;
+        return event.json().length + 1L + (wrapped ? attributes(to.source(), event).length + 1 : 0);
     }
 
     /** A CloudEvent up to its data. */

@@ -142,7 +142,7 @@ public final class WebhookService {
                     .build();
             Optional<WebhookTransport> transport =
                     settings.applyTo(WebhookTransport.NONE, text -> secrets.encrypt(name, text));
-            return groups.create(
+            return groups.createWebhook(
                             name, stream, start, config, create -> WebhookWrites.create(create, webhook, transport))
                     .thenApply(created -> {
                         if (created.existed()) {

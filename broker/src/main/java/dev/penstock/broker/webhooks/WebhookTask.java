@@ -25,17 +25,16 @@ public final class WebhookTask implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(WebhookTask.class);
 
-    /** Notices groups that were paused or deleted by other means than the service. */
+    /** Notices groups that were paused or deleted by other means than the service, and stale messages. */
     private static final long LOOK_MILLIS = 1_000;
 
     /** Also time for a grant that was on its way to be released. */
     private static final long IDLE_MILLIS = 50;
 
-    /** Events in memory, for all webhooks together. */
-    private static final long MAX_HELD_BYTES = 32L << 20;
-
     private final DeliveryParts parts;
     private final LeaderView leader;
+    private final PushMemory memory;
+    private final ConnectionLimit connections;
     private final Map<String, RecentAttempts> attempts = new ConcurrentHashMap<>();
     /** By group. Loop only. */
     private final Map<String, WebhookDelivery> deliveries = new HashMap<>();
@@ -60,6 +59,8 @@ public final class WebhookTask implements AutoCloseable {
     public WebhookTask(DeliveryParts parts, LeaderView leader) {
         this.parts = parts;
         this.leader = leader;
+        this.memory = new PushMemory(parts.memory());
+        this.connections = new ConnectionLimit(parts.maxConnections());
     }
 
     public void start() {
@@ -127,12 +128,14 @@ public final class WebhookTask implements AutoCloseable {
         try {
             boolean leads = leader.leadership().leads();
             WebhookService.Current now = leads ? parts.service().current() : WebhookService.Current.NONE;
+            memory.shareAmong(now.active().size());
+            connections.shareAmong(now.active().stream()
+                    .map(endpoint -> endpoint.webhook().concurrency())
+                    .toList());
             Set<String> active = new HashSet<>();
             for (Endpoint endpoint : draining ? List.<Endpoint>of() : now.active()) {
                 active.add(endpoint.group());
-                DeliveryParts.run(
-                        endpoint.group(),
-                        () -> follow(endpoint, MAX_HELD_BYTES / now.active().size()));
+                DeliveryParts.run(endpoint.group(), () -> follow(endpoint));
             }
             deliveries.entrySet().removeIf(entry -> {
                 if (active.contains(entry.getKey())) {
@@ -154,13 +157,11 @@ public final class WebhookTask implements AutoCloseable {
         }
     }
 
-    private void follow(Endpoint endpoint, long maxBytes) {
+    private void follow(Endpoint endpoint) {
         String name = endpoint.group();
-        WebhookDelivery delivery =
-                deliveries.computeIfAbsent(name, group -> new WebhookDelivery(parts, endpoint, this::add));
-        delivery.holdAtMost(maxBytes);
+        WebhookDelivery delivery = deliveries.computeIfAbsent(
+                name, group -> new WebhookDelivery(parts, memory, connections, endpoint, this::add));
         if (delivery.isOpenFor(endpoint)) {
-            // Goes on after a failed task.
             delivery.step();
         } else {
             delivery.open(endpoint);

@@ -74,7 +74,8 @@ class SettingsDefaultsTest {
     void shouldDefaultLimits() {
         assertThat(config.limits())
                 .isEqualTo(new LimitSettings(
-                        2_000, 200, 16 << 10, 2 << 20, 8 << 20, 5_000, 15_000, 60_000, 30_000, 120_000, 0));
+                        2_000, 200, 16 << 10, 2 << 20, 8 << 20, 5_000, 15_000, 60_000, 30_000, 120_000, 0, 10_000, 500,
+                        2_000));
     }
 
     /** They stand in what clients have stored. */

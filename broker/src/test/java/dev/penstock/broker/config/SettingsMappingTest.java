@@ -77,6 +77,9 @@ class SettingsMappingTest {
               idle_time: PT2M
               write_stall: 31s
               in_flight_per_group: 1000
+              groups: 70
+              webhooks: 7
+              webhook_connections: 77
               purge_interval: 60s
             sqs:
               region: eu-west-1
@@ -170,7 +173,8 @@ class SettingsMappingTest {
                                 List.of("admin", "consume:orders-*", "read", "send", "monitor"))),
                         new MetricsSettings(true),
                         new LimitSettings(
-                                3_000, 300, 32 << 10, 3 << 20, 9 << 20, 6_000, 16_000, 120_000, 31_000, 1_000, 60_000),
+                                3_000, 300, 32 << 10, 3 << 20, 9 << 20, 6_000, 16_000, 120_000, 31_000, 1_000, 60_000,
+                                70, 7, 77),
                         new SqsSettings("eu-west-1", "123456789012"),
                         new WebhookSettings(
                                 List.of("10.1.0.0/16", "::1"),

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.penstock.broker.events.Events;
 import dev.penstock.broker.events.ResponseMemory;
+import dev.penstock.broker.groups.GroupLimits;
 import dev.penstock.broker.groups.GroupService;
 import dev.penstock.broker.groups.SteppedGroups;
 import dev.penstock.broker.plan.BatchCache;
@@ -308,8 +309,16 @@ class ReceiveServiceTest {
         ResponseMemory memory = new ResponseMemory(1_000, () -> {});
 
         // when
-        try (GroupService running =
-                new GroupService(submitter, log, log, batches, receiptHandles, Runnable::run, memory, clock, 50)) {
+        try (GroupService running = new GroupService(
+                submitter,
+                log,
+                log,
+                batches,
+                receiptHandles,
+                Runnable::run,
+                memory,
+                clock,
+                new GroupLimits(50, 10, 10))) {
             ReceiveResult result = running.receive(new ReceiveRequest("g", 10, 5_000, OptionalLong.empty(), 4 << 20))
                     .get(20, TimeUnit.SECONDS);
 

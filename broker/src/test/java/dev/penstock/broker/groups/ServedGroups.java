@@ -22,6 +22,10 @@ public final class ServedGroups {
     }
 
     public static GroupService over(LocalLog log, Clock wallClock, int maxInFlight) {
+        return over(log, wallClock, new GroupLimits(maxInFlight, Integer.MAX_VALUE, Integer.MAX_VALUE));
+    }
+
+    public static GroupService over(LocalLog log, Clock wallClock, GroupLimits limits) {
         BatchCache batches = new BatchCache(1 << 20);
         return new GroupService(
                 log,
@@ -32,7 +36,7 @@ public final class ServedGroups {
                 Runnable::run,
                 new ResponseMemory(Long.MAX_VALUE, () -> {}),
                 wallClock,
-                maxInFlight);
+                limits);
     }
 
     public static List<Long> offsets(ReceiveResult received) {

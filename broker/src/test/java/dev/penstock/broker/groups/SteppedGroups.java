@@ -35,7 +35,7 @@ public final class SteppedGroups {
                 readers,
                 room,
                 wallClock,
-                maxInFlightPerGroup,
+                new GroupLimits(maxInFlightPerGroup, Integer.MAX_VALUE, Integer.MAX_VALUE),
                 nanoTime);
     }
 

@@ -49,8 +49,10 @@ public final class ServedWebhooks implements AutoCloseable, EndpointClient, Webh
                 new DeliveryParts(
                         groups,
                         service,
+                        log,
                         this,
                         new ResponseMemory(Long.MAX_VALUE, () -> {}),
+                        2_000,
                         this,
                         Clock.systemUTC(),
                         () -> 0.5,

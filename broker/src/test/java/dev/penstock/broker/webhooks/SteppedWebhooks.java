@@ -12,6 +12,7 @@ import dev.penstock.storage.command.CommandCodec;
 import dev.penstock.storage.kv.InMemoryStore;
 import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.StartPosition;
 import java.net.URI;
 import java.time.Clock;
@@ -29,7 +30,9 @@ import java.util.function.DoubleSupplier;
 final class SteppedWebhooks implements WebhookObserver {
 
     final LocalLog log = new LocalLog(new Machine(new InMemoryStore()));
-    final ResponseMemory memory = new ResponseMemory(Long.MAX_VALUE, () -> {});
+    /** As in a node with the default heap. */
+    final ResponseMemory memory = new ResponseMemory(96 << 20, () -> {});
+
     final SteppedGroups groups;
     final WebhookService service;
     final DeliveryParts parts;
@@ -39,8 +42,11 @@ final class SteppedWebhooks implements WebhookObserver {
     private long millis = 1_000;
 
     SteppedWebhooks(EndpointClient client, DoubleSupplier random) {
-        log.submit(List.of(new Command.RaiseFeatureLevel(CommandCodec.FEATURE_LEVEL)))
-                .join();
+        this(client, random, CommandCodec.FEATURE_LEVEL, 2_000);
+    }
+
+    SteppedWebhooks(EndpointClient client, DoubleSupplier random, int featureLevel, int maxConnections) {
+        log.submit(List.of(new Command.RaiseFeatureLevel(featureLevel))).join();
         Clock wallClock = clock();
         groups = new SteppedGroups(
                 log,
@@ -60,18 +66,18 @@ final class SteppedWebhooks implements WebhookObserver {
                 wallClock,
                 "demo",
                 Long.MAX_VALUE);
-        parts = new DeliveryParts(groups.service(), service, client, memory, this, wallClock, random, loop);
+        parts = new DeliveryParts(
+                groups.service(), service, log, client, memory, maxConnections, this, wallClock, random, loop);
         task = new WebhookTask(parts, log);
     }
 
     /** Creates webhook {@code hook}, with a timeout of a second. */
     void create(GroupConfig config, int batchSize, int concurrency) {
-        service.create(
-                        "hook",
-                        "main",
-                        new StartPosition.Earliest(),
-                        config,
-                        change("https://example.com/", 1_000, batchSize, concurrency))
+        create("hook", config, change("https://example.com/", 1_000, batchSize, concurrency));
+    }
+
+    void create(String name, GroupConfig config, WebhookChange settings) {
+        service.create(name, "main", new StartPosition.Earliest(), config, settings)
                 .join();
     }
 
@@ -84,6 +90,18 @@ final class SteppedWebhooks implements WebhookObserver {
                 OptionalInt.of(batchSize),
                 OptionalInt.of(concurrency),
                 Map.of());
+    }
+
+    GroupState group(String name) {
+        return groups.service().state(name).orElseThrow();
+    }
+
+    /** Lets time pass in steps, and does all that can be done. */
+    void pass(long millis) {
+        for (long passed = 0; passed < millis; passed += 500) {
+            advance(500);
+            run();
+        }
     }
 
     /** Does all that can be done now. */

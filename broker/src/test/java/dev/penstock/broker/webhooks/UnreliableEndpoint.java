@@ -2,7 +2,9 @@ package dev.penstock.broker.webhooks;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -22,6 +24,14 @@ final class UnreliableEndpoint implements EndpointClient {
         void accepted(List<Integer> offsets);
     }
 
+    /** What the endpoint does with all requests for a while. */
+    enum Mood {
+        USUAL,
+        HANGS,
+        ASKS_TO_WAIT,
+        GONE
+    }
+
     private record Pending(EndpointRequest request, long untilMillis, CompletableFuture<EndpointResponse> response) {}
 
     private static final Pattern EVENT = Pattern.compile("\"id\":\"(\\w{26})\",\"offset\":\"(\\d+)\"");
@@ -30,6 +40,9 @@ final class UnreliableEndpoint implements EndpointClient {
     private final Reader reader;
     private final Judge judge;
     private final List<Pending> pending = new ArrayList<>();
+    private final Map<Integer, Integer> refusals = new HashMap<>();
+    private Mood mood = Mood.USUAL;
+    private int maxBodyBytes = Integer.MAX_VALUE;
     private long nowMillis;
     private int most;
     private int failures;
@@ -50,6 +63,19 @@ final class UnreliableEndpoint implements EndpointClient {
         return failures;
     }
 
+    /** Returns how often the endpoint got the event and failed it, except by refusing the size of its batch. */
+    int refusalsOf(int offset) {
+        return refusals.getOrDefault(offset, 0);
+    }
+
+    void be(Mood changed) {
+        mood = changed;
+    }
+
+    void takeAtMost(int bodyBytes) {
+        maxBodyBytes = bodyBytes;
+    }
+
     /** @param percent of the requests that succeed from now on */
     void succeed(int percent) {
         works = percent;
@@ -58,7 +84,7 @@ final class UnreliableEndpoint implements EndpointClient {
     @Override
     public CompletableFuture<EndpointResponse> send(EndpointRequest request) {
         reader.sent(events(request, 2).stream().map(Integer::valueOf).toList());
-        boolean hangs = random.nextInt(50) == 0;
+        boolean hangs = random.nextInt(50) == 0 || mood == Mood.HANGS;
         long takes = hangs ? request.timeoutMillis() : 1 + random.nextInt(40);
         pending.add(new Pending(request, nowMillis + takes, new CompletableFuture<>()));
         most = Math.max(most, pending.size());
@@ -79,8 +105,26 @@ final class UnreliableEndpoint implements EndpointClient {
         List<String> ids = events(request, 1);
         List<Integer> offsets =
                 events(request, 2).stream().map(Integer::valueOf).toList();
+        if (request.body().length > maxBodyBytes && ids.size() > 1) {
+            return response(413, "too large");
+        }
+        offsets.forEach(offset -> refusals.merge(offset, 1, Integer::sum));
+        return switch (mood) {
+            case USUAL -> usualResponse(ids, offsets);
+            case HANGS -> EndpointResponse.failed("no answer", 1);
+            case ASKS_TO_WAIT -> new EndpointResponse(429, "", OptionalLong.of(15_000), new byte[0], 1);
+            case GONE -> response(410, "gone");
+        };
+    }
+
+    private void accept(List<Integer> offsets) {
+        offsets.forEach(offset -> refusals.merge(offset, -1, Integer::sum));
+        judge.accepted(offsets);
+    }
+
+    private EndpointResponse usualResponse(List<String> ids, List<Integer> offsets) {
         if (random.nextInt(100) < works) {
-            judge.accepted(offsets);
+            accept(offsets);
             return response(200, "");
         }
         failures++;
@@ -95,7 +139,7 @@ final class UnreliableEndpoint implements EndpointClient {
                     failed.add("\"" + ids.get(i) + "\"");
                 }
             }
-            judge.accepted(accepted);
+            accept(accepted);
             return response(200, "{\"failed\":[" + String.join(",", failed) + "]}");
         }
         return kind == 1 ? EndpointResponse.failed("no answer", 1) : response(kind == 2 ? 429 : 500, "no");

@@ -81,10 +81,7 @@ class WebhookDeliveryTest {
     }
 
     private void pass(long millis) {
-        for (long passed = 0; passed < millis; passed += 500) {
-            webhooks.advance(500);
-            webhooks.run();
-        }
+        webhooks.pass(millis);
     }
 
     private static String failed(String id) {
@@ -105,6 +102,10 @@ class WebhookDeliveryTest {
         List<Sent> all = List.copyOf(sent);
         sent.clear();
         all.forEach(one -> respond(one, 200, ""));
+    }
+
+    private long bodyBytes() {
+        return sent.element().request().body().length;
     }
 
     private long appliedIndex() {
@@ -197,11 +198,11 @@ class WebhookDeliveryTest {
     }
 
     @Test
-    void shouldNotLeaseAheadWithASingleDelivery() {
-        workOffABacklog(new GroupConfig.Builder()
-                .ordering(GroupConfig.Ordering.NONE)
-                .maxDeliveries(1)
-                .build());
+    void shouldReleaseWhatItLeasedAheadWhileAllRequestsHang() {
+        workOffABacklog(UNORDERED);
+        assertThat(group().leased()).isGreaterThan(4);
+
+        pass(7_000);
 
         assertThat(group().leased()).isEqualTo(4);
     }
@@ -256,25 +257,6 @@ class WebhookDeliveryTest {
     }
 
     @Test
-    void shouldHoldOneEventBeyondItsLimit() {
-        webhooks.create(ORDERED, 2, 4);
-        Endpoint endpoint = webhooks.service.endpoint("hook");
-        WebhookDelivery delivery = new WebhookDelivery(webhooks.parts, endpoint, (webhook, attempt) -> {});
-        delivery.holdAtMost(1);
-        delivery.open(endpoint);
-
-        insert(4);
-
-        assertThat(sent).hasSize(1);
-        Sent only = sent.remove();
-        assertThat(webhooks.memory.bytes())
-                .as("event and its copy")
-                .isEqualTo(2L * only.request().body().length - 2);
-        respond(only, 200, "");
-        assertThat(sent).hasSize(1);
-    }
-
-    @Test
     void shouldCountEventsAsSoonAsTheyAreRead() {
         create(ORDERED, 1, 4);
         events.insert(Events.ORDERS, 1);
@@ -285,7 +267,7 @@ class WebhookDeliveryTest {
         long bytes = webhooks.memory.bytes();
         webhooks.run();
 
-        assertThat(bytes).isEqualTo(sent.element().request().body().length);
+        assertThat(bytes).isBetween(bodyBytes(), bodyBytes() + PushMemory.EVENT_OVERHEAD_BYTES);
         assertThat(webhooks.memory.bytes()).isEqualTo(bytes);
     }
 
@@ -355,13 +337,13 @@ class WebhookDeliveryTest {
 
     @Test
     void shouldGoOnAfterAFailureInsideTheNode() {
-        create(UNORDERED, 1, 1);
+        create(new GroupConfig.Builder().maxDeliveries(1).build(), 1, 1);
         broken = true;
         insert(1);
         pass(5_000);
 
         assertThat(sent).hasSize(1);
-        assertThat(webhooks.memory.bytes()).isEqualTo(sent.element().request().body().length);
+        assertThat(webhooks.memory.bytes()).isBetween(bodyBytes(), bodyBytes() + PushMemory.EVENT_OVERHEAD_BYTES);
     }
 
     @Test

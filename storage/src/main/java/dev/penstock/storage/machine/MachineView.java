@@ -138,6 +138,11 @@ public final class MachineView implements AutoCloseable {
         return GroupTable.all(view).stream().map(GroupTable.Row::state).toList();
     }
 
+    /** Number of groups that were ever created, deleted ones included. Cheap. */
+    public int groupsCreated() {
+        return counters().nextGroupId() - 1;
+    }
+
     public Optional<GroupState> group(String name) {
         OptionalInt id = GroupTable.idOf(view, name);
         return id.isPresent() ? group(id.getAsInt()) : Optional.empty();

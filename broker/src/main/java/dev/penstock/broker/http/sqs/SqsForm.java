@@ -43,7 +43,7 @@ public final class SqsForm implements ErrorForm {
         return switch (failure.code()) {
             case UNKNOWN_GROUP, UNKNOWN_STREAM, UNKNOWN_EVENT -> SqsFailure.noSuchQueue();
             case INVALID_RECEIPT -> new SqsFailure(SqsError.RECEIPT_HANDLE_IS_INVALID, detail);
-            case IN_FLIGHT_LIMIT -> new SqsFailure(SqsError.OVER_LIMIT, detail);
+            case IN_FLIGHT_LIMIT, GROUP_LIMIT -> new SqsFailure(SqsError.OVER_LIMIT, detail);
             case NOT_FOUND, METHOD_NOT_ALLOWED ->
                 new SqsFailure(SqsError.UNKNOWN_OPERATION, "The requested operation is not known or not offered here.");
             case FORBIDDEN, UNAUTHENTICATED -> new SqsFailure(SqsError.ACCESS_DENIED, detail);

@@ -99,7 +99,7 @@ paths:
         '403': { $ref: '#/components/responses/Forbidden' }
         '404': { $ref: '#/components/responses/UnknownStream' }
         '409':
-          description: A group with this name and other settings exists.
+          description: A group with this name and other settings exists, or the cluster has reached `limits.groups`.
           content:
             application/problem+json:
               schema: { $ref: '#/components/schemas/Problem' }
@@ -908,7 +908,7 @@ paths:
         '403': { $ref: '#/components/responses/Forbidden' }
         '404': { $ref: '#/components/responses/UnknownStream' }
         '409':
-          description: The name is taken, the leader has no master key, or an upgrade of the cluster is not finished.
+          description: The name is taken, a limit of groups or webhooks is reached, the leader has no master key, or an upgrade of the cluster is not finished.
           content:
             application/problem+json:
               schema: { $ref: '#/components/schemas/Problem' }
@@ -3027,6 +3027,7 @@ components:
             - METHOD_NOT_ALLOWED
             - REQUEST_TIMEOUT
             - GROUP_EXISTS
+            - GROUP_LIMIT
             - GROUP_CHANGED
             - KEY_EXISTS
             - KEY_REVOKED
