@@ -28,6 +28,13 @@ class CompiledFiltersTest {
     }
 
     @Test
+    void shouldTellApartGroupsWithOneIdAndPlanVersion() {
+        assertThat(filters.of(group(0, "record.city == 'Bonn'")).orElseThrow().columns())
+                .isEqualTo(Set.of("city"));
+        assertThat(filters.of(group(0, "record.paid")).orElseThrow().columns()).isEqualTo(Set.of("paid"));
+    }
+
+    @Test
     void shouldHaveNoneThatCannotBeRead() {
         assertThat(filters.of(group(41, "of a later version"))).isEmpty();
     }
