@@ -201,6 +201,12 @@ public sealed interface Command {
      */
     record CreateWebhook(CreateGroup create, Webhook webhook) implements Command {}
 
+    /**
+     * Creates a group with tags. An existing group stays as it is, and does not get them.
+     * Repeated: returns the existing group.
+     */
+    record CreateTaggedGroup(CreateGroup create, SortedMap<String, String> tags) implements Command {}
+
     /** Deletes a group with its dead letters. Repeated: refused as an unknown group, which means done. */
     record DeleteGroup(int groupId, long generation) implements Command {}
 

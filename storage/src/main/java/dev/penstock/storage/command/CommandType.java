@@ -198,6 +198,15 @@ public enum CommandType {
                 ModelCodec.writeWebhook(out.zigzag(c.revision()), c.webhook());
             },
             in -> new Command.UpdateWebhook(readUpdateGroup(in), in.zigzag(), ModelCodec.readWebhook(in))),
+    CREATE_TAGGED_GROUP(
+            61,
+            5,
+            Command.CreateTaggedGroup.class,
+            (out, c) -> {
+                writeCreateGroup(out, c.create());
+                ModelCodec.writeTags(out, c.tags());
+            },
+            in -> new Command.CreateTaggedGroup(readCreateGroup(in), ModelCodec.readTags(in))),
     GRANT(32, Command.Grant.class, GrantCodec::write, GrantCodec::read),
     ACK(
             33,

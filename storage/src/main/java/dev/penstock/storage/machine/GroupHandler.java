@@ -91,6 +91,21 @@ final class GroupHandler {
         return new Reply.GroupCreated(id, entry.index, start.getAsLong(), false);
     }
 
+    /** Leaves an existing group as it is, with or without the tags. */
+    Reply create(ApplyContext entry, Command.CreateTaggedGroup c) {
+        String fault = UpdateHandler.faultOf(c.tags());
+        if (fault != null) {
+            return Refusal.malformed(fault);
+        }
+        Reply reply = create(entry, c.create());
+        Group group = state.group(c.create().name());
+        if (group != null && reply instanceof Reply.GroupCreated created && !created.existed()) {
+            TagTable.change(entry.tx, group.id, group.tags, c.tags());
+            group.tags = new TreeMap<>(c.tags());
+        }
+        return reply;
+    }
+
     Reply delete(ApplyContext entry, Command.DeleteGroup c) {
         Group group = state.group(c.groupId());
         if (group == null) {

@@ -228,6 +228,7 @@ public final class Machine {
                 Command.CreateQueue queue = (Command.CreateQueue) command;
                 yield groups.create(entry, queue.create(), queue.attributes());
             }
+            case CREATE_TAGGED_GROUP -> groups.create(entry, (Command.CreateTaggedGroup) command);
             case DELETE_GROUP -> groups.delete(entry, (Command.DeleteGroup) command);
             case SEEK_GROUP -> groups.seek(entry, (Command.SeekGroup) command);
             case UPDATE_GROUP -> updates.update(entry, (Command.UpdateGroup) command);

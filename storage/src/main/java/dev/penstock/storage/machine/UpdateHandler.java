@@ -99,7 +99,7 @@ final class UpdateHandler {
         return a.mode() == b.mode() && a.filter().equals(b.filter());
     }
 
-    private static @Nullable String faultOf(SortedMap<String, String> tags) {
+    static @Nullable String faultOf(SortedMap<String, String> tags) {
         return faultOf("tags", tags, GroupChange.MAX_TAGS, MAX_TAG_KEY_CHARACTERS, MAX_TAG_VALUE_CHARACTERS);
     }
 

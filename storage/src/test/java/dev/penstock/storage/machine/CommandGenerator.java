@@ -141,6 +141,7 @@ final class CommandGenerator {
             case 0, 1 -> new Command.CreateQueue(create, attributes(1));
             case 2 -> new Command.CreateWebhook(create, webhook());
             case 3 -> new Command.CreateWebhookWithTransport(new Command.CreateWebhook(create, webhook()), transport());
+            case 4 -> new Command.CreateTaggedGroup(create, attributes(1));
             default -> create;
         };
     }

@@ -153,6 +153,7 @@ final class Model {
             }
             case CREATE_GROUP -> groupModels.create((Command.CreateGroup) command);
             case CREATE_QUEUE -> groupModels.create((Command.CreateQueue) command);
+            case CREATE_TAGGED_GROUP -> groupModels.create((Command.CreateTaggedGroup) command);
             case DELETE_GROUP -> groupModels.delete((Command.DeleteGroup) command);
             case SEEK_GROUP -> groupModels.seek((Command.SeekGroup) command);
             case UPDATE_GROUP -> groupModels.update((Command.UpdateGroup) command);

@@ -82,6 +82,17 @@ final class ModelGroups {
         return reply;
     }
 
+    Reply create(Command.CreateTaggedGroup c) {
+        if (c.tags().containsKey("")) {
+            return Model.no(Rejection.MALFORMED);
+        }
+        Reply reply = create(c.create());
+        if (reply instanceof Reply.GroupCreated created && !created.existed()) {
+            Objects.requireNonNull(model.groups.get(created.groupId())).tags.putAll(c.tags());
+        }
+        return reply;
+    }
+
     Reply update(Command.UpdateQueue c) {
         GroupModel g = model.groups.get(c.update().groupId());
         TreeMap<String, String> next = new TreeMap<>(g == null ? Map.of() : g.attributes);
