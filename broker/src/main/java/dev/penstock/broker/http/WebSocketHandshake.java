@@ -6,6 +6,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
 
 /** The opening handshake of RFC 6455, without extensions and subprotocols. Stateless. */
 public final class WebSocketHandshake {
@@ -16,17 +17,28 @@ public final class WebSocketHandshake {
     /** The server restarts: the client is to reconnect. */
     public static final int COME_AGAIN = 1012;
 
+    /** Sixteen bytes in base64 (section 4.2.1). */
+    private static final Pattern KEY = Pattern.compile("[A-Za-z0-9+/]{22}==");
+
     private WebSocketHandshake() {}
+
+    /** The refusal of such a request has to name the version that the server speaks (section 4.2.2). */
+    public static boolean hasOtherVersion(RequestHead head) {
+        return head.headers().hasToken("Upgrade", "websocket")
+                && !head.headers().all("Sec-WebSocket-Version").equals(List.of("13"));
+    }
 
     public static boolean isAsked(RequestHead head) {
         return head.method().equals("GET")
+                && head.http11()
                 && head.headers().hasToken("Upgrade", "websocket")
                 && head.headers().hasToken("Connection", "upgrade")
                 && head.headers()
                         .first("Sec-WebSocket-Version")
                         .filter("13"::equals)
                         .isPresent()
-                && head.headers().first("Sec-WebSocket-Key").isPresent();
+                && KEY.matcher(String.join(",", head.headers().all("Sec-WebSocket-Key")))
+                        .matches();
     }
 
     /** The response to a request that {@link #isAsked asks} for a WebSocket. */

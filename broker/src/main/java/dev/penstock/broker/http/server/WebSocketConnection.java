@@ -9,15 +9,19 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.handler.codec.TooLongFrameException;
 import io.netty.handler.codec.http.websocketx.CloseWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.ContinuationWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.CorruptedWebSocketFrameException;
 import io.netty.handler.codec.http.websocketx.PingWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.PongWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.Utf8FrameValidator;
 import io.netty.handler.codec.http.websocketx.WebSocket13FrameDecoder;
 import io.netty.handler.codec.http.websocketx.WebSocket13FrameEncoder;
 import io.netty.handler.codec.http.websocketx.WebSocketDecoderConfig;
 import io.netty.handler.codec.http.websocketx.WebSocketFrame;
+import io.netty.handler.codec.http.websocketx.WebSocketFrameAggregator;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -38,6 +42,9 @@ final class WebSocketConnection extends SimpleChannelInboundHandler<WebSocketFra
     private static final int MAX_RECEIVED_BYTES = 16 * 1024;
     private static final int CLOSED_NORMALLY = 1000;
     private static final int UNSUPPORTED = 1003;
+    private static final int PROTOCOL_ERROR = 1002;
+    private static final int TOO_BIG = 1009;
+    private static final int LAST_CODE = 4999;
 
     /** A client that takes nothing gets no more of them. */
     private static final int MAX_UNSENT_PONGS = 100;
@@ -70,9 +77,12 @@ final class WebSocketConnection extends SimpleChannelInboundHandler<WebSocketFra
         WebSocketDecoderConfig config = WebSocketDecoderConfig.newBuilder()
                 .maxFramePayloadLength(MAX_RECEIVED_BYTES)
                 .allowExtensions(false)
+                .closeOnProtocolViolation(false)
                 .build();
         context.pipeline().addBefore(context.name(), null, new WebSocket13FrameDecoder(config));
         context.pipeline().addBefore(context.name(), null, new WebSocket13FrameEncoder(false));
+        context.pipeline().addBefore(context.name(), null, new Utf8FrameValidator(false));
+        context.pipeline().addBefore(context.name(), null, new WebSocketFrameAggregator(MAX_RECEIVED_BYTES));
         // Not before the response is out and HTTP's handlers are gone.
         context.executor().execute(() -> ask(context));
         schedulePing(context);
@@ -101,7 +111,7 @@ final class WebSocketConnection extends SimpleChannelInboundHandler<WebSocketFra
     }
 
     private void ping(ChannelHandlerContext context) {
-        if (!context.channel().isActive()) {
+        if (closing || !context.channel().isActive()) {
             return;
         }
         if (System.nanoTime() - lastReadNanos > SILENCE_NANOS) {
@@ -169,13 +179,17 @@ final class WebSocketConnection extends SimpleChannelInboundHandler<WebSocketFra
 
     @Override
     protected void channelRead0(ChannelHandlerContext context, WebSocketFrame frame) {
+        if (closing) {
+            return;
+        }
         lastReadNanos = System.nanoTime();
         if (frame instanceof PingWebSocketFrame) {
             pong(context, frame);
         } else if (frame instanceof TextWebSocketFrame text && text.isFinalFragment()) {
             client.received(text.text());
-        } else if (frame instanceof CloseWebSocketFrame) {
-            close(context, CLOSED_NORMALLY);
+        } else if (frame instanceof CloseWebSocketFrame end) {
+            int code = end.statusCode();
+            close(context, code < 0 ? CLOSED_NORMALLY : code > LAST_CODE ? PROTOCOL_ERROR : code);
         } else if (!(frame instanceof PongWebSocketFrame)) {
             close(context, UNSUPPORTED);
         }
@@ -210,6 +224,12 @@ final class WebSocketConnection extends SimpleChannelInboundHandler<WebSocketFra
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         LOG.debug("a WebSocket is closed: {}", String.valueOf(cause.getMessage()));
-        Ignored.outcome(context.close());
+        if (cause instanceof CorruptedWebSocketFrameException violation) {
+            close(context, violation.closeStatus().code());
+        } else if (cause instanceof TooLongFrameException) {
+            close(context, TOO_BIG);
+        } else {
+            Ignored.outcome(context.close());
+        }
     }
 }

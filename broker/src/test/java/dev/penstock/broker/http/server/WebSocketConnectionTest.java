@@ -11,9 +11,12 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A WebSocket in memory, whose client takes what the test lets it. */
 class WebSocketConnectionTest {
@@ -56,6 +59,24 @@ class WebSocketConnectionTest {
         assertThat(close.getUnsignedByte(0)).isEqualTo((short) 0x88);
         assertThat(close.getUnsignedShort(2)).isEqualTo(WebSocketHandshake.COME_AGAIN);
         assertThat(channel.isActive()).isFalse();
+        channel.finishAndReleaseAll();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "an unmasked frame, 810161, 1002",
+        "a reserved bit, c1800000000000, 1002",
+        "text that is not UTF-8, 818100000000ff, 1007",
+        "a binary message, 828000000000, 1003",
+        "a character in two fragments and then a close, 018100000000c3808100000000a48882000000000fa0, 4000",
+    })
+    void shouldCloseWithTheCodeOfTheCause(String cause, String frames, int code) {
+        EmbeddedChannel channel = new EmbeddedChannel(connection(CompletableFuture::new));
+
+        channel.writeInbound(Unpooled.wrappedBuffer(HexFormat.of().parseHex(frames)));
+
+        ByteBuf close = channel.readOutbound();
+        assertThat(close.getUnsignedShort(2)).as(cause).isEqualTo(code);
         channel.finishAndReleaseAll();
     }
 
