@@ -30,6 +30,7 @@ import dev.penstock.broker.http.sqs.SqsForm;
 import dev.penstock.broker.http.sqs.operations.SqsRoutes;
 import dev.penstock.broker.http.sqs.query.QueryProtocol;
 import dev.penstock.broker.keys.KeyCatchUp;
+import dev.penstock.broker.sources.SourceTables;
 import dev.penstock.replicator.flow.Replicator;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -157,7 +158,9 @@ final class NodeHttp implements AutoCloseable {
                 services.ports,
                 services.ports,
                 node -> Optional.ofNullable(others.get(node)),
-                network.client());
+                network.client(),
+                new SourceTables(services.sources)::find,
+                services.audit);
         network.handlers().add(Cursors.PATH, cursors::respond);
         routes.addAll(PulseRoutes.of(services.events::read, services.ports, readers, cursors, stream));
         return routes;

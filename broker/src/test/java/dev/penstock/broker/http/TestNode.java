@@ -262,7 +262,15 @@ public final class TestNode implements AutoCloseable {
         routes.addAll(
                 SqsRoutes.of(service, groupCache, readers, responses, groups.sending::send, SqsDefaults.defaults()));
         routes.addAll(SequinRoutes.of(service, responses, stream -> Optional.of("db.internal")));
-        cursors = new Cursors(service, backfills, stored, stored, node -> Optional.empty(), peerClient);
+        cursors = new Cursors(
+                service,
+                backfills,
+                stored,
+                stored,
+                node -> Optional.empty(),
+                peerClient,
+                (source, schema, table) -> Optional.empty(),
+                trail);
         routes.addAll(PulseRoutes.of(storedEvents::read, stored, readers, cursors, "main"));
         LeaderForward forward = new LeaderForward(
                 id, leader, node -> Optional.ofNullable(peers.get(node)), peerClient, counters, service.clock());

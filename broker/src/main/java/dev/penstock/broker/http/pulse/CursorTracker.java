@@ -65,7 +65,12 @@ final class CursorTracker {
         if (room() > 0) {
             awaited.complete(true);
         }
-        return awaited.completeOnTimeout(false, PASSED_MILLIS, TimeUnit.MILLISECONDS);
+        return awaited.completeOnTimeout(false, PulseStream.IDLE_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    /** Notes that there is no group at this applied index. From its generation on, that means that it was deleted. */
+    synchronized void missingAt(long appliedIndex) {
+        lost |= kept != null && appliedIndex >= kept.generation();
     }
 
     /** Whether somebody else has the cursor. */

@@ -1,9 +1,13 @@
 package dev.penstock.broker.http.pulse;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.broker.groups.GroupService;
+import dev.penstock.broker.groups.PulseMark;
 import dev.penstock.broker.http.Json;
+import dev.penstock.broker.http.audit.AuditEntry;
+import dev.penstock.broker.http.audit.AuditTrail;
 import dev.penstock.broker.http.peer.PeerCall;
 import dev.penstock.broker.http.peer.PeerClient;
 import dev.penstock.broker.ports.AppliedState;
@@ -12,18 +16,24 @@ import dev.penstock.broker.ports.ErrorCode;
 import dev.penstock.broker.ports.LeaderView;
 import dev.penstock.broker.ports.Refused;
 import dev.penstock.broker.sources.BackfillService;
+import dev.penstock.replicator.feed.CatalogTable;
+import dev.penstock.storage.command.Command;
 import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.SourceState;
 import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.StreamState;
+import dev.penstock.storage.model.TableName;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
@@ -35,8 +45,8 @@ public final class Cursors {
 
     public static final String PATH = "/internal/pulse";
 
-    /** Marks groups that are cursors; its value is the stream. */
-    private static final String TAG = "pulse";
+    /** Brings the command that creates a group with its mark, and the call that looks up a table. */
+    private static final int MARK_LEVEL = 5;
 
     /** Nodes of the level before do not serve the call. */
     private static final int FEATURE_LEVEL = 4;
@@ -49,6 +59,8 @@ public final class Cursors {
     private final LeaderView leaders;
     private final Function<String, Optional<URI>> addresses;
     private final PeerClient peers;
+    private final CatalogLookups lookups;
+    private final AuditTrail trail;
 
     /** @param addresses HTTP addresses of nodes by id */
     public Cursors(
@@ -57,48 +69,105 @@ public final class Cursors {
             AppliedState state,
             LeaderView leaders,
             Function<String, Optional<URI>> addresses,
-            PeerClient peers) {
+            PeerClient peers,
+            CatalogLookups.Catalog catalog,
+            AuditTrail trail) {
         this.groups = groups;
         this.backfills = backfills;
         this.state = state;
         this.leaders = leaders;
         this.addresses = addresses;
         this.peers = peers;
+        this.lookups = new CatalogLookups(catalog);
+        this.trail = trail;
     }
 
     /** @param generation of the group since this was its position: another one means that somebody else moved it */
     record Cursor(long generation, long offset) {}
 
+    /** Who opens a stream, for the audit trail. */
+    record Caller(String key, String address, String requestId) {}
+
+    /** The model's table as the leader finds it in the catalog. The future fails if the stream has to be refused. */
+    CompletableFuture<ModelTable> table(String name, String stream, PrismaModel model) {
+        if (!state.hasFeatureLevel(MARK_LEVEL)) {
+            return CompletableFuture.completedFuture(ModelTable.assumed(model));
+        }
+        List<String> bound = groups.state(name)
+                .map(group -> group.config().filter().tables())
+                .orElse(List.of());
+        String publication = publication(stream);
+        return ask(Json.bytes(out -> {
+                    out.writeStartObject();
+                    out.writeStringField("find", model.table());
+                    out.writeStringField("schema", model.schema());
+                    out.writeStringField("stream", stream);
+                    out.writeEndObject();
+                }))
+                .thenApply(answer -> CatalogLookups.tables(answer)
+                        .map(found -> ModelTable.of(model, found, bound, publication))
+                        .orElseGet(() -> ModelTable.assumed(model)));
+    }
+
+    private String publication(String stream) {
+        try (MachineView view = state.openView()) {
+            return view.source(stream).map(SourceState::publication).orElse("penstock");
+        }
+    }
+
     /**
      * Takes over the cursor of that name, which is created if there is none.
      *
-     * @param name empty: an unnamed stream, for which only the filter is checked
+     * @param name empty: an unnamed stream, for which only the table is checked
      * @param start of a new one
      */
-    CompletableFuture<Cursor> open(String name, String stream, EventFilter filter, long start) {
+    CompletableFuture<Cursor> open(String name, String stream, ModelTable table, long start, Caller caller) {
         return ask(Json.bytes(out -> {
-            out.writeStartObject();
-            out.writeStringField("open", name);
-            out.writeStringField("stream", stream);
-            out.writeStringField("table", filter.tables().get(0));
-            out.writeStringField("actions", String.join(",", filter.actions()));
-            out.writeStringField("where", filter.where());
-            out.writeNumberField("offset", start);
-            out.writeEndObject();
-        }));
+                    out.writeStartObject();
+                    out.writeStringField("open", name);
+                    out.writeStringField("stream", stream);
+                    out.writeStringField("table", table.name().text());
+                    out.writeBooleanField("checked", table.isChecked());
+                    // Leaders of level 4 need these two.
+                    out.writeStringField("actions", String.join(",", actions()));
+                    out.writeStringField("where", "");
+                    out.writeNumberField("offset", start);
+                    out.writeStringField("key", caller.key());
+                    out.writeStringField("address", caller.address());
+                    out.writeStringField("request_id", caller.requestId());
+                    out.writeEndObject();
+                }))
+                .thenApply(Cursors::cursor);
+    }
+
+    private static List<String> actions() {
+        return PulseFilter.ACTIONS.stream().map(Action::word).toList();
+    }
+
+    private static Cursor cursor(JsonNode answer) {
+        return new Cursor(
+                answer.path("generation").asLong(), answer.path("offset").asLong());
+    }
+
+    private static JsonNode answer(long generation, long offset) {
+        return JsonNodeFactory.instance
+                .objectNode()
+                .put("generation", generation)
+                .put("offset", offset);
     }
 
     CompletableFuture<Cursor> move(String name, Cursor from, long offset) {
         return ask(Json.bytes(out -> {
-            out.writeStartObject();
-            out.writeStringField("move", name);
-            out.writeNumberField("generation", from.generation());
-            out.writeNumberField("offset", offset);
-            out.writeEndObject();
-        }));
+                    out.writeStartObject();
+                    out.writeStringField("move", name);
+                    out.writeNumberField("generation", from.generation());
+                    out.writeNumberField("offset", offset);
+                    out.writeEndObject();
+                }))
+                .thenApply(Cursors::cursor);
     }
 
-    private CompletableFuture<Cursor> ask(byte[] request) {
+    private CompletableFuture<JsonNode> ask(byte[] request) {
         LeaderView.Leadership leadership = leaders.leadership();
         if (leadership.leads()) {
             return run(Json.trustedObject(request));
@@ -108,7 +177,7 @@ public final class Cursors {
             return CompletableFuture.failedFuture(Refused.notLeading());
         }
         return peers.call(leader.get(), PATH, request, PATIENCE)
-                .handle((response, failure) -> {
+                .<JsonNode>handle((response, failure) -> {
                     if (response == null) {
                         throw new Refused(ErrorCode.NO_LEADER, "the leader did not answer");
                     }
@@ -118,9 +187,7 @@ public final class Cursors {
                                 ErrorCode.valueOf(answer.path("code").asText()),
                                 answer.path("detail").asText());
                     }
-                    return new Cursor(
-                            answer.path("generation").asLong(),
-                            answer.path("offset").asLong());
+                    return answer;
                 })
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(CommandExecutor.refusalOf(failure)));
     }
@@ -128,107 +195,165 @@ public final class Cursors {
     /** The leader's side of a call. */
     public CompletableFuture<byte[]> respond(PeerCall call) {
         return run(Json.trustedObject(call.body()))
-                .handle((cursor, failure) -> Json.bytes(out -> {
-                    out.writeStartObject();
-                    if (cursor != null) {
-                        out.writeNumberField("generation", cursor.generation());
-                        out.writeNumberField("offset", cursor.offset());
-                    } else {
-                        Refused refused = CommandExecutor.refusalOf(failure);
-                        out.writeStringField("code", refused.code().name());
-                        out.writeStringField("detail", refused.getMessage());
+                .handle((answer, failure) -> Json.bytes(out -> {
+                    if (answer != null) {
+                        out.writeTree(answer);
+                        return;
                     }
+                    Refused refused = CommandExecutor.refusalOf(failure);
+                    out.writeStartObject();
+                    out.writeStringField("code", refused.code().name());
+                    out.writeStringField("detail", refused.getMessage());
                     out.writeEndObject();
                 }));
     }
 
-    private CompletableFuture<Cursor> run(JsonNode request) {
+    private CompletableFuture<JsonNode> run(JsonNode request) {
         long offset = request.path("offset").asLong();
+        String stream = request.path("stream").asText();
         if (request.has("move")) {
             return groups.seekInGeneration(
                             request.path("move").asText(),
                             request.path("generation").asLong(),
                             offset)
-                    .thenApply(generation -> new Cursor(generation, offset));
+                    .thenApply(generation -> answer(generation, offset));
+        }
+        if (request.has("find")) {
+            return lookups.find(
+                    stream,
+                    request.path("schema").asText(),
+                    request.path("find").asText());
         }
         String name = request.path("open").asText();
-        String stream = request.path("stream").asText();
-        EventFilter filter = new EventFilter(
-                List.of(request.path("table").asText()),
-                List.of(request.path("actions").asText().split(",")),
-                request.path("where").asText());
+        EventFilter filter = new EventFilter(List.of(request.path("table").asText()), actions(), "");
         GroupConfig config = new GroupConfig.Builder().filter(filter).hold(true).build();
         StartPosition start = new StartPosition.AtOffset(offset);
         try {
-            requirePublished(GroupState.created(0, name, 0, 0, 0, config, start, 0), stream);
-            if (name.isEmpty()) {
-                return CompletableFuture.completedFuture(new Cursor(0, offset));
+            if (!request.path("checked").asBoolean()) {
+                requirePublished(GroupState.created(0, name, 0, 0, 0, config, start, 0), stream);
             }
-            Optional<GroupState> known = groups.state(name);
-            boolean isTagged = groups.tags(name)
-                    .filter(found -> found.tags().containsKey(TAG))
-                    .isPresent();
-            known.ifPresent(group -> requireOurs(group, stream, isTagged || isUnused(group, config)));
-            CompletableFuture<?> there = known.isEmpty()
-                    ? groups.create(name, stream, start, config)
+            if (name.isEmpty()) {
+                return CompletableFuture.completedFuture(answer(0, offset));
+            }
+            CompletableFuture<?> there = groups.state(name).isEmpty()
+                    ? create(request, start, config)
                     : CompletableFuture.completedFuture(null);
-            boolean isCurrent = isTagged
-                    && known.filter(group -> group.config().filter().equals(filter))
-                            .isPresent();
-            return there.thenCompose(done -> isCurrent
-                            ? CompletableFuture.completedFuture(null)
-                            : groups.update(
-                                    name,
-                                    new GroupChange.Builder()
-                                            .filter(filter)
-                                            .tags(Map.of(TAG, stream))
-                                            .build()))
-                    .thenCompose(done -> takeOver(name));
+            return there.thenCompose(done -> dropClientFilter(name, stream, filter))
+                    .thenCompose(done -> takeOver(name, stream, filter));
         } catch (Refused refused) {
             return CompletableFuture.failedFuture(refused);
         }
     }
 
     private void requirePublished(GroupState group, String stream) {
-        List<String> missing = backfills.missing(group, stream).all();
+        List<String> missing = backfills.missing(group, stream).tables();
         if (!missing.isEmpty()) {
             throw new Refused(
                     ErrorCode.INVALID_REQUEST,
-                    "the source '" + stream + "' does not publish " + String.join(", ", missing)
-                            + "; the schema's @@map, @@schema and @map have to name what is in the database");
+                    ModelTable.notPublished(
+                            TableName.parse(missing.get(0)), CatalogTable.Kind.TABLE, publication(stream)));
         }
     }
 
-    /** Created a moment ago by one who did not come to the tag. */
-    private static boolean isUnused(GroupState group, GroupConfig config) {
-        return group.config().equals(config) && group.unsettledRows() == 0 && group.blocked() == 0;
+    /** During an upgrade the mark takes a second command, which follows only if the first one has created the group. */
+    private CompletableFuture<?> create(JsonNode request, StartPosition start, GroupConfig config) {
+        String name = request.path("open").asText();
+        Map<String, String> mark = Map.of(PulseMark.TAG, PulseMark.VALUE);
+        boolean atOnce = state.hasFeatureLevel(MARK_LEVEL);
+        return groups.create(
+                        name,
+                        request.path("stream").asText(),
+                        start,
+                        config,
+                        create -> atOnce ? new Command.CreateTaggedGroup(create, new TreeMap<>(mark)) : create)
+                .thenCompose(created -> {
+                    if (created.existed()) {
+                        return CompletableFuture.completedFuture(null);
+                    }
+                    trail.add(new AuditEntry(
+                            "",
+                            201,
+                            request.path("key").asText(),
+                            "GET /stream",
+                            name,
+                            request.path("address").asText(),
+                            request.path("request_id").asText()));
+                    return atOnce
+                            ? CompletableFuture.completedFuture(null)
+                            : update(
+                                    created.group(),
+                                    new GroupChange.Builder().tags(mark).build());
+                })
+                .exceptionallyCompose(
+                        failure -> CommandExecutor.refusalOf(failure).code() == ErrorCode.GROUP_EXISTS
+                                        && groups.state(name).isPresent()
+                                ? CompletableFuture.completedFuture(null)
+                                : CompletableFuture.failedFuture(failure));
     }
 
-    /** A seek would take the messages of other groups, and a key that may consume must not change their filter. */
-    private void requireOurs(GroupState group, String stream, boolean isOurs) {
+    /** Changes this very group, and not another one that has taken its name. */
+    private CompletableFuture<Void> update(GroupState group, GroupChange change) {
+        return groups.update(group.name(), change, update -> {
+                    if (update.groupId() != group.id()) {
+                        throw new Refused(
+                                ErrorCode.GROUP_CHANGED, "group '" + group.name() + "' was deleted meanwhile");
+                    }
+                    return update;
+                })
+                .thenAccept(updated -> {});
+    }
+
+    /** Nodes of level 4 keep the filter of the last client in the group. It would limit what later clients get. */
+    private CompletableFuture<Void> dropClientFilter(String name, String stream, EventFilter filter) {
+        GroupState group;
         try (MachineView view = state.openView()) {
-            boolean sameStream = view.stream(group.streamId())
-                    .filter(of -> of.name().equals(stream))
-                    .isPresent();
-            if (!isOurs || !sameStream) {
-                throw new Refused(
-                        ErrorCode.GROUP_EXISTS,
-                        "the consumer group '" + group.name() + "' is used otherwise; give the stream another name");
+            group = ours(view, name, stream, filter);
+            if (PulseMark.VALUE.equals(view.tags(group).get(PulseMark.TAG))) {
+                return CompletableFuture.completedFuture(null);
             }
         }
+        return update(
+                group,
+                new GroupChange.Builder()
+                        .filter(filter)
+                        .tags(Map.of(PulseMark.TAG, PulseMark.VALUE))
+                        .build());
+    }
+
+    /** A seek would take the messages of another consumer, or skip the events of another model. */
+    private static GroupState ours(MachineView view, String name, String stream, EventFilter filter) {
+        GroupState group = view.group(name)
+                .orElseThrow(() -> new Refused(ErrorCode.GROUP_CHANGED, "group '" + name + "' was deleted meanwhile"));
+        boolean sameStream = view.stream(group.streamId())
+                .filter(of -> of.name().equals(stream))
+                .isPresent();
+        if (!sameStream || !PulseMark.isOn(view, group)) {
+            throw new Refused(
+                    ErrorCode.GROUP_EXISTS,
+                    "the consumer group '" + name + "' is used otherwise; give the stream another name");
+        }
+        List<String> bound = group.config().filter().tables();
+        if (!bound.equals(filter.tables())) {
+            throw new Refused(
+                    ErrorCode.GROUP_EXISTS,
+                    "the name '" + name + "' belongs to the model of "
+                            + String.join(", ", bound) + ". A name has one position, so a second model would skip the"
+                            + " events of the first; give this stream another name");
+        }
+        return group;
     }
 
     /** Messages that a consumer of the native API got and did not acknowledge come again. */
-    private CompletableFuture<Cursor> takeOver(String name) {
-        GroupState group = groups.state(name)
-                .orElseThrow(() -> new Refused(ErrorCode.GROUP_CHANGED, "group '" + name + "' was deleted meanwhile"));
+    private CompletableFuture<JsonNode> takeOver(String name, String stream, EventFilter filter) {
+        GroupState group;
         long offset;
         try (MachineView view = state.openView()) {
+            group = ours(view, name, stream, filter);
             long earliest =
                     view.stream(group.streamId()).map(StreamState::earliest).orElse(0L);
             offset = Math.max(view.lowWatermark(group), earliest);
         }
         return groups.seekInGeneration(name, group.generation(), offset)
-                .thenApply(generation -> new Cursor(generation, offset));
+                .thenApply(generation -> answer(generation, offset));
     }
 }

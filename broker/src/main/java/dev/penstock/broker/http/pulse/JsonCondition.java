@@ -1,135 +1,186 @@
 package dev.penstock.broker.http.pulse;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.Json;
-import dev.penstock.broker.http.pulse.PrismaModel.Field;
+import dev.penstock.replicator.feed.CatalogTable.Collation;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * Translates a Prisma filter on a column of type Json, which the client sends as one value of that type. Values are compared as
- * the language of filters does it: it has no comparison with objects and lists. Immutable.
+ * Compiles a Prisma filter on a column of type Json, which the client sends as one value of that type. Values compare as
+ * jsonb does. An operator for one type selects no value of another type, and neither does its negation. Immutable.
  */
 final class JsonCondition {
 
-    /** As Postgres reads a step of a path within an array, and the language of filters takes it. */
-    private static final Pattern INDEX = Pattern.compile("0|[1-9][0-9]{0,5}");
+    /** A step of a path within an array; a negative one counts from the end. */
+    private static final Pattern INDEX = Pattern.compile("[+-]?[0-9]{1,9}");
+
+    /** Returns 0 for equal scalars: 1 and 1.0 are one number. */
+    private static final Comparator<JsonNode> SCALARS = (one, other) -> one.isNumber() && other.isNumber()
+            ? one.decimalValue().compareTo(other.decimalValue())
+            : one.equals(other) ? 0 : 1;
 
     private static final String OPERATORS = "path, equals, not, lt, lte, gt, gte, string_contains, string_starts_with,"
-            + " string_ends_with, array_contains or array_starts_with";
+            + " string_ends_with, array_contains, array_starts_with or array_ends_with";
 
-    private final Field field;
-    private final String member;
+    private final ModelColumn column;
+    private final JsonNode path;
 
-    private JsonCondition(Field field, String member) {
-        this.field = field;
-        this.member = member;
+    private JsonCondition(ModelColumn column, JsonNode path) {
+        this.column = column;
+        this.path = path;
     }
 
-    static String of(Field field, JsonNode sent) {
-        JsonNode filter = filter(field, sent);
-        JsonCondition condition = new JsonCondition(field, RowCondition.member(field) + steps(field, filter));
-        List<String> parts = new ArrayList<>();
-        for (Map.Entry<String, JsonNode> operator : filter.properties()) {
-            parts.add(condition.operator(operator.getKey(), operator.getValue()));
+    /** The conditions that must all hold. */
+    static List<Condition> of(ModelColumn column, JsonNode sent) {
+        if (column.isList()) {
+            throw HttpFailure.invalid("filters on lists of Json, such as " + column.shown() + ", are not supported");
         }
-        return RowCondition.all(parts);
+        JsonNode filter = filter(column, sent);
+        JsonNode path = filter.path("path");
+        if (!path.isMissingNode() && !path.isArray()) {
+            throw HttpFailure.invalid("expected a list of names as the path in " + column.shown() + ", but got "
+                    + HttpFailure.shown(path.toString()));
+        }
+        JsonCondition condition = new JsonCondition(column, path);
+        List<Condition> parts = new ArrayList<>();
+        for (Map.Entry<String, JsonNode> operator : filter.properties()) {
+            if (!operator.getKey().equals("path")) {
+                parts.add(condition.operator(operator.getKey(), operator.getValue()));
+            }
+        }
+        return parts;
     }
 
-    /** Prisma's constants for null arrive as an empty object. */
-    private static JsonNode filter(Field field, JsonNode sent) {
+    private static JsonNode filter(ModelColumn column, JsonNode sent) {
         String text = sent.path("value").asText();
         try {
             JsonNode filter = Json.object(text.getBytes(StandardCharsets.UTF_8));
-            if (!filter.isEmpty()) {
+            if (filter.size() > (filter.has("path") ? 1 : 0)) {
                 return filter;
             }
         } catch (HttpFailure noObject) {
             // Refused below, too.
         }
-        throw HttpFailure.invalid("expected " + OPERATORS + " for '" + HttpFailure.shown(field.name())
-                + "', of type Json, but got " + HttpFailure.shown(text.isEmpty() ? sent.toString() : text));
+        throw HttpFailure.invalid("expected " + OPERATORS + " for " + column.shown() + ", of type Json, but got "
+                + HttpFailure.shown(text.isEmpty() ? sent.toString() : text));
     }
 
-    private static String steps(Field field, JsonNode filter) {
-        JsonNode path = filter.path("path");
-        if (!path.isMissingNode() && !path.isArray()) {
-            throw HttpFailure.invalid("expected a list of names as the path in '" + HttpFailure.shown(field.name())
-                    + "', but got " + HttpFailure.shown(path.toString()));
+    private Condition operator(String operator, JsonNode value) {
+        if ((value.isObject() && value.isEmpty()) || (value.isNull() && path.isEmpty())) {
+            throw HttpFailure.invalid("'" + HttpFailure.shown(operator) + "' on " + column.shown() + " cannot take"
+                    + " DbNull, JsonNull, AnyNull or {}, which Prisma's client sends alike, nor null without a path,"
+                    + " because events have the same null for SQL and JSON");
         }
-        StringBuilder steps = new StringBuilder();
-        for (JsonNode step : path) {
-            String name = step.asText();
-            steps.append('[')
-                    .append(INDEX.matcher(name).matches() ? name : PrismaLiteral.quoted(name))
-                    .append(']');
-        }
-        return steps.toString();
-    }
-
-    private String operator(String operator, JsonNode value) {
         return switch (operator) {
-            case "path" -> "";
-            case "equals" -> equality(member, operator, "==", value);
-            case "not" -> equality(member, operator, "!=", value);
-            case "lt" -> comparison(member, operator, "<", value);
-            case "lte" -> comparison(member, operator, "<=", value);
-            case "gt" -> comparison(member, operator, ">", value);
-            case "gte" -> comparison(member, operator, ">=", value);
-            case "string_contains" -> text("contains", operator, value);
-            case "string_starts_with" -> text("startsWith", operator, value);
-            case "string_ends_with" -> text("endsWith", operator, value);
-            case "array_contains" -> contains(operator, value);
-            case "array_starts_with" -> equality(member + "[0]", operator, "==", value);
+            case "equals" -> where(found -> true, found -> isEqual(value, found));
+            case "not" -> where(found -> true, found -> !isEqual(value, found));
+            case "lt", "lte", "gt", "gte" -> ordered(operator, value);
+            case "string_contains" -> like(operator, value, Like::containing);
+            case "string_starts_with" -> like(operator, value, Like::startingWith);
+            case "string_ends_with" -> like(operator, value, Like::endingWith);
+            case "array_contains" -> containing(value);
+            case "array_starts_with" -> element("0", value);
+            case "array_ends_with" -> element("-1", value);
             default ->
-                throw HttpFailure.invalid("the operator '" + HttpFailure.shown(operator) + "' on '"
-                        + HttpFailure.shown(field.name()) + "', of type Json, is not supported; expected " + OPERATORS);
+                throw HttpFailure.invalid("the operator '" + HttpFailure.shown(operator) + "' on " + column.shown()
+                        + ", of type Json, is not supported; expected " + OPERATORS);
         };
     }
 
-    private String equality(String compared, String operator, String symbol, JsonNode value) {
-        return value.isNull()
-                ? "(" + compared + " " + symbol + " null)"
-                : comparison(compared, operator, symbol, value);
+    private Condition where(Predicate<JsonNode> hasType, Predicate<JsonNode> holds) {
+        return tested(hasType, (found, row) -> Truth.of(holds.test(found)));
     }
 
-    private String comparison(String compared, String operator, String symbol, JsonNode value) {
-        String operand = value.isTextual() ? "string(" + compared + ")" : compared;
-        return "(" + operand + " " + symbol + " " + literal(operator, value) + ")";
+    private Condition tested(Predicate<JsonNode> hasType, BiFunction<JsonNode, StoredRow, Truth> test) {
+        return row -> row.testDocument(column, document -> {
+            JsonNode found = document;
+            for (JsonNode name : path) {
+                found = step(found, name.asText());
+            }
+            return !found.isMissingNode() && hasType.test(found) ? test.apply(found, row) : Truth.NULL;
+        });
     }
 
-    private String text(String method, String operator, JsonNode value) {
+    private static JsonNode step(JsonNode from, String name) {
+        if (!from.isArray()) {
+            return from.path(name);
+        }
+        if (!INDEX.matcher(name).matches()) {
+            return MissingNode.getInstance();
+        }
+        int index = Integer.parseInt(name);
+        return from.path(index < 0 ? from.size() + index : index);
+    }
+
+    private static boolean isEqual(JsonNode wanted, JsonNode found) {
+        return wanted.equals(SCALARS, found);
+    }
+
+    private Condition ordered(String operator, JsonNode bound) {
+        if (bound.isNumber()) {
+            return tested(
+                    JsonNode::isNumber, (found, row) -> Condition.ordered(operator, SCALARS.compare(found, bound)));
+        }
+        if (!bound.isTextual() || column.collation() == Collation.LANGUAGE) {
+            throw wrong(operator, "a number, or text if the database has the collation \"C\",", bound);
+        }
+        return tested(
+                JsonNode::isTextual,
+                (found, row) -> Condition.ordered(operator, SortKey.byCodePoint(found.textValue(), bound.textValue())));
+    }
+
+    /** Without a path Prisma searches the JSON text, which has the quotes. */
+    private Condition like(String operator, JsonNode value, Function<String, Like> pattern) {
         if (!value.isTextual()) {
             throw wrong(operator, "text", value);
         }
-        return "string(" + member + ")." + method + "(" + literal(operator, value) + ")";
+        Like like = pattern.apply(value.textValue());
+        return tested(
+                JsonNode::isTextual,
+                (found, row) -> like.test(path.isMissingNode() ? found.toString() : found.textValue(), row));
     }
 
-    /** Of a list all elements are wanted. */
-    private String contains(String operator, JsonNode value) {
-        List<String> parts = new ArrayList<>();
-        for (JsonNode element : value.isArray() ? value : List.of(value)) {
-            parts.add("(" + literal(operator, element) + " in " + member + ")");
+    private Condition element(String index, JsonNode wanted) {
+        return where(found -> found.isArray() && !found.isEmpty(), found -> isEqual(wanted, step(found, index)));
+    }
+
+    /** As the operator {@code @>}, by which an array also contains each of its scalars. */
+    private Condition containing(JsonNode wanted) {
+        return tested(JsonNode::isArray, (found, row) -> {
+            boolean contained =
+                    wanted.isContainerNode() ? contains(found, wanted, row) : hasElement(found, wanted, row);
+            return row.spend(0) ? Truth.of(contained) : Truth.UNDECIDED;
+        });
+    }
+
+    private static boolean contains(JsonNode found, JsonNode wanted, StoredRow budget) {
+        if (wanted.isObject()) {
+            return found.isObject()
+                    && wanted.properties().stream()
+                            .allMatch(member -> contains(found.path(member.getKey()), member.getValue(), budget));
         }
-        return RowCondition.all(parts);
+        if (wanted.isArray()) {
+            return found.isArray() && wanted.valueStream().allMatch(element -> hasElement(found, element, budget));
+        }
+        return isEqual(wanted, found);
     }
 
-    private String literal(String operator, JsonNode value) {
-        return switch (value.getNodeType()) {
-            case STRING -> PrismaLiteral.quoted(value.textValue());
-            case NUMBER -> value.decimalValue().toString().toLowerCase(Locale.ROOT);
-            case BOOLEAN -> value.asText();
-            default -> throw wrong(operator, "text, a number or a boolean", value);
-        };
+    private static boolean hasElement(JsonNode array, JsonNode wanted, StoredRow budget) {
+        return budget.spend(array.size()) && array.valueStream().anyMatch(element -> contains(element, wanted, budget));
     }
 
     private HttpFailure wrong(String operator, String expected, JsonNode value) {
-        return HttpFailure.invalid("expected " + expected + " for '" + operator + "' on '"
-                + HttpFailure.shown(field.name()) + "', but got " + HttpFailure.shown(value.toString()));
+        return HttpFailure.invalid("expected " + expected + " for '" + operator + "' on " + column.shown()
+                + ", but got " + HttpFailure.shown(value.toString()));
     }
 }

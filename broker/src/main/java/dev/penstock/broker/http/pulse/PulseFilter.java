@@ -5,32 +5,34 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.EventFilter;
-import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
-/** Translates what a subscription selects into a filter: the kinds of events, and for each a {@code where}. Pure. */
+/**
+ * What a subscription selects: the kinds of events, and for each a {@code where}. The latter is not translated into the
+ * language of groups' filters, because that does not know the types of columns, by which Postgres compares. Immutable.
+ */
 final class PulseFilter {
 
-    private PulseFilter() {}
+    /** The events that the client can read. */
+    static final List<Action> ACTIONS = List.of(Action.INSERT, Action.UPDATE, Action.DELETE);
 
-    static EventFilter of(PrismaModel model, JsonNode arguments) {
-        RowCondition condition = new RowCondition(model);
-        boolean all = !arguments.has("create") && !arguments.has("update") && !arguments.has("delete");
-        List<String> actions = new ArrayList<>();
-        List<String> parts = new ArrayList<>();
-        boolean selective = false;
-        for (Action action : List.of(Action.INSERT, Action.UPDATE, Action.DELETE)) {
-            String kind = kind(action);
-            if (all || arguments.has(kind)) {
-                JsonNode where = action == Action.UPDATE ? after(arguments.path(kind)) : arguments.path(kind);
-                String rows = condition.of(where);
-                String only = "action == '" + action.word() + "'";
-                actions.add(action.word());
-                parts.add(rows.isEmpty() ? only : "(" + only + " and " + rows + ")");
-                selective |= !rows.isEmpty();
+    private final ModelTable table;
+    private final Map<Action, Optional<Condition>> conditions = new EnumMap<>(Action.class);
+
+    /** Refuses a filter that cannot select what Prisma would. */
+    PulseFilter(ModelTable table, JsonNode arguments) {
+        this.table = table;
+        boolean all = ACTIONS.stream().noneMatch(action -> arguments.has(kind(action)));
+        for (Action action : ACTIONS) {
+            if (all || arguments.has(kind(action))) {
+                JsonNode where = arguments.path(kind(action));
+                conditions.put(
+                        action, new RowCondition(table, action).of(action == Action.UPDATE ? after(where) : where));
             }
         }
-        return new EventFilter(List.of(model.table().text()), actions, selective ? String.join(" or ", parts) : "");
     }
 
     private static JsonNode after(JsonNode update) {
@@ -43,7 +45,33 @@ final class PulseFilter {
         return update.isObject() ? update.path("after") : MissingNode.getInstance();
     }
 
-    private static String kind(Action action) {
+    /** Prisma's word for the action. */
+    static String kind(Action action) {
         return action == Action.INSERT ? "create" : action.word();
+    }
+
+    ModelTable table() {
+        return table;
+    }
+
+    /** The table and the kinds of events, by which the log's index is searched. */
+    EventFilter events() {
+        return new EventFilter(
+                List.of(table.name().text()),
+                conditions.keySet().stream().map(Action::word).toList(),
+                "");
+    }
+
+    boolean testsValues() {
+        return conditions.values().stream().anyMatch(Optional::isPresent);
+    }
+
+    /** @param row the values of the event by column */
+    boolean selects(Action action, Map<String, byte[]> row) {
+        return conditions.containsKey(action)
+                && conditions
+                        .getOrDefault(action, Optional.empty())
+                        .map(condition -> condition.test(new StoredRow(row)).selects())
+                        .orElse(true);
     }
 }

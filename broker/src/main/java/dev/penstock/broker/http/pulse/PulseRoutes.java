@@ -1,7 +1,6 @@
 package dev.penstock.broker.http.pulse;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.penstock.broker.events.EventSelector;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.Response;
@@ -18,9 +17,9 @@ import dev.penstock.broker.ports.AppliedState;
 import dev.penstock.broker.ports.ErrorCode;
 import dev.penstock.broker.ports.Streams;
 import dev.penstock.storage.machine.MachineView;
-import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupName;
 import dev.penstock.storage.model.StreamState;
+import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +53,11 @@ public final class PulseRoutes {
 
     /** Waits while too many reads do: a refusal would end the loop of a client that connects again. */
     private CompletableFuture<Response> respond(Exchange exchange, boolean mayBeNamed) {
+        if (WebSocketHandshake.hasOtherVersion(exchange.request().head())) {
+            Response refusal = new PulseForm()
+                    .render(HttpFailure.invalid("expected version 13 of the WebSocket protocol"), exchange.requestId());
+            return CompletableFuture.completedFuture(refusal.with("Sec-WebSocket-Version", "13"));
+        }
         return ports.readers()
                 .read(() -> subscribe(exchange, mayBeNamed))
                 .thenCompose(stream -> stream.open()
@@ -86,15 +90,14 @@ public final class PulseRoutes {
             checkName(exchange.identity(), name);
         }
         PrismaModel model = PrismaModel.of(subscription);
-        EventFilter filter = PulseFilter.of(model, subscription.path("where"));
-        EventSelector selector;
-        try {
-            selector = EventSelector.of(filter, EventFilter.ALL);
-        } catch (IllegalArgumentException wrong) {
-            throw HttpFailure.invalid(String.valueOf(wrong.getMessage()));
-        }
+        Cursors.Caller caller = new Cursors.Caller(
+                exchange.identity().keyId(),
+                exchange.client().map(InetAddress::getHostAddress).orElse(""),
+                exchange.requestId());
         PulseStream begun = new PulseStream(
-                ports, new PulseStream.Subscription(name, stream, model, filter, selector), exchange.executor());
+                ports,
+                new PulseStream.Subscription(name, stream, model, subscription.path("where"), caller),
+                exchange.executor());
         begun.begin();
         return begun;
     }
@@ -125,7 +128,7 @@ public final class PulseRoutes {
     }
 
     private static void checkName(Identity identity, String name) {
-        if (!GroupName.isValid(name)) {
+        if (!GroupName.isValid(name, false)) {
             throw HttpFailure.invalid(
                     "expected " + GroupName.RULE + " as the stream's name, but got '" + HttpFailure.shown(name) + "'");
         }

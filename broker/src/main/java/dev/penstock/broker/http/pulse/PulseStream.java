@@ -1,5 +1,6 @@
 package dev.penstock.broker.http.pulse;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.penstock.broker.events.EventId;
 import dev.penstock.broker.events.EventReader.Page;
 import dev.penstock.broker.events.EventSelector;
@@ -17,15 +18,19 @@ import dev.penstock.broker.ports.CommandExecutor;
 import dev.penstock.broker.ports.ErrorCode;
 import dev.penstock.broker.ports.Refused;
 import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.EventFilter;
+import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.StreamState;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One client's way along the log: reads events, and keeps the cursor of a named stream. It begins where the log ended at the
@@ -41,7 +46,10 @@ final class PulseStream implements Response.Feed, Response.Listener {
 
     private static final int MAX_EVENTS = 1_000;
     private static final long MAX_PIECE_BYTES = 64 * 1024;
-    private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    /** The key is checked whenever {@link #next} completes, so a revoked one ends an idle stream within this time. */
+    static final long IDLE_MILLIS = 150;
+
     static final long PAUSE_MILLIS = 200;
 
     /** One who has all there is looks again after this at the earliest: many may follow a stream that grows all the time. */
@@ -51,7 +59,7 @@ final class PulseStream implements Response.Feed, Response.Listener {
     record Ports(EventPages pages, AppliedState state, StreamGrowth growth, ReaderPool readers, Cursors cursors) {}
 
     /** @param name empty: without a cursor */
-    record Subscription(String name, String stream, PrismaModel model, EventFilter filter, EventSelector selector) {}
+    record Subscription(String name, String stream, PrismaModel model, JsonNode arguments, Cursors.Caller caller) {}
 
     private final Ports ports;
     private final Subscription subscription;
@@ -60,6 +68,14 @@ final class PulseStream implements Response.Feed, Response.Listener {
 
     /** Offset to read next; negative until it is known. */
     private volatile long next = -1;
+
+    private volatile @Nullable PulseFilter filter;
+
+    /** The applied index at which there was nothing to send; negative if there may be something. */
+    private volatile long idleIndex = -1;
+
+    /** Whether changes may be missing since the last event that was sent. */
+    private volatile boolean afterGap;
 
     private volatile boolean opened;
     private volatile int closeCode = WebSocketHandshake.COME_AGAIN;
@@ -91,8 +107,17 @@ final class PulseStream implements Response.Feed, Response.Listener {
         if (next < 0) {
             return CompletableFuture.completedFuture(null);
         }
-        return ports.cursors()
-                .open(subscription.name(), subscription.stream(), subscription.filter(), next)
+        return compile()
+                .thenCompose(compiled -> {
+                    filter = compiled;
+                    return ports.cursors()
+                            .open(
+                                    subscription.name(),
+                                    subscription.stream(),
+                                    compiled.table(),
+                                    next,
+                                    subscription.caller());
+                })
                 .handle((found, failure) -> {
                     if (found != null) {
                         next = found.offset();
@@ -100,13 +125,34 @@ final class PulseStream implements Response.Feed, Response.Listener {
                         opened = true;
                         return null;
                     }
+                    if (failure.getCause() instanceof HttpFailure invalid) {
+                        throw invalid;
+                    }
                     Refused refused = CommandExecutor.refusalOf(failure);
                     if (refused.code().temporary() || refused.code() == ErrorCode.GROUP_CHANGED) {
-                        // An unnamed stream needs no leader.
-                        opened = cursor.isEmpty();
+                        // An unnamed stream needs no leader once it knows its table.
+                        opened = cursor.isEmpty() && filter != null;
                         return null;
                     }
                     throw refused;
+                });
+    }
+
+    /** While the database is down, only a stream without enums and conditions can do without the types of its columns. */
+    private CompletableFuture<PulseFilter> compile() {
+        PrismaModel model = subscription.model();
+        return CompletableFuture.completedFuture(model)
+                .thenCompose(asked -> ports.cursors().table(subscription.name(), subscription.stream(), asked))
+                .thenApply(table -> new PulseFilter(table, subscription.arguments()))
+                .exceptionallyCompose(failure -> {
+                    if (failure.getCause() instanceof Refused refused
+                            && refused.code() == ErrorCode.SOURCE_UNAVAILABLE) {
+                        PulseFilter assumed = new PulseFilter(ModelTable.assumed(model), subscription.arguments());
+                        if (!assumed.testsValues() && model.fields().stream().noneMatch(PrismaModel.Field::isEnum)) {
+                            return CompletableFuture.completedFuture(assumed);
+                        }
+                    }
+                    return CompletableFuture.failedFuture(failure);
                 });
     }
 
@@ -132,7 +178,7 @@ final class PulseStream implements Response.Feed, Response.Listener {
 
     private CompletableFuture<List<byte[]>> awaitRoom(CursorTracker full) {
         return ports.readers()
-                .read(() -> full.sent(List.of(), next, generation()))
+                .read(() -> full.sent(List.of(), next, generation(group())))
                 .thenCompose(ours ->
                         ours ? full.awaitRoom().thenApply(free -> NOTHING) : CompletableFuture.completedFuture(NOTHING))
                 .exceptionallyCompose(this::afterFailure);
@@ -145,23 +191,30 @@ final class PulseStream implements Response.Feed, Response.Listener {
     private CompletableFuture<List<byte[]>> read(int room) {
         // Registered before the read, so that no growth falls between the two.
         StreamGrowth.StreamWaiter grown = ports.growth().watch();
+        long index = ports.state().appliedIndex();
+        if (index == idleIndex) {
+            return awaitGrowth(grown, index);
+        }
+        EventSelector selector = EventSelector.of(Objects.requireNonNull(filter).events(), EventFilter.ALL);
         return ports.readers()
                 .readEvents(() -> take(ports.pages()
-                        .read(
-                                subscription.stream(),
-                                next,
-                                subscription.selector(),
-                                Math.min(room, MAX_EVENTS),
-                                MAX_PIECE_BYTES)))
+                        .read(subscription.stream(), next, selector, Math.min(room, MAX_EVENTS), MAX_PIECE_BYTES)))
                 .whenComplete((taken, failure) -> {
                     if (failure != null || !taken.isEnd()) {
                         grown.leave();
                     }
                 })
                 .thenCompose(taken -> taken.isEnd()
-                        ? grown.within(IDLE_NANOS).thenCompose(more -> after(GATHER_MILLIS))
+                        ? awaitGrowth(grown, index)
                         : CompletableFuture.completedFuture(taken.pieces().isEmpty() ? NOTHING : taken.pieces()))
                 .exceptionallyCompose(this::afterFailure);
+    }
+
+    private CompletableFuture<List<byte[]>> awaitGrowth(StreamGrowth.StreamWaiter grown, long index) {
+        return grown.within(TimeUnit.MILLISECONDS.toNanos(IDLE_MILLIS)).thenCompose(more -> {
+            idleIndex = more ? -1 : index;
+            return after(GATHER_MILLIS);
+        });
     }
 
     /** Overload and the like do not end the stream. */
@@ -169,6 +222,7 @@ final class PulseStream implements Response.Feed, Response.Listener {
         Throwable cause = failure.getCause() == null ? failure : failure.getCause();
         if (cause instanceof Refused refused && refused.code() == ErrorCode.OFFSET_TRIMMED) {
             next = refused.earliest();
+            afterGap = true;
         }
         boolean passes = cause instanceof HttpFailure
                 || (cause instanceof Refused refused && refused.code() != ErrorCode.UNKNOWN_STREAM);
@@ -178,30 +232,48 @@ final class PulseStream implements Response.Feed, Response.Listener {
     /** @param isEnd there is nothing to send until the stream grows */
     private record Taken(List<byte[]> pieces, boolean isEnd) {}
 
-    /** Messages for the events of a page; none if another connection has the cursor by now. */
+    /** Messages for the events of a page; none if the group is paused, or if another connection has the cursor by now. */
     private Taken take(Page page) {
+        Optional<GroupState> group = group();
+        if (cursor.isPresent() && group.map(GroupState::paused).orElse(true)) {
+            return new Taken(List.of(), cursor.get().sent(List.of(), next, generation(group)));
+        }
         List<byte[]> pieces = new ArrayList<>();
         List<Long> sent = new ArrayList<>();
         for (RenderedEvent event : page.events()) {
-            PrismaRows.event(event, subscription.model()).ifPresent(piece -> {
+            afterGap |= event.action() == Action.GAP;
+            PrismaRows.event(event, Objects.requireNonNull(filter), afterGap).ifPresent(piece -> {
                 pieces.add(piece);
                 sent.add(event.offset());
+                afterGap = false;
             });
         }
-        if (cursor.isPresent() && !cursor.get().sent(sent, page.next(), generation())) {
+        if (cursor.isPresent() && !cursor.get().sent(sent, page.next(), generation(group))) {
             return new Taken(List.of(), false);
         }
         next = page.next();
         return new Taken(pieces, pieces.isEmpty() && page.atEnd());
     }
 
-    /** That of the group as this node has applied it. Blocks while a snapshot is installed: for reader threads. */
-    private long generation() {
-        try (MachineView view = ports.state().openView()) {
-            return view.group(subscription.name())
-                    .map(group -> group.generation())
-                    .orElse(0L);
+    /**
+     * The group as this node has applied it; empty also if this node is still behind its creation. Blocks while a snapshot is
+     * installed: for reader threads.
+     */
+    private Optional<GroupState> group() {
+        if (cursor.isEmpty()) {
+            return Optional.empty();
         }
+        try (MachineView view = ports.state().openView()) {
+            Optional<GroupState> group = view.group(subscription.name());
+            if (group.isEmpty()) {
+                cursor.get().missingAt(view.appliedIndex());
+            }
+            return group;
+        }
+    }
+
+    private static long generation(Optional<GroupState> group) {
+        return group.map(GroupState::generation).orElse(0L);
     }
 
     private CompletableFuture<List<byte[]>> after(long millis) {

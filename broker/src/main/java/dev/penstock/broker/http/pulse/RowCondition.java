@@ -2,176 +2,88 @@ package dev.penstock.broker.http.pulse;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.penstock.broker.http.HttpFailure;
-import dev.penstock.broker.http.pulse.PrismaModel.Field;
+import dev.penstock.replicator.doctor.SqlText;
+import dev.penstock.replicator.feed.CatalogTable.Presence;
+import dev.penstock.storage.model.Action;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.Optional;
 
-/** Translates a Prisma {@code where} on the columns of one model into the language of filters. Immutable. */
+/** Compiles a Prisma {@code where} on the columns of one model, for one kind of event. Immutable. */
 final class RowCondition {
 
-    private static final String NEVER = "false";
+    private final ModelTable table;
+    private final Action action;
 
-    private final PrismaModel model;
-
-    RowCondition(PrismaModel model) {
-        this.model = model;
+    RowCondition(ModelTable table, Action action) {
+        this.table = table;
+        this.action = action;
     }
 
-    /** An expression that can be an operand of any other; empty if every row is wanted. */
-    String of(JsonNode where) {
-        if (where.isMissingNode() || where.isNull()) {
-            return "";
-        }
+    /** Empty if every row is wanted. */
+    Optional<Condition> of(JsonNode where) {
+        return where.isMissingNode() || where.isNull() ? Optional.empty() : compile(where, true);
+    }
+
+    /** Prisma drops parts without any operator. Only an {@code OR} at the top selects nothing if no part of it is left. */
+    private Optional<Condition> compile(JsonNode where, boolean isTop) {
         if (!where.isObject()) {
             throw HttpFailure.invalid("expected an object as a filter, but got " + HttpFailure.shown(where.toString()));
         }
-        List<String> parts = new ArrayList<>();
+        List<Condition> parts = new ArrayList<>();
         for (Map.Entry<String, JsonNode> member : where.properties()) {
             JsonNode value = member.getValue();
             switch (member.getKey()) {
-                case "AND" -> parts.add(all(each(value)));
-                case "OR" -> parts.add(any(each(value)));
-                case "NOT" ->
-                    parts.add(all(each(value).stream().map(RowCondition::not).toList()));
-                default -> parts.add(column(field(member.getKey()), value));
+                case "AND" -> parts.addAll(each(value));
+                case "NOT" -> each(value).forEach(part -> parts.add(part.not()));
+                case "OR" -> {
+                    List<Condition> alternatives = each(value);
+                    if (isTop || !alternatives.isEmpty()) {
+                        parts.add(Condition.any(alternatives));
+                    }
+                }
+                default -> parts.addAll(onColumn(column(member.getKey()), value));
             }
         }
-        return all(parts);
+        return parts.isEmpty() ? Optional.empty() : Optional.of(Condition.all(parts));
     }
 
-    private List<String> each(JsonNode value) {
-        if (!value.isArray()) {
-            return List.of(of(value));
+    private List<Condition> each(JsonNode value) {
+        List<Condition> parts = new ArrayList<>();
+        for (JsonNode one : value.isArray() ? value : List.of(value)) {
+            compile(one, false).ifPresent(parts::add);
         }
-        List<String> parts = new ArrayList<>();
-        value.forEach(one -> parts.add(of(one)));
         return parts;
     }
 
-    static String all(List<String> parts) {
-        List<String> selective = parts.stream().filter(part -> !part.isEmpty()).toList();
-        return selective.size() < 2 ? String.join("", selective) : "(" + String.join(" and ", selective) + ")";
+    private static List<Condition> onColumn(ModelColumn column, JsonNode filter) {
+        return column.field().type().equals("Json")
+                ? JsonCondition.of(column, filter)
+                : new ColumnCondition(column).of(filter);
     }
 
-    private static String any(List<String> parts) {
-        if (parts.isEmpty()) {
-            return NEVER;
+    private ModelColumn column(String name) {
+        ModelColumn column = table.columns().stream()
+                .filter(one -> one.field().name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> HttpFailure.invalid("expected a column of the model "
+                        + HttpFailure.shown(table.model()) + " in the filter, but got '" + HttpFailure.shown(name)
+                        + "'; relations cannot be used"));
+        Presence presence = column.presence();
+        if ((table.isChecked() && !column.isKnown())
+                || presence == Presence.NOT_LISTED
+                || presence == Presence.GENERATED) {
+            throw HttpFailure.invalid("the filter needs " + column.shown() + ", but the source does not publish "
+                    + table.name().text() + "."
+                    + HttpFailure.shown(column.field().column()));
         }
-        if (parts.contains("")) {
-            return "";
+        if (action == Action.DELETE && presence == Presence.NOT_IN_DELETES) {
+            throw HttpFailure.invalid(
+                    "the filter for 'delete' needs " + column.shown() + ", but Postgres sends only the"
+                            + " key of a deleted row. Run this in Postgres: ALTER TABLE " + SqlText.table(table.name())
+                            + " REPLICA IDENTITY FULL;");
         }
-        return parts.size() == 1 ? parts.get(0) : "(" + String.join(" or ", parts) + ")";
-    }
-
-    private static String not(String part) {
-        return part.isEmpty() ? NEVER : "(not " + part + ")";
-    }
-
-    private Field field(String name) {
-        Field field = model.fields().get(name);
-        if (field == null) {
-            throw HttpFailure.invalid("expected a column of the model " + HttpFailure.shown(model.name())
-                    + " in the filter, but got '" + HttpFailure.shown(name) + "'; relations cannot be used");
-        }
-        return field;
-    }
-
-    private String column(Field field, JsonNode value) {
-        if (field.type().equals("Json")) {
-            return JsonCondition.of(field, value);
-        }
-        if (!value.isObject() || value.has("$type")) {
-            return compare(field, "==", value);
-        }
-        List<String> parts = new ArrayList<>();
-        for (Map.Entry<String, JsonNode> member : value.properties()) {
-            parts.add(operator(field, member.getKey(), member.getValue()));
-        }
-        return all(parts);
-    }
-
-    private String operator(Field field, String operator, JsonNode value) {
-        return switch (operator) {
-            case "equals" -> compare(field, "==", value);
-            case "not" ->
-                value.isObject() && !value.has("$type") ? not(column(field, value)) : compare(field, "!=", value);
-            case "lt" -> compare(field, "<", value);
-            case "lte" -> compare(field, "<=", value);
-            case "gt" -> compare(field, ">", value);
-            case "gte" -> compare(field, ">=", value);
-            case "in" -> in(field, value);
-            case "notIn" -> not(in(field, value));
-            case "contains", "startsWith", "endsWith" ->
-                "string(" + member(field) + ")." + operator + "(" + PrismaLiteral.text(field, value) + ")";
-            case "has" -> has(field, value);
-            case "hasEvery" -> all(elements(field, value));
-            case "hasSome" -> any(elements(field, value));
-            case "mode" -> {
-                if (!value.asText().equals("default")) {
-                    throw unsupported(field, "mode: " + HttpFailure.shown(value.asText()));
-                }
-                yield "";
-            }
-            default -> throw unsupported(field, HttpFailure.shown(operator));
-        };
-    }
-
-    private static HttpFailure unsupported(Field field, String operator) {
-        return HttpFailure.invalid(
-                "the operator '" + operator + "' on '" + field.name() + "' is not supported; expected"
-                        + " equals, not, in, notIn, lt, lte, gt, gte, contains, startsWith, endsWith, has, hasEvery or hasSome");
-    }
-
-    /** A list is short, but has neither null nor times. */
-    private static String in(Field field, JsonNode values) {
-        List<JsonNode> elements = elementsOf(field, values);
-        if (elements.isEmpty()
-                || field.type().equals("DateTime")
-                || elements.stream().anyMatch(JsonNode::isNull)) {
-            return any(
-                    elements.stream().map(value -> compare(field, "==", value)).toList());
-        }
-        return elements.stream()
-                .map(value -> PrismaLiteral.plain(field, value))
-                .collect(Collectors.joining(",", "(" + comparable(field) + " in [", "])"));
-    }
-
-    private static List<String> elements(Field field, JsonNode values) {
-        return elementsOf(field, values).stream()
-                .map(value -> has(field, value))
-                .toList();
-    }
-
-    private static List<JsonNode> elementsOf(Field field, JsonNode values) {
-        if (!values.isArray()) {
-            throw HttpFailure.invalid("expected a list of values for '" + field.name() + "'");
-        }
-        List<JsonNode> elements = new ArrayList<>();
-        values.forEach(elements::add);
-        return elements;
-    }
-
-    private static String has(Field field, JsonNode value) {
-        return "(" + PrismaLiteral.plain(field, value) + " in " + member(field) + ")";
-    }
-
-    private static String compare(Field field, String operator, JsonNode value) {
-        if (value.isArray()) {
-            throw unsupported(field, "equals with a list");
-        }
-        if (value.isNull()) {
-            return "(" + member(field) + " " + operator + " null)";
-        }
-        return "(" + comparable(field) + " " + operator + " " + PrismaLiteral.of(field, value) + ")";
-    }
-
-    private static String comparable(Field field) {
-        return PrismaLiteral.isText(field) ? "string(" + member(field) + ")" : member(field);
-    }
-
-    static String member(Field field) {
-        return "record[" + PrismaLiteral.quoted(field.column()) + "]";
+        return column;
     }
 }

@@ -74,7 +74,7 @@ public final class Exchange {
         return request;
     }
 
-    Optional<InetAddress> client() {
+    public Optional<InetAddress> client() {
         return client;
     }
 

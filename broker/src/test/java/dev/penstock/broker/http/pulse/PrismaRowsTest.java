@@ -28,7 +28,8 @@ class PrismaRowsTest {
                                 "items",
                                 new Lsn(1),
                                 0),
-                        Subscriptions.model())
+                        Subscriptions.filter(""),
+                        false)
                 .map(bytes -> new String(bytes, StandardCharsets.UTF_8));
     }
 
@@ -48,7 +49,8 @@ class PrismaRowsTest {
                 "'at':'2026-11-21T10:00:00' | 'at':{'$type':'DateTime','value':'2026-11-21T10:00:00Z'}",
                 "'at':'2026-11-21' | 'at':{'$type':'DateTime','value':'2026-11-21T00:00:00Z'}",
                 "'at':'10:30:00' | 'at':{'$type':'DateTime','value':'1970-01-01T10:30:00Z'}",
-                "'at':'10:30:00+02' | 'at':{'$type':'DateTime','value':'1970-01-01T08:30:00Z'}",
+                "'at':'10:30:00+02' | 'at':{'$type':'DateTime','value':'1970-01-01T10:30:00Z'}",
+                "'price':'-$1,234.50' | 'price':{'$type':'Decimal','value':'-1234.50'}",
                 "'at':'infinity' | 'at':{'$type':'DateTime','value':'infinity'}",
                 "'at':null | 'at':null",
                 "'ok':true | 'ok':true",

@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.penstock.broker.events.EventSelector;
 import dev.penstock.broker.http.HttpLimits;
 import dev.penstock.broker.http.OnTestNode;
 import dev.penstock.broker.http.RawClient;
@@ -14,6 +13,7 @@ import dev.penstock.broker.http.WebSocketHandshake;
 import dev.penstock.broker.http.api.StreamGrowth;
 import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.EventSubject;
+import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.StartPosition;
 import java.io.IOException;
@@ -174,11 +174,14 @@ class PulseStreamTest extends OnTestNode {
                 new StreamGrowth(node.groups.log),
                 node.readers,
                 node.cursors);
-        EventFilter filter = PulseFilter.of(Subscriptions.model(), Subscriptions.json(""));
         PulseStream stream = new PulseStream(
                 ports,
                 new PulseStream.Subscription(
-                        "behind", "main", Subscriptions.model(), filter, EventSelector.of(filter, EventFilter.ALL)),
+                        "behind",
+                        "main",
+                        Subscriptions.model(),
+                        Subscriptions.json("").path("where"),
+                        new Cursors.Caller("ADMIN", "", "")),
                 executor);
         stream.begin();
         stream.open().join();
@@ -260,6 +263,61 @@ class PulseStreamTest extends OnTestNode {
         assertThat(first.closed.get(10, TimeUnit.SECONDS)).isEqualTo(PulseStream.REPLACED);
         assertThat(first.messages).isEmpty();
         assertThat(second.next().at("/created/id").asInt()).isEqualTo(1);
+    }
+
+    @Test
+    void shouldUseOnlyItsOwnGroupsAndEachForOneModel() throws Exception {
+        node.groups
+                .service
+                .create(
+                        "alike",
+                        "main",
+                        new StartPosition.Latest(),
+                        new GroupConfig.Builder()
+                                .filter(new EventFilter(
+                                        List.of("public.items"), List.of("insert", "update", "delete"), ""))
+                                .hold(true)
+                                .build())
+                .join();
+        connect(new Received(), "mailer", "");
+        String usual = Subscriptions.text("");
+        String other = usual.replace("\"items\",\"schema\":null", "\"log\",\"schema\":\"audit\"");
+
+        assertThat(refused(TestNode.ADMIN, "alike", usual).path("message").asText())
+                .contains("used otherwise");
+        assertThat(refused(TestNode.ADMIN, "mailer", other).path("message").asText())
+                .contains("belongs to the model of public.items");
+        try (RawClient raw = node.connect()) {
+            String queue = "{\"QueueUrl\":\"http://n/000000000000/";
+            assertThat(raw.sqs("TagQueue", TestNode.ADMIN, queue + "alike\",\"Tags\":{\"pulse\":\"main\"}}")
+                            .text())
+                    .contains("cannot be set or removed");
+            assertThat(raw.sqs("UntagQueue", TestNode.ADMIN, queue + "mailer\",\"TagKeys\":[\"pulse\"]}")
+                            .text())
+                    .contains("cannot be set or removed");
+            assertThat(raw.call("GET", "/v1/audit", TestNode.ADMIN, "").text()).contains("\"object\":\"mailer\"");
+        }
+    }
+
+    @Test
+    void shouldSendNothingWhilePausedAndEndWhenDeleted() throws Exception {
+        Received client = new Received();
+        connect(client, "paused", "");
+        node.groups
+                .service
+                .update("paused", new GroupChange.Builder().paused(true).build())
+                .join();
+        insert(1, 1);
+        assertThat(client.messages.poll(500, TimeUnit.MILLISECONDS)).isNull();
+
+        node.groups
+                .service
+                .update("paused", new GroupChange.Builder().paused(false).build())
+                .join();
+        assertThat(client.next().at("/created/id").asInt()).isEqualTo(1);
+
+        node.groups.service.delete("paused").join();
+        assertThat(client.closed.get(10, TimeUnit.SECONDS)).isEqualTo(PulseStream.REPLACED);
     }
 
     private JsonNode refused(String authorization, String name, String subscription) throws IOException {

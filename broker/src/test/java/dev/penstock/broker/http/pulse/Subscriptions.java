@@ -29,6 +29,10 @@ final class Subscriptions {
         return Json.object(text(where).getBytes(StandardCharsets.UTF_8));
     }
 
+    static PulseFilter filter(String where) {
+        return new PulseFilter(ModelTable.assumed(model()), json(where).path("where"));
+    }
+
     static PrismaModel model() {
         return PrismaModel.of(json(""));
     }

@@ -1,6 +1,7 @@
 package dev.penstock.broker.http.sqs.operations;
 
 import dev.penstock.broker.groups.GroupService;
+import dev.penstock.broker.groups.PulseMark;
 import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.route.Exchange;
 import dev.penstock.broker.http.route.RouteHandler;
@@ -44,6 +45,10 @@ final class TagQueue implements RouteHandler {
                             && !tags.get(STREAM).equals(present.tags().get(STREAM))) {
                         throw streamStays();
                     }
+                    if (tags.containsKey(PulseMark.TAG)
+                            && !tags.get(PulseMark.TAG).equals(present.tags().get(PulseMark.TAG))) {
+                        refuseMark(groups, queue);
+                    }
                     check(queue.name(), tags, present.tags().keySet());
                     GroupChange change = new GroupChange.Builder().tags(tags).build();
                     return groups.update(queue.group().name(), change)
@@ -55,6 +60,18 @@ final class TagQueue implements RouteHandler {
         return new SqsFailure(
                 SqsError.INVALID_PARAMETER_VALUE,
                 "The tag " + STREAM + " says on which stream a queue is made, and stays as it was then.");
+    }
+
+    /** On a queue that is sent to, the name of the mark is an ordinary tag. */
+    static void refuseMark(GroupService groups, Queues.Queue queue) {
+        if (groups.state(queue.group().name())
+                .map(group -> PulseMark.fits(group.config()))
+                .orElse(true)) {
+            throw new SqsFailure(
+                    SqsError.INVALID_PARAMETER_VALUE,
+                    "The tag " + PulseMark.TAG + " marks the groups that Prisma Pulse's streams have created, and"
+                            + " cannot be set or removed.");
+        }
     }
 
     static void check(String queue, Map<String, String> tags, Set<String> present) {

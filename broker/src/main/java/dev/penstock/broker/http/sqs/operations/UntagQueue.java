@@ -1,6 +1,7 @@
 package dev.penstock.broker.http.sqs.operations;
 
 import dev.penstock.broker.groups.GroupService;
+import dev.penstock.broker.groups.PulseMark;
 import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.route.Exchange;
 import dev.penstock.broker.http.route.RouteHandler;
@@ -33,6 +34,9 @@ final class UntagQueue implements RouteHandler {
         return queues.ofUrl(input).thenCompose(queue -> {
             if (keys.contains(TagQueue.STREAM)) {
                 throw TagQueue.streamStays();
+            }
+            if (keys.contains(PulseMark.TAG)) {
+                TagQueue.refuseMark(groups, queue);
             }
             return groups.update(queue.group().name(), change)
                     .thenApply(updated -> SqsResponses.done(exchange, updated.logIndex()));

@@ -1,0 +1,27 @@
+package dev.penstock.replicator.setup;
+
+import dev.penstock.replicator.SourceConfig;
+import dev.penstock.replicator.feed.CatalogTable;
+import dev.penstock.replicator.feed.SourceFault;
+import dev.penstock.replicator.flow.NotAccepted;
+import dev.penstock.replicator.flow.Replicator;
+import dev.penstock.replicator.postgres.CatalogTableFinder;
+import java.util.List;
+
+/** Tables in the catalog of a source's database. Stateless. */
+public final class CatalogTables {
+    private CatalogTables() {}
+
+    /**
+     * See {@link CatalogTableFinder#find}. Blocks.
+     *
+     * @throws NotAccepted with the reason, if the database cannot be asked
+     */
+    public static List<CatalogTable> named(SourceConfig config, String schema, String table) {
+        try {
+            return CatalogTableFinder.find(Replicator.settings(config, 0), schema, table);
+        } catch (SourceFault fault) {
+            throw new NotAccepted(String.valueOf(fault.getMessage()));
+        }
+    }
+}
