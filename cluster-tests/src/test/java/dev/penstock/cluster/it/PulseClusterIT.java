@@ -100,6 +100,14 @@ class PulseClusterIT {
         }
     }
 
+    @Test
+    void shouldBringWhatFindManyReturns() throws Exception {
+        try (Reader oracle =
+                new Reader(1, rig.plan().key().token(), postgres.server().url(), List.of("node", "oracle.mjs"))) {
+            assertThat(oracle.awaitLines(1)).containsExactly("compared");
+        }
+    }
+
     private void awaitFloor(long offset) {
         PenstockClient client = new PenstockClient(
                 URI.create(rig.nodes().get(0).url()), rig.plan().key().token());
@@ -134,14 +142,18 @@ class PulseClusterIT {
         private final Process process;
 
         Reader(int node, String token, String method, String options) throws IOException {
-            ProcessBuilder builder = new ProcessBuilder("node", "read.mjs", method, options)
+            this(node, token, rig.postgres().urlFor(rig.names().role()), List.of("node", "read.mjs", method, options));
+        }
+
+        Reader(int node, String token, String database, List<String> command) throws IOException {
+            ProcessBuilder builder = new ProcessBuilder(command)
                     .directory(NpmProject.PULSE_CLIENT.directory().toFile())
                     .redirectErrorStream(true)
                     .redirectOutput(output.toFile());
             builder.environment().put("PENSTOCK_URL", rig.nodes().get(node).url());
             builder.environment().put("PENSTOCK_TOKEN", token);
-            builder.environment()
-                    .put("DATABASE_URL", rig.postgres().urlFor(rig.names().role()));
+            builder.environment().put("DATABASE_URL", database);
+            builder.environment().put("PUBLICATION", rig.names().publication());
             process = builder.start();
         }
 
