@@ -45,6 +45,9 @@ public record Response(
     public interface Listener {
         void received(String text);
 
+        /** Called for each frame of the client, which shows that it is alive. */
+        default void heard() {}
+
         /** Called once, also if there never was a WebSocket. */
         void closed();
 

@@ -29,8 +29,13 @@ final class CursorTracker {
     /** Events that the filter leaves out move the cursor too, but need not do so soon. */
     private static final long PASSED_MILLIS = 5_000;
 
+    /** The client pings every five seconds, and any other answers the node's ping, which comes every fifteen. */
+    private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(17);
+
     private final Cursors cursors;
     private final String name;
+    private final String holder;
+    private volatile long heardNanos = System.nanoTime();
     private final ScheduledExecutorService executor;
     private final ArrayDeque<Long> unacknowledged = new ArrayDeque<>();
     private CompletableFuture<Boolean> awaited = CompletableFuture.completedFuture(true);
@@ -42,15 +47,39 @@ final class CursorTracker {
     private boolean closed;
     private boolean lost;
 
-    CursorTracker(Cursors cursors, String name, ScheduledExecutorService executor) {
+    CursorTracker(Cursors cursors, String name, String holder, ScheduledExecutorService executor) {
         this.cursors = cursors;
         this.name = name;
+        this.holder = holder;
         this.executor = executor;
     }
 
     synchronized void begin(Cursor found) {
         kept = found;
         next = found.offset();
+        renew();
+    }
+
+    void heard() {
+        heardNanos = System.nanoTime();
+    }
+
+    private synchronized void renew() {
+        if (closed) {
+            releaseWhenMoved();
+            return;
+        }
+        if (!lost && System.nanoTime() - heardNanos < SILENCE_NANOS) {
+            cursors.hold(name, holder, true);
+        }
+        Ignored.outcome(executor.schedule(this::renew, NameHolders.RENEW_MILLIS, TimeUnit.MILLISECONDS));
+    }
+
+    /** The next connection has to find the cursor after the last acknowledgement. */
+    private void releaseWhenMoved() {
+        if (!moving) {
+            cursors.hold(name, holder, false);
+        }
     }
 
     /** How many more events may be sent: none or many, so that each acknowledgement does not lead to a read. */
@@ -113,6 +142,7 @@ final class CursorTracker {
     synchronized void close() {
         closed = true;
         move();
+        releaseWhenMoved();
     }
 
     private void plan(long millis) {
@@ -150,6 +180,7 @@ final class CursorTracker {
             kept = now;
             if (closed) {
                 move();
+                releaseWhenMoved();
             } else {
                 plan(GATHER_MILLIS);
             }

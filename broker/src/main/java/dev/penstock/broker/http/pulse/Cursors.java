@@ -8,6 +8,7 @@ import dev.penstock.broker.groups.PulseMark;
 import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.audit.AuditEntry;
 import dev.penstock.broker.http.audit.AuditTrail;
+import dev.penstock.broker.http.peer.Ignored;
 import dev.penstock.broker.http.peer.PeerCall;
 import dev.penstock.broker.http.peer.PeerClient;
 import dev.penstock.broker.ports.AppliedState;
@@ -61,6 +62,7 @@ public final class Cursors {
     private final PeerClient peers;
     private final CatalogLookups lookups;
     private final AuditTrail trail;
+    private final NameHolders holders = new NameHolders();
 
     /** @param addresses HTTP addresses of nodes by id */
     public Cursors(
@@ -138,6 +140,18 @@ public final class Cursors {
                     out.writeEndObject();
                 }))
                 .thenApply(Cursors::cursor);
+    }
+
+    /** Renews or ends the lease of a connection on its name. */
+    void hold(String name, String holder, boolean keep) {
+        if (state.hasFeatureLevel(MARK_LEVEL)) {
+            Ignored.outcome(ask(Json.bytes(out -> {
+                out.writeStartObject();
+                out.writeStringField(keep ? "keep" : "release", name);
+                out.writeStringField("request_id", holder);
+                out.writeEndObject();
+            })));
+        }
     }
 
     private static List<String> actions() {
@@ -218,12 +232,24 @@ public final class Cursors {
                             offset)
                     .thenApply(generation -> answer(generation, offset));
         }
-        if (request.has("find")) {
-            return lookups.find(
-                    stream,
-                    request.path("schema").asText(),
-                    request.path("find").asText());
+        if (request.has("keep") || request.has("release")) {
+            String holder = request.path("request_id").asText();
+            if (request.has("keep")) {
+                holders.hold(request.path("keep").asText(), holder);
+            } else {
+                holders.release(request.path("release").asText(), holder);
+            }
+            return CompletableFuture.completedFuture(answer(0, 0));
         }
+        return request.has("find")
+                ? lookups.find(
+                        stream,
+                        request.path("schema").asText(),
+                        request.path("find").asText())
+                : openHere(request, stream, offset);
+    }
+
+    private CompletableFuture<JsonNode> openHere(JsonNode request, String stream, long offset) {
         String name = request.path("open").asText();
         EventFilter filter = new EventFilter(List.of(request.path("table").asText()), actions(), "");
         GroupConfig config = new GroupConfig.Builder().filter(filter).hold(true).build();
@@ -239,7 +265,8 @@ public final class Cursors {
                     ? create(request, start, config)
                     : CompletableFuture.completedFuture(null);
             return there.thenCompose(done -> dropClientFilter(name, stream, filter))
-                    .thenCompose(done -> takeOver(name, stream, filter));
+                    .thenCompose(done -> takeOver(
+                            name, stream, filter, request.path("request_id").asText()));
         } catch (Refused refused) {
             return CompletableFuture.failedFuture(refused);
         }
@@ -344,7 +371,7 @@ public final class Cursors {
     }
 
     /** Messages that a consumer of the native API got and did not acknowledge come again. */
-    private CompletableFuture<JsonNode> takeOver(String name, String stream, EventFilter filter) {
+    private CompletableFuture<JsonNode> takeOver(String name, String stream, EventFilter filter, String holder) {
         GroupState group;
         long offset;
         try (MachineView view = state.openView()) {
@@ -352,6 +379,9 @@ public final class Cursors {
             long earliest =
                     view.stream(group.streamId()).map(StreamState::earliest).orElse(0L);
             offset = Math.max(view.lowWatermark(group), earliest);
+        }
+        if (state.hasFeatureLevel(MARK_LEVEL) && !holders.hold(name, holder)) {
+            throw new Refused(ErrorCode.IN_FLIGHT_LIMIT, "another connection has the name '" + name + "'");
         }
         return groups.seekInGeneration(name, group.generation(), offset)
                 .thenApply(generation -> answer(generation, offset));

@@ -86,7 +86,11 @@ final class PulseStream implements Response.Feed, Response.Listener {
         this.executor = executor;
         this.cursor = subscription.name().isEmpty()
                 ? Optional.empty()
-                : Optional.of(new CursorTracker(ports.cursors(), subscription.name(), executor));
+                : Optional.of(new CursorTracker(
+                        ports.cursors(),
+                        subscription.name(),
+                        subscription.caller().requestId(),
+                        executor));
     }
 
     /** Fixes the position, unless this node does not know yet where the log ends. Looks into the store: for reader threads. */
@@ -129,6 +133,10 @@ final class PulseStream implements Response.Feed, Response.Listener {
                         throw invalid;
                     }
                     Refused refused = CommandExecutor.refusalOf(failure);
+                    if (refused.code() == ErrorCode.IN_FLIGHT_LIMIT) {
+                        // The name exists. Should it be deleted, it begins again at the end of the log as it is then.
+                        next = -1;
+                    }
                     if (refused.code().temporary() || refused.code() == ErrorCode.GROUP_CHANGED) {
                         // An unnamed stream needs no leader once it knows its table.
                         opened = cursor.isEmpty() && filter != null;
@@ -140,6 +148,10 @@ final class PulseStream implements Response.Feed, Response.Listener {
 
     /** While the database is down, only a stream without enums and conditions can do without the types of its columns. */
     private CompletableFuture<PulseFilter> compile() {
+        PulseFilter known = filter;
+        if (known != null) {
+            return CompletableFuture.completedFuture(known);
+        }
         PrismaModel model = subscription.model();
         return CompletableFuture.completedFuture(model)
                 .thenCompose(asked -> ports.cursors().table(subscription.name(), subscription.stream(), asked))
@@ -294,6 +306,11 @@ final class PulseStream implements Response.Feed, Response.Listener {
                 // The client sends nothing but acknowledgements: what is none acknowledges nothing.
             }
         });
+    }
+
+    @Override
+    public void heard() {
+        cursor.ifPresent(CursorTracker::heard);
     }
 
     @Override

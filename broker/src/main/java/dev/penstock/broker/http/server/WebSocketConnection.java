@@ -183,6 +183,7 @@ final class WebSocketConnection extends SimpleChannelInboundHandler<WebSocketFra
             return;
         }
         lastReadNanos = System.nanoTime();
+        client.heard();
         if (frame instanceof PingWebSocketFrame) {
             pong(context, frame);
         } else if (frame instanceof TextWebSocketFrame text && text.isFinalFragment()) {

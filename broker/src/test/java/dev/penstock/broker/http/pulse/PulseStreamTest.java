@@ -253,16 +253,17 @@ class PulseStreamTest extends OnTestNode {
     }
 
     @Test
-    void shouldGiveTheCursorToTheLastWhoComes() throws Exception {
+    void shouldLetASecondConnectionWaitUntilTheFirstHasGone() throws Exception {
         Received first = new Received();
-        connect(first, "shared", "");
+        WebSocket socket = connect(first, "shared", "");
         Received second = new Received();
         connect(second, "shared", "");
-        insert(1, 1);
+        insert(1, 2);
 
-        assertThat(first.closed.get(10, TimeUnit.SECONDS)).isEqualTo(PulseStream.REPLACED);
-        assertThat(first.messages).isEmpty();
-        assertThat(second.next().at("/created/id").asInt()).isEqualTo(1);
+        socket.sendText(ACK.formatted(first.next().path("id").asText()), true).join();
+        socket.sendClose(WebSocket.NORMAL_CLOSURE, "").join();
+
+        assertThat(second.next().at("/created/id").asInt()).isEqualTo(2);
     }
 
     @Test
