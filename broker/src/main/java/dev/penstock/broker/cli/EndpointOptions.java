@@ -1,8 +1,7 @@
 package dev.penstock.broker.cli;
 
+import dev.penstock.broker.config.Secret;
 import dev.penstock.client.Webhooks;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -135,9 +134,9 @@ final class EndpointOptions {
 
     private static String read(String file) {
         try {
-            return Files.readString(Path.of(file)).strip();
-        } catch (IOException e) {
-            throw new CommandFailed(ExitCode.USAGE, "the file " + file + " cannot be read as text", "");
+            return PasswordFile.read(Path.of(file));
+        } catch (Secret.Unreadable e) {
+            throw new CommandFailed(ExitCode.USAGE, "the file " + e.getMessage(), "");
         }
     }
 }

@@ -19,11 +19,15 @@ final class PasswordFile {
 
     /** Reads the file at once, so that a wrong option is not reported as a fault of the database. */
     Optional<String> password() {
-        return Optional.ofNullable(file).map(PasswordFile::read);
+        return Optional.ofNullable(file).map(PasswordFile::readPassword);
     }
 
-    /** Reads a secret from a file; {@code -} is standard input. */
+    /** Reads a secret that cannot begin or end with a space, such as a key; {@code -} is standard input. */
     static String read(Path file) {
+        return readPassword(file).strip();
+    }
+
+    private static String readPassword(Path file) {
         return new Secret.FromFile(file.equals(Path.of("-")) ? Path.of("/dev/stdin") : file).reveal();
     }
 }

@@ -1,6 +1,7 @@
 package dev.penstock.broker.config;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -29,15 +30,34 @@ public sealed interface Secret {
         }
     }
 
-    /** Removes one line end, which editors and {@code echo} append, also in secrets of Kubernetes. */
-    private static String withoutLineEnd(String text) {
-        return text.replaceFirst("\\r?\\n?\\z", "");
+    /**
+     * Removes the line end and the blank lines around a secret, which editors, {@code echo} and templates add. Spaces
+     * on the secret's own line stay, because a password may have them.
+     */
+    private static String withoutBlankLines(String text) {
+        String stripped = text.strip();
+        if (stripped.isEmpty()) {
+            return text.lines().findFirst().orElse("");
+        }
+        int start = text.length() - text.stripLeading().length();
+        int end = start + stripped.length();
+        while (start > 0 && !isLineEnd(text.charAt(start - 1))) {
+            start--;
+        }
+        while (end < text.length() && !isLineEnd(text.charAt(end))) {
+            end++;
+        }
+        return text.substring(start, end);
     }
 
-    /** Secret in an environment variable, read at the start. One line end after it is ignored. */
+    private static boolean isLineEnd(char c) {
+        return c == '\n' || c == '\r';
+    }
+
+    /** Secret in an environment variable, read at the start. Blank lines around it are ignored. */
     record FromEnvironment(String name, String value) implements Secret {
         public FromEnvironment {
-            value = withoutLineEnd(value);
+            value = withoutBlankLines(value);
         }
 
         @Override
@@ -51,17 +71,26 @@ public sealed interface Secret {
         }
     }
 
-    /** File with only the secret. One line end after it is ignored. */
+    /** File with only the secret. Blank lines around it and a byte-order mark are ignored. */
     record FromFile(Path path) implements Secret {
         @Override
         public String reveal() {
-            try {
-                if (Files.size(path) > MAX_FILE_BYTES) {
+            if (Files.isDirectory(path)) {
+                throw new Unreadable(path + " is a directory");
+            }
+            // A pipe has no size that could be asked for first.
+            try (InputStream in = Files.newInputStream(path)) {
+                byte[] bytes = in.readNBytes(MAX_FILE_BYTES + 1);
+                if (bytes.length > MAX_FILE_BYTES) {
                     throw new Unreadable(path + " is larger than " + MAX_FILE_BYTES + " bytes, so it is no secret");
                 }
-                String text = withoutLineEnd(TextBytes.decode(Files.readAllBytes(path)));
-                if (text.isEmpty()) {
+                String text = withoutBlankLines(TextBytes.decode(bytes));
+                if (text.isBlank()) {
                     throw new Unreadable(path + " is empty");
+                }
+                if (text.indexOf('\0') >= 0) {
+                    throw new Unreadable(
+                            path + " has zero bytes, as UTF-16 without a byte-order mark has; save it as UTF-8");
                 }
                 return text;
             } catch (TextBytes.NotText e) {

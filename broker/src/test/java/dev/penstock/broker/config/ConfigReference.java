@@ -23,6 +23,7 @@ final class ConfigReference {
             - **Durations** are `250ms`, `30s`, `5m`, `2h`, `7d` or ISO 8601 (`PT1H`); **sizes** are `512`, `256KiB`, `2GiB`
               or, in powers of ten, `10MB`.
             - **Secrets** are `{env: NAME}` or `{file: PATH}`; `{value: TEXT}` where the table says so. They are never shown.
+              Blank lines around a secret are ignored, but spaces on its own line are a part of it.
             - Relative paths start at the directory of the file.
             - Files are in UTF-8, or in UTF-16 with a byte-order mark, as Windows PowerShell writes it.
             - `PENSTOCK_NODE__DATA_DIR` in the environment overrides `node.data_dir`, and so on for all values but lists.

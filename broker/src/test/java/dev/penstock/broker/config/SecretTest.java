@@ -10,6 +10,8 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SecretTest {
 
@@ -124,5 +126,45 @@ class SecretTest {
                 .contains("expected {env: NAME} or {file: PATH}")
                 .doesNotContain("hunter2");
         assertThat(problem("{ env: [ A ] }")).contains("expected {env: NAME} or {file: PATH}");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "pass word\n\n\n",
+                "pass word\r\n\r\n",
+                "pass word\r\r",
+                "pass word\n  \n\t\n",
+                "\n \npass word\n",
+                "\ufeff\r\npass word\r\n "
+            })
+    void shouldIgnoreBlankLinesAroundASecret(String content) throws IOException {
+        Files.writeString(directory.resolve("pw"), content);
+
+        assertThat(password("{ file: pw }", Map.of()).reveal()).isEqualTo("pass word");
+    }
+
+    @Test
+    void shouldIgnoreBlankLinesInTheEnvironmentToo() {
+        assertThat(password("{ env: PW }", Map.of("PW", "hunter2\r\n\r\n")).reveal())
+                .isEqualTo("hunter2");
+    }
+
+    @Test
+    void shouldKeepTheSpacesOnTheLineOfAPassword() throws IOException {
+        Files.writeString(directory.resolve("pw"), " hunter2 \n\n");
+
+        assertThat(password("{ file: pw }", Map.of()).reveal()).isEqualTo(" hunter2 ");
+    }
+
+    @Test
+    void shouldNameWhatAFileHoldsInPlaceOfASecret() throws IOException {
+        Files.writeString(directory.resolve("blank"), " \n\n");
+        Files.writeString(directory.resolve("wide"), "hunter2", StandardCharsets.UTF_16LE);
+        Files.createDirectory(directory.resolve("mounted"));
+
+        assertThat(problem("{ file: blank }")).contains("is empty");
+        assertThat(problem("{ file: wide }")).contains("UTF-16");
+        assertThat(problem("{ file: mounted }")).contains("is a directory");
     }
 }

@@ -79,7 +79,8 @@ final class SqlFaults {
                 retry(
                         "authentication_failed",
                         "Postgres refused the password of role '" + settings.user()
-                                + "': correct the password in the configuration, or ALTER ROLE "
+                                + "': " + passwordHint(settings)
+                                + "correct the password in the configuration, or ALTER ROLE "
                                 + quoted(settings.user())
                                 + " PASSWORD '…'; if it has expired, also VALID UNTIL 'infinity' (" + reported + ")",
                         error);
@@ -139,6 +140,15 @@ final class SqlFaults {
             default ->
                 retry("server_error", "Postgres answered an error while " + doing + " (" + reported + ")", error);
         };
+    }
+
+    private static String passwordHint(PgSettings settings) {
+        try {
+            return PasswordHint.of(settings.password().get());
+        } catch (RuntimeException unreadable) {
+            // The file has gone since the connection was opened; the next attempt reports that.
+            return "";
+        }
     }
 
     /** @param sign evidence for the pooler */
