@@ -1,5 +1,6 @@
 package dev.penstock.client;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param stopReason reason why the source is stopped; else null
  * @param epoch number of the part of the stream between two gaps
  * @param lagBytes WAL that no quorum has stored yet
+ * @param warnings only from {@link Sources#add}: what the caller may not expect; null if there is nothing to say
  */
 public record SourceInfo(
         String name,
@@ -27,4 +29,40 @@ public record SourceInfo(
         String lastCommitLsn,
         String confirmedLsn,
         String durableLsn,
-        long lagBytes) {}
+        long lagBytes,
+        @Nullable List<String> warnings) {
+
+    /** Source without warnings. */
+    public SourceInfo(
+            String name,
+            String database,
+            String slot,
+            String publication,
+            String phase,
+            String state,
+            String code,
+            @Nullable String detail,
+            @Nullable String stopReason,
+            int epoch,
+            String lastCommitLsn,
+            String confirmedLsn,
+            String durableLsn,
+            long lagBytes) {
+        this(
+                name,
+                database,
+                slot,
+                publication,
+                phase,
+                state,
+                code,
+                detail,
+                stopReason,
+                epoch,
+                lastCommitLsn,
+                confirmedLsn,
+                durableLsn,
+                lagBytes,
+                null);
+    }
+}

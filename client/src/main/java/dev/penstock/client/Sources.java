@@ -42,6 +42,7 @@ public final class Sources {
      * @param url {@code postgresql://user@host:port/database}, without the password
      * @param password stored encrypted, and never returned
      * @param passwordFile instead of a password: name of a file in {@code node.secrets_dir} of each node
+     * @param slot replication slot, which is adopted if it exists and is unused
      * @param tables {@code schema.table} each, for the publication, which is created if it is missing
      * @param bigint format of bigint values: number, text or safe
      */
@@ -80,10 +81,28 @@ public final class Sources {
      * Result of a removal.
      *
      * @param stream name of the stream, which stays
-     * @param detail what stays in the database, and how to remove it; null if nothing does
+     * @param detail what stays in the database and why, one line each; null if nothing does
+     * @param slot name of the slot; null from a node of version 0.1
+     * @param publication name of the publication; null from a node of version 0.1
      */
     public record Removed(
-            String stream, boolean slotDropped, @Nullable String detail) {}
+            String stream,
+            boolean slotDropped,
+            @Nullable String detail,
+            @Nullable String slot,
+            @Nullable String publication,
+            boolean publicationDropped) {
+
+        /** Result that names neither slot nor publication. */
+        public Removed(String stream, boolean slotDropped, @Nullable String detail) {
+            this(stream, slotDropped, detail, null, null, false);
+        }
+
+        /** JSON of the HTTP API, in one line. */
+        public String toJson() {
+            return Json.text(this);
+        }
+    }
 
     private record All(List<SourceInfo> sources) {}
 
@@ -127,7 +146,7 @@ public final class Sources {
                 .wasKnown();
     }
 
-    /** @param drop true to drop slot and publication in the database */
+    /** @param drop true to drop slot and publication in the database, unless somebody else may use them */
     public Removed remove(String source, boolean drop) {
         return client.call("DELETE", path(source) + "?drop=" + drop, null, false, Removed.class);
     }

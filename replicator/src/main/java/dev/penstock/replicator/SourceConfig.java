@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
  * @param tables {@code schema.table} for a publication that Penstock creates; may be empty if the publication exists
  * @param numbers form of numeric and bigint values
  * @param clusterId part of application_name, with the term: only a higher term terminates a predecessor
+ * @param adoptsSlot true if a new source may take over an unused slot of this name that it did not create
  */
 public record SourceConfig(
         String name,
@@ -30,7 +31,8 @@ public record SourceConfig(
         String clusterId,
         String nodeId,
         NumberForms numbers,
-        Limits limits) {
+        Limits limits,
+        boolean adoptsSlot) {
 
     private static final int DEFAULT_PORT = 5432;
     private static final Pattern STANDBYS = Pattern.compile("[?&]targetServerType=(?!primary(&|$)|master(&|$))");
@@ -57,6 +59,22 @@ public record SourceConfig(
         }
     }
 
+    /** Source that creates its slot itself. */
+    public SourceConfig(
+            String name,
+            String jdbcUrl,
+            String user,
+            Supplier<String> password,
+            String slot,
+            String publication,
+            List<String> tables,
+            String clusterId,
+            String nodeId,
+            NumberForms numbers,
+            Limits limits) {
+        this(name, jdbcUrl, user, password, slot, publication, tables, clusterId, nodeId, numbers, limits, false);
+    }
+
     /** Source with the default form of numbers. */
     public SourceConfig(
             String name,
@@ -81,19 +99,63 @@ public record SourceConfig(
     /** The same source, read from this server by this role. */
     public SourceConfig withAccount(String jdbcUrl, String user, Supplier<String> password) {
         return new SourceConfig(
-                name, jdbcUrl, user, password, slot, publication, tables, clusterId, nodeId, numbers, limits);
+                name,
+                jdbcUrl,
+                user,
+                password,
+                slot,
+                publication,
+                tables,
+                clusterId,
+                nodeId,
+                numbers,
+                limits,
+                adoptsSlot);
     }
 
     /** The same source with this slot and this publication of these tables. */
     public SourceConfig withNames(String slot, String publication, List<String> tables) {
         return new SourceConfig(
-                name, jdbcUrl, user, password, slot, publication, tables, clusterId, nodeId, numbers, limits);
+                name,
+                jdbcUrl,
+                user,
+                password,
+                slot,
+                publication,
+                tables,
+                clusterId,
+                nodeId,
+                numbers,
+                limits,
+                adoptsSlot);
     }
 
     /** The same source, read by this node of this cluster. */
     public SourceConfig withNode(String clusterId, String nodeId) {
         return new SourceConfig(
-                name, jdbcUrl, user, password, slot, publication, tables, clusterId, nodeId, numbers, limits);
+                name,
+                jdbcUrl,
+                user,
+                password,
+                slot,
+                publication,
+                tables,
+                clusterId,
+                nodeId,
+                numbers,
+                limits,
+                adoptsSlot);
+    }
+
+    /** The same source, which may or may not adopt its slot. */
+    public SourceConfig withAdoption(boolean adopts) {
+        return new SourceConfig(
+                name, jdbcUrl, user, password, slot, publication, tables, clusterId, nodeId, numbers, limits, adopts);
+    }
+
+    /** Name of the database, as the URL spells it. */
+    public String database() {
+        return jdbcUrl.replaceFirst("^jdbc:postgresql://[^/]*/", "").replaceFirst("\\?.*", "");
     }
 
     /** True if the source may read a standby: by default only the primary counts. */

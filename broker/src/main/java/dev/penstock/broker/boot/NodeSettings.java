@@ -96,7 +96,9 @@ public final class NodeSettings {
                 setup.tables(),
                 numbers.numeric(),
                 numbers.bigint(),
-                SourceConfig.Limits.defaults().walSenderTimeoutMillis());
+                SourceConfig.Limits.defaults().walSenderTimeoutMillis(),
+                // SourceService decides about the adoption when the source is added.
+                Optional.of(false));
         return source(config, settings, () -> password(config, added));
     }
 
@@ -140,7 +142,8 @@ public final class NodeSettings {
                         defaults.maxBatchEvents(),
                         defaults.lingerMillis(),
                         defaults.maxOutstandingBytes(),
-                        source.walSenderTimeoutMillis()));
+                        source.walSenderTimeoutMillis()),
+                source.adoptsSlot());
     }
 
     static List<ApiKey> keys(NodeConfig config) {

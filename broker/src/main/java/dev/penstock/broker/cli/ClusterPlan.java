@@ -182,8 +182,10 @@ record ClusterPlan(
         return "source:\n"
                 + "  url: " + quoted(planned.url()) + "\n"
                 + "  password: " + password + "\n"
-                + "  slot: penstock\n"
-                + "  publication: penstock\n"
+                + planned.slot()
+                        .map(slot -> "  slot: " + quoted(slot) + "\n  adopt_slot: true\n")
+                        .orElse("  slot: penstock\n")
+                + "  publication: " + quoted(planned.publication()) + "\n"
                 + "  bigint: safe      # numbers that JavaScript would round are strings\n"
                 + (tables.isEmpty() ? "" : "  # Used once, to create the publication. Change that in SQL.\n  tables:\n")
                 + tables;

@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -73,14 +74,25 @@ final class InitCommand implements Callable<Integer> {
             description = "Table for the publication, which Penstock creates if it is missing. May be repeated.")
     private List<String> tables = List.of();
 
+    @Option(
+            names = "--slot",
+            paramLabel = "NAME",
+            description =
+                    "Replication slot. If it exists and is unused, it is adopted. Default: a new slot 'penstock'.")
+    private @Nullable String slot;
+
+    @Option(names = "--publication", paramLabel = "NAME", description = "Publication. Default: penstock.")
+    private @Nullable String publication;
+
     @Spec
     private @Nullable CommandSpec spec;
 
     @Override
     public Integer call() {
         List<Address> addresses = NodeAddresses.of(nodes);
-        ClusterPlan plan =
-                ClusterPlan.create(addresses, dataDirectory, PlannedSource.of(databaseUrl, tables), new SecureRandom());
+        Optional<PlannedSource> source =
+                PlannedSource.of(databaseUrl, tables, Optional.ofNullable(slot), Optional.ofNullable(publication));
+        ClusterPlan plan = ClusterPlan.create(addresses, dataDirectory, source, new SecureRandom());
         Map<Path, String> files = new LinkedHashMap<>();
         plan.files().forEach((name, text) -> files.put(directory.resolve(name), text));
         write(files);

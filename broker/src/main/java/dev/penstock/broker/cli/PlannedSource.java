@@ -14,14 +14,23 @@ import java.util.regex.Pattern;
  *
  * @param url URL as given, without the password
  * @param password empty = the nodes take it from the environment
+ * @param slot slot that the user has named, which is adopted if it exists
  */
-record PlannedSource(String url, Optional<String> password, List<String> tables) {
+record PlannedSource(
+        String url, Optional<String> password, List<String> tables, Optional<String> slot, String publication) {
 
     private static final Pattern WITH_PASSWORD = Pattern.compile("(postgres(?:ql)?://[^:@/?]+):([^@/]*)@(.*)");
 
-    static Optional<PlannedSource> of(String databaseUrl, List<String> tables) {
+    static Optional<PlannedSource> of(
+            String databaseUrl, List<String> tables, Optional<String> slot, Optional<String> publication) {
         checkTables(tables);
+        slot.ifPresent(name -> check(name, SourceSettings.SLOT, SourceSettings.SLOT_IN_WORDS + " for --slot"));
+        publication.ifPresent(name ->
+                check(name, SourceSettings.PUBLICATION, SourceSettings.PUBLICATION_IN_WORDS + " for --publication"));
         if (databaseUrl.isEmpty()) {
+            if (slot.isPresent() || publication.isPresent()) {
+                throw new CommandFailed(ExitCode.USAGE, "expected --database-url with --slot and --publication", "");
+            }
             return Optional.empty();
         }
         String url = databaseUrl;
@@ -39,16 +48,17 @@ record PlannedSource(String url, Optional<String> password, List<String> tables)
                     "expected --database-url postgresql://user@host:port/database, but " + e.getMessage(),
                     "");
         }
-        return Optional.of(new PlannedSource(url, password, tables));
+        return Optional.of(new PlannedSource(url, password, tables, slot, publication.orElse("penstock")));
     }
 
     /** Refuses names that are not {@code schema.table}. */
     static void checkTables(List<String> tables) {
-        for (String table : tables) {
-            if (!table.matches(SourceSettings.TABLE)) {
-                throw new CommandFailed(
-                        ExitCode.USAGE, "expected " + SourceSettings.TABLE_IN_WORDS + ", but got '" + table + "'", "");
-            }
+        tables.forEach(table -> check(table, SourceSettings.TABLE, SourceSettings.TABLE_IN_WORDS));
+    }
+
+    private static void check(String name, String pattern, String inWords) {
+        if (!name.matches(pattern)) {
+            throw new CommandFailed(ExitCode.USAGE, "expected " + inWords + ", but got '" + name + "'", "");
         }
     }
 

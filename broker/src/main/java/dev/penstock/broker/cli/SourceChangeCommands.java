@@ -58,7 +58,11 @@ final class SourceChangeCommands {
                                 + " connection.")
         private @Nullable String nodePasswordFile;
 
-        @Option(names = "--slot", paramLabel = "NAME", description = "Replication slot. Default: penstock_NAME.")
+        @Option(
+                names = "--slot",
+                paramLabel = "NAME",
+                description =
+                        "Replication slot. If it exists and is unused, it is adopted. Default: a new slot penstock_NAME.")
         private @Nullable String slot;
 
         @Option(names = "--publication", paramLabel = "NAME", description = "Publication. Default: penstock.")
@@ -98,6 +102,9 @@ final class SourceChangeCommands {
                             tables,
                             bigint));
             show(session, added);
+            if (added.warnings() != null) {
+                added.warnings().forEach(warning -> session.err().println("warning: " + warning));
+            }
         }
     }
 
@@ -162,15 +169,27 @@ final class SourceChangeCommands {
             footer = {"", "Example: ./penstock sources rm crm --drop"})
     static final class Remove extends ClientCommand.OfSource implements Runnable {
 
-        @Option(names = "--drop", description = "Also drop slot and publication in the database.")
+        @Option(
+                names = "--drop",
+                description =
+                        "Also drop slot and publication in the database. What somebody else may use is kept, with the reason.")
         private boolean drop;
 
         @Override
         public void run() {
             Sources.Removed removed = session.client().sources().remove(source, drop);
+            if (session.isJson()) {
+                session.out().println(removed.toJson());
+            }
             session.err()
                     .println("source " + source + " is removed" + (removed.slotDropped() ? ", its slot is dropped" : "")
                             + "; stream " + removed.stream() + " stays");
+            if (removed.slotDropped() && removed.slot() != null) {
+                session.err().println("dropped slot '" + removed.slot() + "'");
+            }
+            if (removed.publicationDropped()) {
+                session.err().println("dropped publication '" + removed.publication() + "'");
+            }
             if (removed.detail() != null) {
                 session.err().println(removed.detail());
             }

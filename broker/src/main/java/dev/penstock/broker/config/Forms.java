@@ -24,7 +24,7 @@ final class Forms {
         if (type == long.class || type == int.class) {
             return numeric(type, name, setting);
         }
-        if (type == boolean.class) {
+        if (type == boolean.class || type == Boolean.class) {
             return new Form("true or false", "true or false", Forms::bool);
         }
         if (type == String.class) {

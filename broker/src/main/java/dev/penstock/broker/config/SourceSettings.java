@@ -31,8 +31,10 @@ public record SourceSettings(
 
         @Setting(
                 key = "slot",
-                doc = "Replication slot, created at the first start. Each cluster needs its own.",
-                fallback = "penstock",
+                doc =
+                        "Replication slot, created or [adopted](postgres.md#adopt-a-slot) at the first start. Each cluster needs"
+                                + " its own.",
+                fallback = SourceSettings.DEFAULT_SLOT,
                 pattern = SourceSettings.SLOT,
                 patternInWords = SourceSettings.SLOT_IN_WORDS,
                 change = Setting.Change.NEVER)
@@ -80,8 +82,16 @@ public record SourceSettings(
                 atLeast = "2s",
                 atMost = "5m",
                 change = Setting.Change.RESTART)
-        long walSenderTimeoutMillis) {
+        long walSenderTimeoutMillis,
 
+        @Setting(
+                key = "adopt_slot",
+                doc = "Whether a new source takes over an unused slot that exists. By default it does, unless the slot"
+                        + " is `penstock`, which may belong to another cluster.",
+                change = Setting.Change.RESTART)
+        Optional<Boolean> adoptSlot) {
+
+    public static final String DEFAULT_SLOT = "penstock";
     public static final String SLOT = "[a-z0-9_]{1,63}";
     public static final String SLOT_IN_WORDS = "1 to 63 lower-case letters, digits or underscores";
     public static final String PUBLICATION = "[\\p{L}\\p{N}_. -]{1,63}";
@@ -100,5 +110,10 @@ public record SourceSettings(
 
     public SourceSettings {
         tables = List.copyOf(tables);
+    }
+
+    /** True if the source may take over a slot that it did not create. */
+    public boolean adoptsSlot() {
+        return adoptSlot.orElse(!slot.equals(DEFAULT_SLOT));
     }
 }

@@ -51,10 +51,14 @@ public final class ClusterSources {
         try (MachineView view = state.openView()) {
             Set<String> paused = view.pausedSources();
             List<ConfiguredSource> all = new ArrayList<>();
+            List<AddedSource> addedSources = view.addedSources();
             for (SourceConfig source : configured) {
-                all.add(wanted(source, 0, paused, view));
+                // The slot of an added source is unused while that one is paused, but it is not free.
+                boolean taken = addedSources.stream()
+                        .anyMatch(added -> added.setup().slot().equals(source.slot()));
+                all.add(wanted(source.withAdoption(source.adoptsSlot() && !taken), 0, paused, view));
             }
-            for (AddedSource added : view.addedSources()) {
+            for (AddedSource added : addedSources) {
                 if (!isConfigured(added.name())) {
                     all.add(wanted(configOf.apply(added), added.revision(), paused, view));
                 }
@@ -86,6 +90,13 @@ public final class ClusterSources {
             return view.source(name)
                     .map(SourceState::streamId)
                     .map(stream -> new Command.SourceTables(stream, view.publishedTables(stream)));
+        }
+    }
+
+    /** True if the log has the source's intent, from which on the slot of its name is its own. */
+    boolean ownsSlot(String name) {
+        try (MachineView view = state.openView()) {
+            return view.source(name).isPresent();
         }
     }
 

@@ -9,18 +9,23 @@ import dev.penstock.broker.ports.ErrorCode;
 import dev.penstock.broker.ports.Refused;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.flow.NotAccepted;
+import dev.penstock.replicator.postgres.Removal.Kept;
 import dev.penstock.replicator.setup.SetupProblem;
+import dev.penstock.replicator.setup.SourcePreflight;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.model.AddedSource;
 import dev.penstock.storage.model.SourceSetup;
 import dev.penstock.storage.model.TableName;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -46,23 +51,10 @@ public final class SourceService implements AutoCloseable {
     /** Syntax without a path, so that only files from {@code node.secrets_dir} can be sent to a database. */
     private static final String FILE_NAME = "[A-Za-z0-9_-][A-Za-z0-9._-]{0,99}";
 
-    /** Checks and changes databases. Blocks. */
-    public interface Databases {
-
-        /** Problems that prevent reading the source. */
-        List<SetupProblem> check(SourceConfig source);
-
-        /**
-         * Drops the slot, then the publication; false if the publication stays. Throws {@link NotAccepted} if the slot
-         * does.
-         */
-        boolean drop(SourceConfig source);
-    }
-
     /**
      * Source to add, as described by an operator.
      *
-     * @param slot by default derived from the name of the source
+     * @param slot adopted if it exists; by default a new one, named after the source
      * @param tables tables for the publication, which is created if it is missing
      * @param password not encrypted: never printed
      * @param passwordFile name of a file that each node has in its {@code node.secrets_dir}
@@ -83,11 +75,23 @@ public final class SourceService implements AutoCloseable {
         }
     }
 
-    /** @param existed true if the source existed, and was changed */
-    public record Added(long logIndex, boolean existed) {}
+    /**
+     * @param existed true if the source existed, and was changed
+     * @param warnings what the operator may not expect
+     */
+    public record Added(long logIndex, boolean existed, List<String> warnings) {}
 
-    /** @param detail what stays in the database, and how to remove it */
-    public record Removed(long logIndex, boolean dropped, String detail) {}
+    /** @param detail what stays in the database and why, one line each */
+    public record Removed(
+            long logIndex,
+            String slot,
+            boolean slotDropped,
+            String publication,
+            boolean publicationDropped,
+            String detail) {}
+
+    /** @param adopts true if the source takes over a slot that exists */
+    private record Checked(boolean adopts, List<String> warnings) {}
 
     /** @param known false if the publication never had the table, as far as the log knows */
     public record Forgotten(long logIndex, boolean known) {}
@@ -97,6 +101,9 @@ public final class SourceService implements AutoCloseable {
     private final Optional<MasterKey> masterKey;
     private final Databases databases;
     private final Supplier<CompletableFuture<Void>> followed;
+    /** Names of the slots of sources that are being added, each with its source: the checks see only finished ones. */
+    private final Map<String, String> claimedSlots = new ConcurrentHashMap<>();
+
     private final SecureRandom random = new SecureRandom();
     private final ThreadPoolExecutor threads = new ThreadPoolExecutor(
             THREADS, THREADS, 30, TimeUnit.SECONDS, new ArrayBlockingQueue<>(MAX_WAITING), task -> {
@@ -125,21 +132,65 @@ public final class SourceService implements AutoCloseable {
         return onThread(() -> {
                     refuseConfigured(source.name(), "changed");
                     SourceSetup setup = setup(source);
-                    List<SetupProblem> problems =
-                            databases.check(sources.configOf(new AddedSource(source.name(), 0, setup)));
-                    if (!problems.isEmpty()) {
-                        throw conflict(
-                                problems.stream().map(SetupProblem::detail).collect(Collectors.joining("\n")));
+                    if (!claimedSlots
+                            .computeIfAbsent(setup.slot(), slot -> source.name())
+                            .equals(source.name())) {
+                        throw conflict("another source with a slot '" + setup.slot() + "' is being added; try again");
                     }
-                    return new Command.PutSource(source.name(), setup);
+                    return setup;
                 })
-                .thenCompose(command -> commands.execute(
-                        command,
-                        (index, reply) -> new Added(
-                                index,
-                                CommandExecutor.expect(Reply.SourcesChanged.class, reply)
-                                        .existed())))
+                .thenCompose(setup -> onThread(() -> check(source, setup))
+                        .thenCompose(checked -> put(source.name(), setup, checked))
+                        .whenComplete((added, failure) -> claimedSlots.remove(setup.slot(), source.name())))
                 .thenCompose(this::followed);
+    }
+
+    private Checked check(Described source, SourceSetup setup) {
+        boolean ownsSlot = sources.ownsSlot(source.name());
+        SourceConfig config = sources.configOf(new AddedSource(source.name(), 0, setup))
+                .withAdoption(!ownsSlot && source.slot().isPresent());
+        SourcePreflight.Result result = databases.check(config);
+        if (!result.problems().isEmpty()) {
+            throw conflict(result.problems().stream().map(SetupProblem::detail).collect(Collectors.joining("\n")));
+        }
+        // Another source may have adopted the slot while this one was removed.
+        if (!ownsSlot || sources.find(source.name()).isEmpty()) {
+            new OtherSources(config, sources, databases).usingSlot().ifPresent(user -> {
+                throw conflict("slot '" + setup.slot() + "' is not free, because " + user
+                        + "; each source needs a slot of its own");
+            });
+        }
+        // Asked again, because a source whose addition is repeated may have created its slot during the check.
+        if (!result.slotExists() || sources.ownsSlot(source.name())) {
+            return new Checked(false, result.warnings());
+        }
+        if (!config.adoptsSlot()) {
+            throw conflict("slot '" + setup.slot() + "' exists already, and this source did not create it: to adopt"
+                    + " it, name it with --slot or in 'slot'; otherwise name another slot");
+        }
+        List<String> warnings = new ArrayList<>(result.warnings());
+        warnings.add("slot '" + setup.slot() + "' exists and is adopted: the stream begins with the changes that it"
+                + " holds, and nobody else may read it from now on");
+        return new Checked(true, warnings);
+    }
+
+    /** The intent makes an adopted slot the source's own, for every later leader too. */
+    private CompletableFuture<Added> put(String name, SourceSetup setup, Checked checked) {
+        CompletableFuture<Added> stored = commands.execute(
+                new Command.PutSource(name, setup),
+                (index, reply) -> new Added(
+                        index,
+                        CommandExecutor.expect(Reply.SourcesChanged.class, reply)
+                                .existed(),
+                        checked.warnings()));
+        if (!checked.adopts()) {
+            return stored;
+        }
+        Command intent = new Command.SourceIntent(name, setup.database(), setup.slot(), setup.publication());
+        return stored.thenCompose(added -> commands.execute(intent, (index, reply) -> {
+            CommandExecutor.expect(Reply.SourceOpened.class, reply);
+            return new Added(index, added.existed(), added.warnings());
+        }));
     }
 
     /** Completes with the command's Raft index, once the source is no longer read, or is read again. */
@@ -150,38 +201,63 @@ public final class SourceService implements AutoCloseable {
     /**
      * The stream stays, and can be read.
      *
-     * @param drop takes slot and publication out of the database too; if the slot cannot be dropped the source stays,
-     *     paused
+     * @param drop takes slot and publication out of the database too, unless somebody else may use them; if that fails
+     *     the source stays, paused
      */
     public CompletableFuture<Removed> remove(String name, boolean drop) {
         return onThread(() -> {
                     refuseConfigured(name, "removed");
                     return known(name).config();
                 })
-                .thenCompose(source -> drop
-                        ? dropped(source)
-                        : CompletableFuture.completedFuture("slot '" + source.slot()
-                                + "' stays and keeps WAL: add the source again and it goes on from there, or run SELECT"
-                                + " pg_drop_replication_slot('" + source.slot() + "')"))
-                .thenCompose(detail ->
-                        execute(new Command.RemoveSource(name)).thenApply(index -> new Removed(index, drop, detail)));
+                .thenCompose(source -> (drop ? dropped(source) : onThread(() -> left(source)))
+                        .thenCompose(kept -> execute(new Command.RemoveSource(name))
+                                .thenApply(index -> removed(index, source, kept))));
     }
 
     /** Pauses the source first: a reader without its slot would record a gap. */
-    private CompletableFuture<String> dropped(SourceConfig source) {
+    private CompletableFuture<Kept> dropped(SourceConfig source) {
         return execute(new Command.PauseSource(source.name(), true))
                 .thenCompose(paused -> onThread(() -> {
+                    OtherSources others = new OtherSources(source, sources, databases);
+                    Kept kept = new Kept(whyNotOwnSlot(source, others), others.usingPublication());
                     try {
-                        return databases.drop(source)
-                                ? ""
-                                : "publication '" + source.publication()
-                                        + "' stays: as its owner run DROP PUBLICATION \"" + source.publication() + "\"";
+                        return databases.drop(source, kept, others.unrelatedSlots());
                     } catch (NotAccepted e) {
                         throw conflict(e.getMessage()
-                                + "; the source is paused, and otherwise unchanged: fix this and repeat, or"
+                                + "; the source is paused, and was not removed: fix this and repeat, or"
                                 + " remove the source without dropping anything");
                     }
                 }));
+    }
+
+    private Kept left(SourceConfig source) {
+        String notAsked = "dropping it was not asked for";
+        String slot = whyNotOwnSlot(source, new OtherSources(source, sources, databases))
+                .orElse(notAsked + ". It keeps WAL: add the source again and it goes on from there, or run SELECT"
+                        + " pg_drop_replication_slot('" + source.slot() + "')");
+        return new Kept(Optional.of(slot), Optional.of(notAsked));
+    }
+
+    private Optional<String> whyNotOwnSlot(SourceConfig source, OtherSources others) {
+        return others.usingSlot()
+                .or(() -> sources.ownsSlot(source.name())
+                        ? Optional.empty()
+                        : Optional.of("this source has neither created nor adopted a slot. If it exists and nobody"
+                                + " needs it, run SELECT pg_drop_replication_slot('" + source.slot() + "')"));
+    }
+
+    private static Removed removed(long logIndex, SourceConfig source, Kept kept) {
+        List<String> lines = new ArrayList<>();
+        kept.slot().ifPresent(why -> lines.add("slot '" + source.slot() + "' stays, because " + why));
+        kept.publication()
+                .ifPresent(why -> lines.add("publication '" + source.publication() + "' stays, because " + why));
+        return new Removed(
+                logIndex,
+                source.slot(),
+                kept.slot().isEmpty(),
+                source.publication(),
+                kept.publication().isEmpty(),
+                String.join("\n", lines));
     }
 
     /** Confirms that a table was removed from the publication on purpose, so that it is no longer reported. */

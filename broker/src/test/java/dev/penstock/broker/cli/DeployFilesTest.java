@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -200,7 +201,8 @@ class DeployFilesTest {
         ClusterPlan plan = ClusterPlan.create(
                 NodeAddresses.of(List.of("n1", "n2", "n3")),
                 "",
-                PlannedSource.of("postgresql://penstock@postgres:5432/shop", List.of()),
+                PlannedSource.of(
+                        "postgresql://penstock@postgres:5432/shop", List.of(), Optional.empty(), Optional.empty()),
                 new SecureRandom());
         assertThat(plan.files().keySet())
                 .contains("n1/penstock.yaml", "n2/penstock.yaml", "n3/penstock.yaml", "client.env");
@@ -263,8 +265,7 @@ class DeployFilesTest {
         String service = String.valueOf(set.get("serviceName"));
         List<String> pods = List.of("penstock-1", "penstock-2", "penstock-3");
         List<String> hosts = pods.stream().map(pod -> pod + "." + service).toList();
-        ClusterPlan plan =
-                ClusterPlan.create(NodeAddresses.of(hosts), "", PlannedSource.of("", List.of()), new SecureRandom());
+        ClusterPlan plan = ClusterPlan.create(NodeAddresses.of(hosts), "", Optional.empty(), new SecureRandom());
 
         // then
         assertThat(set).containsEntry("replicas", 3).containsEntry("podManagementPolicy", "Parallel");

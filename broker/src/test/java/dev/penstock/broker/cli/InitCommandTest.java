@@ -6,6 +6,7 @@ import dev.penstock.broker.config.Address;
 import dev.penstock.broker.config.ConfigLoader;
 import dev.penstock.broker.config.NodeConfig;
 import dev.penstock.broker.config.PeerSettings;
+import dev.penstock.broker.config.SourceSettings;
 import dev.penstock.broker.tls.TlsMode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -237,5 +238,31 @@ class InitCommandTest {
                         .err())
                 .contains("expected schema.table")
                 .contains("'orders'");
+    }
+
+    @Test
+    void shouldAdoptASlotOnlyIfItIsNamed() throws Exception {
+        // when
+        init(
+                "--nodes",
+                "a.example",
+                "--database-url",
+                "postgresql://reader@db/shop",
+                "--slot",
+                "penstock",
+                "--publication",
+                "My Tables");
+        SourceSettings named = load("a.example").get(0).source().orElseThrow();
+        Path file = directory.resolve("c/a.example/penstock.yaml");
+        String usual = Files.readString(file).replace("  adopt_slot: true\n", "");
+        Files.writeString(file, usual);
+        SourceSettings unnamed = load("a.example").get(0).source().orElseThrow();
+        Files.writeString(file, usual.replace("slot: 'penstock'", "slot: by_hand"));
+
+        // then
+        assertThat(named.adoptsSlot()).isTrue();
+        assertThat(named.publication()).isEqualTo("My Tables");
+        assertThat(unnamed.adoptsSlot()).isFalse();
+        assertThat(load("a.example").get(0).source().orElseThrow().adoptsSlot()).isTrue();
     }
 }

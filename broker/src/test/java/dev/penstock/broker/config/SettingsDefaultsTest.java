@@ -62,7 +62,8 @@ class SettingsDefaultsTest {
                         List.of(),
                         "string",
                         "number",
-                        15_000));
+                        15_000,
+                        Optional.empty()));
     }
 
     @Test

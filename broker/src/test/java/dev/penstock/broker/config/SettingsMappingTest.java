@@ -60,6 +60,7 @@ class SettingsMappingTest {
               numeric: number
               bigint: text
               wal_sender_timeout: 5s
+              adopt_slot: false
             keys:
               - id: app
                 secret: { value: abcdefghijklmnop }
@@ -166,7 +167,8 @@ class SettingsMappingTest {
                                 List.of("public.orders", "sales.invoices"),
                                 "number",
                                 "text",
-                                5_000)),
+                                5_000,
+                                Optional.of(false))),
                         List.of(new KeySettings(
                                 "app",
                                 new Secret.Inline("abcdefghijklmnop"),

@@ -54,6 +54,7 @@ import dev.penstock.broker.ports.LocalLog;
 import dev.penstock.broker.ports.SourceView;
 import dev.penstock.broker.sources.BackfillService;
 import dev.penstock.broker.sources.ClusterSources;
+import dev.penstock.broker.sources.FakeDatabases;
 import dev.penstock.broker.sources.SourceService;
 import dev.penstock.broker.webhooks.ServedWebhooks;
 import dev.penstock.replicator.SourceConfig;
@@ -338,7 +339,8 @@ public final class TestNode implements AutoCloseable {
         ClusterSources sources = new ClusterSources(
                 List.of(source("main", "penstock_main")),
                 stored,
-                added -> source(added.name(), added.setup().slot()));
+                added -> source(added.name(), added.setup().slot())
+                        .withAccount("jdbc:" + added.setup().url(), "", () -> ""));
         return new SourceService(
                 sources,
                 new CommandExecutor(stored, stored),
@@ -405,24 +407,6 @@ public final class TestNode implements AutoCloseable {
         @Override
         public Instant instant() {
             return clock.instant().plus(by);
-        }
-    }
-
-    /** Databases that are as a test wants them. */
-    public static final class FakeDatabases implements SourceService.Databases {
-        public volatile List<dev.penstock.replicator.setup.SetupProblem> problems = List.of();
-        public volatile boolean ownsPublication = true;
-        public final Queue<String> dropped = new ConcurrentLinkedQueue<>();
-
-        @Override
-        public List<dev.penstock.replicator.setup.SetupProblem> check(SourceConfig source) {
-            return problems;
-        }
-
-        @Override
-        public boolean drop(SourceConfig source) {
-            dropped.add(source.slot());
-            return ownsPublication;
         }
     }
 

@@ -71,7 +71,7 @@ final class PublicationCheck {
                             + " 18 on changes are left out silently",
                     Fix.byHand(
                             "create the publication; then run ./penstock sources resync, which replaces the slot where it has"
-                                    + " to be. For a new cluster drop the slot first"));
+                                    + " to be. A new source needs only the publication"));
         }
         if (target.tables().isEmpty()) {
             return Finding.obstacle(

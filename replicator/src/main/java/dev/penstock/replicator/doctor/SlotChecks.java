@@ -23,9 +23,9 @@ final class SlotChecks {
             return Finding.obstacle(
                     foreign ? "slot_exists" : "",
                     Check.SLOT,
-                    name + "is " + (slot.temporary() ? "temporary, " : "") + "of plug-in '" + slot.plugin()
-                            + "' and database '" + slot.database() + "'",
-                    "it belongs to something else",
+                    name + "is " + (slot.temporary() ? "temporary, " : "") + kind(slot),
+                    "it belongs to something else: a source needs a permanent slot of plug-in 'pgoutput' and database '"
+                            + database.server().database() + "'",
                     Fix.byHand("take another slot name: --slot here, source.slot in the configuration"));
         }
         if (!slot.lostBecause().isEmpty() || slot.walStatus().equals("lost")) {
@@ -47,6 +47,12 @@ final class SlotChecks {
             return reader(target, slot, name);
         }
         return present(slot, name);
+    }
+
+    private static String kind(Slot slot) {
+        return slot.plugin().isEmpty()
+                ? "a physical slot"
+                : "of plug-in '" + slot.plugin() + "' and database '" + slot.database() + "'";
     }
 
     private static Finding reader(Target target, Slot slot, String name) {
@@ -84,11 +90,9 @@ final class SlotChecks {
             return Finding.warn(
                     Check.SLOT,
                     name + "exists, and nobody reads it",
-                    "it is right for the cluster that created it; a new cluster refuses to take it over, because it cannot"
-                            + " know what was read from it; meanwhile it keeps WAL",
-                    Fix.byHand(
-                            "start the cluster that it belongs to; for a new cluster configure another slot name, or, if"
-                                    + " nobody needs it, drop it with pg_drop_replication_slot"));
+                    "it keeps WAL until the source that it belongs to reads it, or a new source adopts it",
+                    Fix.byHand("start the cluster that it belongs to, or resume its source. If it belongs to nobody,"
+                            + " name it for a new source, or drop it with pg_drop_replication_slot"));
         }
         return Finding.ok(Check.SLOT, name + "is good (wal_status " + slot.walStatus() + ")");
     }

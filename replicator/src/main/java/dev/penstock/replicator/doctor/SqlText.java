@@ -31,7 +31,7 @@ public final class SqlText {
         return "CREATE PUBLICATION " + identifier(publication) + " FOR TABLE " + list(tables);
     }
 
-    static String addTables(String publication, List<String> tables) {
+    public static String addTables(String publication, List<String> tables) {
         return "ALTER PUBLICATION " + identifier(publication) + " ADD TABLE " + list(tables);
     }
 

@@ -87,17 +87,33 @@ final class SourceOpener {
     }
 
     private void intend(ServerFacts server) throws SourceFault {
-        if (session.slot().isPresent()) {
-            throw new SourceFault.Retry(
-                    "slot_exists",
-                    "replication slot '" + config.slot() + "' exists already, and this cluster did not create it: use"
-                            + " another name, or, if nobody needs it, SELECT pg_drop_replication_slot('" + config.slot()
-                            + "')");
+        Optional<SlotFacts> present = session.slot();
+        if (present.isPresent()) {
+            requireAdoptable(present.get(), server);
         }
         publicationCanBe();
         await(
                 log.recordIntent(server.database(), config.slot(), config.publication()),
                 "recording the intent to create slot '" + config.slot() + "'");
+    }
+
+    /** After the intent the slot counts as the source's own, so its checks come first. */
+    private void requireAdoptable(SlotFacts slot, ServerFacts server) throws SourceFault {
+        if (!config.adoptsSlot()) {
+            throw new SourceFault.Retry(
+                    "slot_exists",
+                    "replication slot '" + config.slot() + "' exists already, and this source did not create it: use"
+                            + " another name. If nobody else needs the slot, adopt it (source.adopt_slot, or penstock"
+                            + " sources add with --slot), or run SELECT pg_drop_replication_slot('" + config.slot()
+                            + "')");
+        }
+        requireUsable(slot, server);
+        if (!slot.isAtRest()) {
+            throw new SourceFault.Retry(
+                    "slot_in_use",
+                    "replication slot '" + config.slot() + "' cannot be adopted while process " + slot.activePid()
+                            + " uses it: stop that consumer, or configure another slot");
+        }
     }
 
     private void publicationCanBe() throws SourceFault {
@@ -147,7 +163,7 @@ final class SourceOpener {
                 "recording slot '" + config.slot() + "' as ready");
     }
 
-    /** Adopts a slot of this name that an earlier leader created after the intent, but did not record. */
+    /** Adopts the slot that an operator has named, or that an earlier leader created but did not record. */
     private Lsn adopted(SlotFacts slot, ServerFacts server) throws SourceFault {
         if (slot.database().equals(server.database()) && !slot.isAtRest()) {
             // The creation of a slot waits for open transactions, also after its client died, and shows the slot in the
@@ -159,6 +175,11 @@ final class SourceOpener {
                             + slot.activePid()
                             + "), which is being terminated: it is created again when that process is gone");
         }
+        requireUsable(slot, server);
+        return slot.confirmed();
+    }
+
+    private void requireUsable(SlotFacts slot, ServerFacts server) throws SourceFault {
         if (!slot.plugin().equals("pgoutput")
                 || !slot.database().equals(server.database())
                 || slot.temporary()
@@ -173,7 +194,6 @@ final class SourceOpener {
                             + (slot.lostBecause().isEmpty() ? "" : ", invalidated by " + slot.lostBecause())
                             + "; if nobody needs it, SELECT pg_drop_replication_slot('" + config.slot() + "')");
         }
-        return slot.confirmed();
     }
 
     private @Nullable Opened stream(SourceState state, ServerFacts server) throws SourceFault {

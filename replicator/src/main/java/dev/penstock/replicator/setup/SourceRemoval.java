@@ -6,6 +6,9 @@ import dev.penstock.replicator.flow.NotAccepted;
 import dev.penstock.replicator.flow.Replicator;
 import dev.penstock.replicator.postgres.PgSettings;
 import dev.penstock.replicator.postgres.Removal;
+import dev.penstock.replicator.postgres.ServerIdentity;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
@@ -19,18 +22,26 @@ public final class SourceRemoval {
 
     private SourceRemoval() {}
 
+    /** Identifies the source's server; empty if it cannot be asked. Blocks. */
+    public static Optional<ServerIdentity> identify(SourceConfig config) {
+        try {
+            return Optional.of(ServerIdentity.of(Replicator.settings(config, 0).forInspection()));
+        } catch (SourceFault unreachable) {
+            return Optional.empty();
+        }
+    }
+
     /**
-     * Drops the slot, then the publication if the role owns it. Blocks.
+     * Does what {@link Removal#drop} does, and waits for the slot's reader to leave. Blocks.
      *
-     * @return false if the publication stays
-     * @throws NotAccepted with the reason, if the slot still exists
+     * @throws NotAccepted with the reason, if something that was to be dropped still exists
      */
-    public static boolean drop(SourceConfig config) {
+    public static Removal.Kept drop(SourceConfig config, Removal.Kept kept, List<String> unrelatedSlots) {
         PgSettings settings = Replicator.settings(config, 0);
         long deadline = System.nanoTime() + PATIENCE_NANOS;
         while (true) {
             try {
-                return Removal.drop(settings);
+                return Removal.drop(settings, kept, unrelatedSlots);
             } catch (SourceFault fault) {
                 if (!(fault instanceof SourceFault.SlotBusy) || System.nanoTime() - deadline > 0) {
                     throw new NotAccepted(String.valueOf(fault.getMessage()));

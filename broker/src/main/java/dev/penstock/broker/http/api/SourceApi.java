@@ -57,7 +57,7 @@ final class SourceApi {
             out.writeStartObject();
             out.writeArrayFieldStart("sources");
             for (Source source : all) {
-                write(out, source);
+                write(out, source, List.of());
             }
             out.writeEndArray();
             out.writeEndObject();
@@ -67,14 +67,14 @@ final class SourceApi {
     /** {@code GET /v1/sources/{source}}. */
     CompletableFuture<Response> show(Exchange exchange) {
         exchange.request().onlyQuery();
-        return show(BackfillApi.source(exchange), 200);
+        return show(BackfillApi.source(exchange), 200, List.of());
     }
 
-    CompletableFuture<Response> show(String name, int status) {
+    CompletableFuture<Response> show(String name, int status, List<String> warnings) {
         return sources(all -> all.stream()
                 .filter(source -> source.known().name().equals(name))
                 .findFirst()
-                .map(source -> Response.of(status, Response.JSON, Json.bytes(out -> write(out, source))))
+                .map(source -> Response.of(status, Response.JSON, Json.bytes(out -> write(out, source, warnings))))
                 .orElseThrow(() -> unknown(name)));
     }
 
@@ -166,7 +166,7 @@ final class SourceApi {
         out.writeObjectField("tables", gap.tables());
     }
 
-    private static void write(JsonGenerator out, Source source) throws IOException {
+    private static void write(JsonGenerator out, Source source, List<String> warnings) throws IOException {
         SourceState known = source.known();
         out.writeStartObject();
         out.writeStringField("name", known.name());
@@ -201,6 +201,9 @@ final class SourceApi {
                         .orElse(known.bound().toString()));
         out.writeNumberField(
                 "lag_bytes", source.live().map(ClusterReport.Source::lagBytes).orElse(0L));
+        if (!warnings.isEmpty()) {
+            out.writeObjectField("warnings", warnings);
+        }
         out.writeEndObject();
     }
 }

@@ -10,6 +10,7 @@ import dev.penstock.broker.http.route.Exchange;
 import dev.penstock.broker.sources.SourceService;
 import dev.penstock.broker.sources.SourceService.Described;
 import dev.penstock.storage.model.TableName;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -43,7 +44,7 @@ final class SourceChanges {
                 members.text("password_file"));
         members.end();
         return service.add(source)
-                .thenCompose(added -> sources.show(source.name(), added.existed() ? 200 : 201)
+                .thenCompose(added -> sources.show(source.name(), added.existed() ? 200 : 201, added.warnings())
                         .thenApply(response -> response.withLogIndex(added.logIndex())));
     }
 
@@ -52,7 +53,8 @@ final class SourceChanges {
         exchange.request().onlyQuery();
         String name = BackfillApi.source(exchange);
         return service.pause(name, paused)
-                .thenCompose(index -> sources.show(name, 200).thenApply(response -> response.withLogIndex(index)));
+                .thenCompose(index ->
+                        sources.show(name, 200, List.of()).thenApply(response -> response.withLogIndex(index)));
     }
 
     /** {@code POST /v1/sources/{source}/forget}: a table that is not in the publication any more, on purpose. */
@@ -83,7 +85,10 @@ final class SourceChanges {
                 .thenApply(removed -> Response.of(200, Response.JSON, Json.bytes(out -> {
                             out.writeStartObject();
                             out.writeStringField("stream", name);
-                            out.writeBooleanField("slot_dropped", removed.dropped());
+                            out.writeStringField("slot", removed.slot());
+                            out.writeBooleanField("slot_dropped", removed.slotDropped());
+                            out.writeStringField("publication", removed.publication());
+                            out.writeBooleanField("publication_dropped", removed.publicationDropped());
                             out.writeStringField("detail", removed.detail().isEmpty() ? null : removed.detail());
                             out.writeEndObject();
                         }))

@@ -1870,7 +1870,7 @@ paths:
                 url: { type: string, description: '`postgresql://user@host:port/database`, without the password.' }
                 password: { type: string, description: Stored encrypted with the master key; no response and no log has it. }
                 password_file: { type: string, description: 'Instead of `password`: name of a file in `node.secrets_dir` of each node.' }
-                slot: { type: string, pattern: '^[a-z0-9_]{1,63}$', description: 'Default: `penstock_` and the name of the source.' }
+                slot: { type: string, pattern: '^[a-z0-9_]{1,63}$', description: 'Adopted if it exists and is unused. Default: a new slot, `penstock_` and the name of the source.' }
                 publication: { type: string, pattern: '^[A-Za-z0-9_]{1,63}$', default: penstock }
                 tables: { type: array, maxItems: 1000, items: { type: string }, description: 'Tables of the publication, if it does not exist and has to be created.' }
                 numeric: { enum: [string, number], default: string }
@@ -1917,7 +1917,7 @@ paths:
         '401': { $ref: '#/components/responses/Unauthenticated' }
         '403': { $ref: '#/components/responses/Forbidden' }
         '409':
-          description: The database cannot be read, or another source has this name. Nothing was changed.
+          description: The database cannot be read, the slot cannot be adopted, or another source has this name. Nothing was changed.
           content:
             application/problem+json:
               schema: { $ref: '#/components/schemas/Problem' }
@@ -1958,7 +1958,7 @@ paths:
       parameters:
         - name: drop
           in: query
-          description: Also drop slot and publication in the database.
+          description: Also drop slot and publication in the database, unless somebody else may use them.
           schema: { type: boolean, default: false }
           examples: { dropped: { value: true } }
       responses:
@@ -1972,13 +1972,18 @@ paths:
                 required: [stream, slot_dropped, detail]
                 properties:
                   stream: { $ref: '#/components/schemas/Name' }
+                  slot: { type: string }
                   slot_dropped: { type: boolean }
-                  detail: { type: [string, 'null'], description: 'What stays in the database, and what to do about it.' }
+                  publication: { type: string }
+                  publication_dropped: { type: boolean }
+                  detail: { type: [string, 'null'], description: 'What stays in the database and why, one line each.' }
               examples:
                 removed:
-                  value: { stream: crm, slot_dropped: false, detail: "slot 'penstock_crm' stays and keeps WAL" }
+                  value: { stream: crm, slot: penstock_crm, slot_dropped: false, publication: penstock, publication_dropped: false,
+                      detail: "slot 'penstock_crm' stays, because dropping it was not asked for" }
                 dropped:
-                  value: { stream: crm, slot_dropped: true, detail: null }
+                  value: { stream: crm, slot: penstock_crm, slot_dropped: true, publication: penstock, publication_dropped: false,
+                      detail: "publication 'penstock' stays, because source 'main' uses it" }
         '401': { $ref: '#/components/responses/Unauthenticated' }
         '403': { $ref: '#/components/responses/Forbidden' }
         '404': { $ref: '#/components/responses/UnknownSource' }
@@ -3108,6 +3113,7 @@ components:
         confirmed_lsn: { $ref: '#/components/schemas/Lsn' }
         durable_lsn: { $ref: '#/components/schemas/Lsn' }
         lag_bytes: { type: integer, minimum: 0 }
+        warnings: { type: array, items: { type: string }, description: 'Only when the source is added: an adopted slot, or tables that its publication lacks.' }
 
     AcceptedGap:
       type: object

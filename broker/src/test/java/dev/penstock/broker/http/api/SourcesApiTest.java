@@ -262,6 +262,9 @@ class SourcesApiTest extends OnTestNode {
     @Test
     void shouldDropWhatIsInTheDatabaseOnlyWhenToldTo() throws IOException {
         call("POST", "/v1/sources", CRM);
+        node.stored
+                .append(new Command.SourceIntent("crm", "crm", "penstock_crm", "penstock"))
+                .join();
         node.databases.ownsPublication = false;
 
         JsonNode removed = json(call("DELETE", "/v1/sources/crm?drop=true", ""));

@@ -1,0 +1,23 @@
+package dev.penstock.broker.sources;
+
+import dev.penstock.replicator.SourceConfig;
+import dev.penstock.replicator.postgres.Removal;
+import dev.penstock.replicator.postgres.ServerIdentity;
+import dev.penstock.replicator.setup.SourcePreflight;
+import java.util.List;
+import java.util.Optional;
+
+/** Checks and changes the databases of sources. Blocks. */
+public interface Databases {
+
+    SourcePreflight.Result check(SourceConfig source);
+
+    /** Empty if the source's server cannot be asked. */
+    Optional<ServerIdentity> identify(SourceConfig source);
+
+    /**
+     * Drops slot and publication as {@link Removal#drop} does. Throws {@link dev.penstock.replicator.flow.NotAccepted}
+     * if that fails.
+     */
+    Removal.Kept drop(SourceConfig source, Removal.Kept kept, List<String> unrelatedSlots);
+}
