@@ -101,7 +101,8 @@ public record SourceSettings(
     /** Syntax of {@link TableName}. */
     public static final String TABLE = "(?:" + PLAIN + "|" + QUOTED + ")\\.(?:" + PLAIN + "|" + QUOTED + ")";
 
-    public static final String TABLE_IN_WORDS = TableName.RULE;
+    public static final String TABLE_IN_WORDS = TableName.RULE
+            + "; no pattern, because Postgres publishes later tables only FOR TABLES IN SCHEMA or FOR ALL TABLES";
     public static final String NUMERIC = "string|number";
     public static final String NUMERIC_IN_WORDS = "string or number";
     public static final String BIGINT = "number|text|safe";

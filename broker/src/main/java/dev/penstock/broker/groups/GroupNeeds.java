@@ -3,10 +3,10 @@ package dev.penstock.broker.groups;
 import dev.penstock.broker.plan.CompiledFilters;
 import dev.penstock.broker.ports.SourceView.Published;
 import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.KeyColumns;
 import dev.penstock.storage.model.TableFilter;
 import dev.penstock.storage.model.TableName;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -42,7 +42,7 @@ public record GroupNeeds(List<String> tables, List<String> columns) {
         }
         TableFilter filter = new TableFilter(group.config().filter().tables());
         Set<String> columns = new TreeSet<>();
-        group.config().keyColumns().forEach((table, names) -> addMissing(table, names, published, columns));
+        addMissingKeyColumns(group.config().keyColumns(), published, columns);
         if (!group.config().filter().where().isEmpty()) {
             filters.of(group).ifPresent(found -> {
                 addMissing(filter, found.columns(), published, columns);
@@ -53,8 +53,8 @@ public record GroupNeeds(List<String> tables, List<String> columns) {
     }
 
     /**
-     * Tables that are not published: misspelt, renamed, not there yet, or children that came later; and {@code schema.*}
-     * without a published table.
+     * Tables that are not published: misspelt, renamed, not there yet, or children that came later; and patterns
+     * that match no published table.
      */
     static List<String> unpublished(TableFilter filter, Published published) {
         Set<String> tables = new TreeSet<>();
@@ -63,14 +63,11 @@ public record GroupNeeds(List<String> tables, List<String> columns) {
                     .map(TableName::text)
                     .filter(table -> !published.columns().containsKey(table))
                     .forEach(tables::add);
-            Map<String, String> schemas = new HashMap<>(filter.schemas());
-            if (!schemas.isEmpty()) {
-                published
-                        .columns()
-                        .keySet()
-                        .forEach(table -> schemas.remove(TableName.parse(table).schema()));
-                tables.addAll(schemas.values());
-            }
+            filter.patterns().stream()
+                    .filter(pattern -> published.columns().keySet().stream()
+                            .map(TableName::parse)
+                            .noneMatch(pattern::matches))
+                    .forEach(pattern -> tables.add(pattern.text()));
             published.children().forEach((child, parent) -> {
                 if (wants(filter, child) || wants(filter, parent)) {
                     tables.add(child);
@@ -81,8 +78,17 @@ public record GroupNeeds(List<String> tables, List<String> columns) {
     }
 
     private static boolean wants(TableFilter filter, String table) {
-        TableName name = TableName.parse(table);
-        return filter.wants(name.schema(), name.table());
+        return filter.wants(TableName.parse(table));
+    }
+
+    /** As in a filter, it is enough if one of the tables that a pattern matches has the column. */
+    private static void addMissingKeyColumns(
+            Map<String, List<String>> keyColumns, Published published, Set<String> missing) {
+        keyColumns.forEach((key, names) -> KeyColumns.pattern(key)
+                .ifPresentOrElse(
+                        pattern -> addMissing(
+                                new TableFilter(List.of(pattern.text())), Set.copyOf(names), published, missing),
+                        () -> addMissing(key, names, published, missing)));
     }
 
     /** A table that the group names must have all columns. Of the others one is enough: they may differ. */

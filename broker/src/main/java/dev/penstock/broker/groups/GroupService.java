@@ -171,6 +171,7 @@ public final class GroupService implements AutoCloseable {
             StreamState of = Streams.named(stream, state, view);
             streamId = of.id();
             if (view.group(name).isEmpty()) {
+                PatternLevel.require(state, config);
                 StartLookup.requireStored(view, of, start);
             }
             from = lookup.resolved(view, of, start);
@@ -264,6 +265,10 @@ public final class GroupService implements AutoCloseable {
                 name,
                 group -> {
                     requireReadable(change.applyTo(group.config()));
+                    change.filter()
+                            .filter(filter -> !filter.tables()
+                                    .equals(group.config().filter().tables()))
+                            .ifPresent(filter -> PatternLevel.require(state, filter));
                     return command.apply(
                             new Command.UpdateGroup(group.id(), group.generation(), group.planVersion(), change));
                 },

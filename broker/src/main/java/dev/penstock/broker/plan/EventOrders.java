@@ -4,18 +4,20 @@ import dev.penstock.broker.plan.filter.ColumnValues;
 import dev.penstock.broker.plan.filter.EventAt;
 import dev.penstock.storage.model.EventSubject;
 import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.KeyColumns;
 import dev.penstock.storage.model.KeyHash;
 import dev.penstock.storage.model.KeyOrder;
 import dev.penstock.storage.model.QueueConfig;
 import dev.penstock.storage.model.TableName;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The keys of a batch's events for an ordered group: from its index and header, and, where the group has key columns,
- * from the events' values. Immutable.
+ * from the events' values. Thread-safe.
  *
  * <p>With key columns an event has two keys, their values and its row's own key: so the changes of a row stay in order
  * also where the columns' old values are missing. An event without the values, or that changes them, is a barrier.
@@ -28,22 +30,22 @@ public final class EventOrders {
     private static final long FNV_OFFSET = 0xcbf29ce484222325L;
     private static final long FNV_PRIME = 0x100000001b3L;
 
-    private final Map<String, ColumnValues> chosen;
+    private final Map<String, List<String>> keyColumns;
 
-    private EventOrders(Map<String, ColumnValues> chosen) {
-        this.chosen = chosen;
+    /** Filled as subjects occur, because a plan meets few of the tables that a group may name. */
+    private final Map<EventSubject, Optional<ColumnValues>> chosen = new ConcurrentHashMap<>();
+
+    private EventOrders(Map<String, List<String>> keyColumns) {
+        this.keyColumns = keyColumns;
     }
 
     public static EventOrders of(GroupConfig config) {
-        return config.keyColumns().isEmpty()
-                ? BY_ROW
-                : new EventOrders(config.keyColumns().entrySet().stream()
-                        .collect(Collectors.toMap(Map.Entry::getKey, of -> new ColumnValues(of.getValue()))));
+        return config.keyColumns().isEmpty() ? BY_ROW : new EventOrders(config.keyColumns());
     }
 
     /** Whether bodies are read. */
     boolean readsValues() {
-        return !chosen.isEmpty();
+        return !keyColumns.isEmpty();
     }
 
     /** The hash of each of the batch's subjects, by their number. */
@@ -65,8 +67,13 @@ public final class EventOrders {
     private @Nullable ColumnValues chosenOf(LogBatch batch, int i) {
         EventSubject subject = batch.header().subjects().get(batch.columns().subject(i));
         return subject.kind() == EventSubject.Type.TABLE
-                ? chosen.get(TableName.text(subject.schema(), subject.name()))
+                ? chosen.computeIfAbsent(subject, this::columnsOf).orElse(null)
                 : null;
+    }
+
+    private Optional<ColumnValues> columnsOf(EventSubject table) {
+        return KeyColumns.of(keyColumns, new TableName(table.schema(), table.name()))
+                .map(ColumnValues::new);
     }
 
     private static KeyOrder byColumns(LogBatch batch, int i, long subject, ColumnValues values) {

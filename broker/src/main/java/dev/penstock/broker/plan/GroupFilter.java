@@ -1,6 +1,7 @@
 package dev.penstock.broker.plan;
 
 import dev.penstock.broker.plan.filter.EventAt;
+import dev.penstock.broker.plan.filter.EventShape;
 import dev.penstock.broker.plan.filter.FilterResult;
 import dev.penstock.broker.plan.filter.Where;
 import dev.penstock.storage.model.Action;
@@ -212,13 +213,23 @@ public final class GroupFilter {
         return delayMillis == 0 ? 0 : batch.stampMillis() + delayMillis;
     }
 
-    boolean wants(Action action) {
+    public boolean wants(Action action) {
         return action == Action.GAP || actions.contains(action);
     }
 
     /** Whether events are evaluated by their values too. */
     public boolean evaluatesValues() {
         return where != null;
+    }
+
+    /** False if the filter selects no event of this shape, whatever its values. */
+    public boolean mayMatch(EventShape shape) {
+        boolean ofSubject = shape.table().map(tables::wants).orElseGet(() -> namesMessages || tables.isEmpty());
+        return ofSubject && wants(shape.action()) && (where == null || where.mayBeTrue(shape));
+    }
+
+    public Optional<Where> where() {
+        return Optional.ofNullable(where);
     }
 
     /** Columns that the expression asks for. */

@@ -6,6 +6,7 @@ import dev.penstock.broker.events.RenderedEvent;
 import dev.penstock.broker.ports.AppliedState;
 import dev.penstock.broker.ports.ErrorCode;
 import dev.penstock.broker.ports.Refused;
+import dev.penstock.storage.command.CommandCodec;
 import dev.penstock.storage.kv.Changes;
 import dev.penstock.storage.kv.ColumnFamily;
 import dev.penstock.storage.kv.InMemoryStore;
@@ -30,6 +31,8 @@ public final class FakeLog implements AppliedState {
 
     /** False: as a node that has just started, which does not know its streams yet. */
     public volatile boolean caughtUp = true;
+
+    public volatile int featureLevel = CommandCodec.FEATURE_LEVEL;
 
     public synchronized void trimTo(long offset) {
         earliest = offset;
@@ -88,6 +91,11 @@ public final class FakeLog implements AppliedState {
     @Override
     public long appliedIndex() {
         return 1;
+    }
+
+    @Override
+    public int featureLevel() {
+        return featureLevel;
     }
 
     @Override

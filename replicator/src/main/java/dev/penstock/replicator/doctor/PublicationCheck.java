@@ -13,6 +13,12 @@ final class PublicationCheck {
 
     private static final String MISSING = "publication_missing";
 
+    private static final String CORRECT_NAMES =
+            "correct the names (schema.table, in the case in which they were created), or create the tables";
+
+    private static final String NO_PATTERNS = "name each table, because a publication takes no pattern; or create the"
+            + " publication FOR TABLES IN SCHEMA or FOR ALL TABLES, and use the pattern in the filters of groups";
+
     private PublicationCheck() {}
 
     static List<Finding> evaluate(Target target, DatabaseState database) {
@@ -25,8 +31,7 @@ final class PublicationCheck {
                     Check.PUBLICATION,
                     "no such table: " + ListText.some(unknown),
                     "what does not exist cannot be published",
-                    Fix.byHand("correct the names (schema.table, in the case in which they were created), or create the"
-                            + " tables")));
+                    Fix.byHand(unknown.stream().anyMatch(table -> table.contains("*")) ? NO_PATTERNS : CORRECT_NAMES)));
         }
         if (publication.isEmpty()) {
             findings.add(missing(target, database, unknown));

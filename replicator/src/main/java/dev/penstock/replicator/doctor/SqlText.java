@@ -10,7 +10,7 @@ public final class SqlText {
     private SqlText() {}
 
     public static String identifier(String name) {
-        return '"' + name.replace("\"", "\"\"") + '"';
+        return TableName.quoted(name);
     }
 
     public static String literal(String text) {
@@ -23,7 +23,7 @@ public final class SqlText {
     }
 
     public static String table(TableName table) {
-        return identifier(table.schema()) + "." + identifier(table.table());
+        return table.sql();
     }
 
     /** Statement for the owner of the tables. */

@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * Filter of a group as its author wrote it. Stored and compared here; the broker evaluates it.
  *
- * @param tables {@code schema.table} or {@code schema.*}; empty = all
+ * @param tables names and {@linkplain TablePattern patterns}; empty = all
  * @param actions names of {@link Action}; empty = all
  * @param where filter expression; empty = none
  */

@@ -18,7 +18,7 @@ import java.util.TreeMap;
  * @param hold retention pin: the log is not trimmed beyond this group's low watermark, within the stream's limit for
  *     that
  * @param queue settings of a message queue; empty = a group over changes
- * @param keyColumns columns that replace the row's key for the order, by {@code schema.table}; ordered groups only
+ * @param keyColumns columns that replace the row's key for the order, by {@linkplain KeyColumns table}; ordered groups only
  * @param deadLetterGroup name of the dead-letter target: its messages come from this group's dead letters while it
  *     exists with the same stream and ordering; empty = dead letters are kept
  */

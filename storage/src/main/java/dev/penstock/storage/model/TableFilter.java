@@ -2,19 +2,12 @@ package dev.penstock.storage.model;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Selects tables by {@code schema.table} and {@code schema.*}, written as {@link TableName} defines. Immutable. */
+/** Selects tables by names and {@linkplain TablePattern patterns}. Immutable. */
 public final class TableFilter {
-
-    private static final String EVERY_TABLE = ".*";
-
-    /** {@code schema.*} as written, by schema. */
-    private final Map<String, String> schemas = new TreeMap<>();
-
+    private final List<TablePattern> patterns = new ArrayList<>();
     private final Set<String> tables = new TreeSet<>();
     private final List<TableName> named = new ArrayList<>();
 
@@ -24,26 +17,31 @@ public final class TableFilter {
      */
     public TableFilter(List<String> texts) {
         for (String text : texts) {
-            if (text.endsWith(EVERY_TABLE)) {
-                schemas.put(TableName.part(text, 0, text.length() - EVERY_TABLE.length()), text);
-            } else {
-                TableName name = TableName.parse(text);
-                named.add(name);
-                tables.add(name.text());
-            }
+            TablePattern pattern = TablePattern.parse(text);
+            pattern.name().ifPresentOrElse(named::add, () -> patterns.add(pattern));
         }
+        named.forEach(name -> tables.add(name.text()));
     }
 
     public boolean isEmpty() {
-        return schemas.isEmpty() && tables.isEmpty();
+        return patterns.isEmpty() && tables.isEmpty();
     }
 
     /** Finds a schema with a dot also without its double quotes: an extra table is better than a missing one. */
     public boolean wants(String schema, String table) {
-        return isEmpty()
-                || schemas.containsKey(schema)
-                || tables.contains(TableName.text(schema, table))
-                || tables.contains(schema + "." + table);
+        if (isEmpty() || tables.contains(TableName.text(schema, table)) || tables.contains(schema + "." + table)) {
+            return true;
+        }
+        for (TablePattern pattern : patterns) {
+            if (pattern.matches(schema, table)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    public boolean wants(TableName name) {
+        return wants(name.schema(), name.table());
     }
 
     /** Tables selected by name, in the given order. */
@@ -51,13 +49,13 @@ public final class TableFilter {
         return List.copyOf(named);
     }
 
-    /** {@code schema.*} as written, by schema. */
-    public Map<String, String> schemas() {
-        return Map.copyOf(schemas);
+    /** The entries with a wildcard, in the given order. */
+    public List<TablePattern> patterns() {
+        return List.copyOf(patterns);
     }
 
-    /** True if a schema or everything is selected. */
+    /** True if it has a pattern, or selects everything. */
     public boolean isOpen() {
-        return isEmpty() || !schemas.isEmpty();
+        return isEmpty() || !patterns.isEmpty();
     }
 }

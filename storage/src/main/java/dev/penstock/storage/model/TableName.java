@@ -27,7 +27,7 @@ public record TableName(String schema, String table) {
     }
 
     /** Index of the dot behind the schema; -1 if there is none. */
-    private static int endOfSchema(String text) {
+    static int endOfSchema(String text) {
         return text.indexOf('.', isQuoted(text, 0) ? endOfQuotes(text) : 0);
     }
 
@@ -58,7 +58,7 @@ public record TableName(String schema, String table) {
         return part;
     }
 
-    private static IllegalArgumentException unreadable(String text) {
+    static IllegalArgumentException unreadable(String text) {
         return new IllegalArgumentException("expected a table as " + RULE + ", but got '" + text + "'");
     }
 
@@ -73,7 +73,18 @@ public record TableName(String schema, String table) {
                 + (table.endsWith("*") || isQuoted(table, 0) ? quoted(table) : table);
     }
 
-    private static String quoted(String name) {
+    /** Text that selects only this table where {@linkplain TablePattern patterns} are read. */
+    public String exactText() {
+        return schema.contains("*") || table.contains("*") ? sql() : text();
+    }
+
+    /** The name for a statement in SQL. */
+    public String sql() {
+        return quoted(schema) + "." + quoted(table);
+    }
+
+    /** Quotes any identifier for SQL. */
+    public static String quoted(String name) {
         return QUOTE + name.replace("\"", "\"\"") + QUOTE;
     }
 }

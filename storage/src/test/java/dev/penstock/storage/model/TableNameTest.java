@@ -54,7 +54,7 @@ class TableNameTest {
             for (String table : names) {
                 TableName name = new TableName(schema, table);
                 assertThat(TableName.parse(name.text())).isEqualTo(name);
-                assertThat(new TableFilter(List.of(name.text())).named()).containsExactly(name);
+                assertThat(new TableFilter(List.of(name.exactText())).named()).containsExactly(name);
             }
         }
         assertThat(new TableName("public", "Orders").text()).isEqualTo("public.Orders");

@@ -10,6 +10,8 @@ import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.groups.RedriveAllowPolicy;
 import dev.penstock.broker.http.route.Exchange;
 import dev.penstock.broker.http.route.RouteHandler;
+import dev.penstock.broker.plan.GroupFilter;
+import dev.penstock.broker.plan.filter.EventShape;
 import dev.penstock.broker.ports.ErrorCode;
 import dev.penstock.broker.ports.Refused;
 import dev.penstock.broker.sources.BackfillService;
@@ -18,9 +20,11 @@ import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.KeyColumns;
 import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.TableFilter;
 import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.model.TablePattern;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -35,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 /** {@code POST /v1/groups}: 201 for a new group, 200 for the same again. */
 final class CreateGroup implements RouteHandler {
 
-    private static final int MAX_KEY_TABLES = 100;
+    private static final int MAX_KEY_TABLES = 1_000;
     private static final int MAX_KEY_COLUMNS = 16;
 
     private final GroupService groups;
@@ -71,8 +75,7 @@ final class CreateGroup implements RouteHandler {
             throw HttpFailure.invalid("expected \"read\" in 'filter.actions', by which existing rows come: without it"
                     + " 'backfill' gives the group nothing");
         }
-        List<String> tables =
-                backfills.tables(stream, new TableFilter(config.filter().tables()));
+        List<String> tables = backfilled(stream, config.filter());
         // Asked again, it begins what an earlier request did not come to, and nothing twice.
         return create(name, stream, start, config)
                 .thenCompose(created -> backfills
@@ -81,6 +84,14 @@ final class CreateGroup implements RouteHandler {
                                 tables,
                                 created.existed() ? created.group().createdWallMillis() : Long.MAX_VALUE)
                         .thenApply(ids -> respond(created, stream, ids)));
+    }
+
+    /** Leaves out the tables that the expression excludes by their names. */
+    private List<String> backfilled(String stream, EventFilter filter) {
+        GroupFilter compiled = FilterMembers.compiled(filter);
+        return backfills.tables(stream, new TableFilter(filter.tables())).stream()
+                .filter(table -> compiled.mayMatch(EventShape.of(Optional.of(TableName.parse(table)), Action.READ)))
+                .toList();
     }
 
     private CompletableFuture<GroupService.Created> create(
@@ -167,17 +178,24 @@ final class CreateGroup implements RouteHandler {
     }
 
     private GroupConfig config(String name, JsonMembers members) {
-        return config(members, isUnordered(name));
+        Set<String> knownKeys = groups.state(name)
+                .map(group -> group.config().keyColumns().keySet())
+                .orElse(Set.of());
+        return config(members, isUnordered(name), knownKeys);
     }
 
     /** @param unordered whether a group of mode rows has no order by default */
     static GroupConfig config(JsonMembers members, boolean unordered) {
+        return config(members, unordered, Set.of());
+    }
+
+    private static GroupConfig config(JsonMembers members, boolean unordered, Set<String> knownKeys) {
         GroupChange settings = GroupSettings.read(members);
         boolean rows = settings.mode().equals(Optional.of(GroupConfig.Mode.ROWS));
         String ordering = members.word("ordering", "none", "key").orElse(rows && !unordered ? "key" : "none");
         return settings.applyTo(new GroupConfig.Builder()
                 .ordering(ordering.equals("key") ? GroupConfig.Ordering.KEY : GroupConfig.Ordering.NONE)
-                .keyColumns(keyColumns(members))
+                .keyColumns(keyColumns(members, knownKeys))
                 .build());
     }
 
@@ -191,11 +209,11 @@ final class CreateGroup implements RouteHandler {
                 .isPresent();
     }
 
-    private static SortedMap<String, List<String>> keyColumns(JsonMembers members) {
+    private static SortedMap<String, List<String>> keyColumns(JsonMembers members, Set<String> knownKeys) {
         TreeMap<String, List<String>> columns = new TreeMap<>();
         members.object("key_columns").ifPresent(tables -> {
             for (String table : tables.names()) {
-                columns.put(tableName(table), tables.texts(table, MAX_KEY_COLUMNS));
+                columns.put(key(table, knownKeys), tables.texts(table, MAX_KEY_COLUMNS));
             }
         });
         boolean isFilled = columns.size() <= MAX_KEY_TABLES
@@ -204,14 +222,16 @@ final class CreateGroup implements RouteHandler {
                                 of -> !of.getValue().isEmpty() && !of.getValue().contains(""));
         if (!isFilled) {
             throw HttpFailure.invalid("expected columns by table for 'key_columns', such as"
-                    + " {\"public.orders\":[\"customer_id\"]}, of at most " + MAX_KEY_TABLES + " tables");
+                    + " {\"public.orders\":[\"customer_id\"]}, of at most " + MAX_KEY_TABLES + " tables or patterns");
         }
         return columns;
     }
 
-    private static String tableName(String text) {
+    /** A group whose release stored a pattern as a name is created again by the same request. */
+    private static String key(String text, Set<String> knownKeys) {
         try {
-            return TableName.parse(text).text();
+            String asName = TableName.parse(text).text();
+            return knownKeys.contains(asName) ? asName : KeyColumns.key(TablePattern.parse(text));
         } catch (IllegalArgumentException e) {
             throw HttpFailure.invalid("in 'key_columns': " + HttpFailure.shown(String.valueOf(e.getMessage())));
         }

@@ -1,6 +1,7 @@
 package dev.penstock.broker.http.api;
 
 import dev.penstock.broker.events.EventSelector;
+import dev.penstock.broker.groups.PatternLevel;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.JsonMembers;
@@ -46,6 +47,7 @@ final class CreateStreamToken implements RouteHandler {
         long life = members.durationMillis("expires_in", MAX_LIFE_MILLIS).orElse(DEFAULT_LIFE_MILLIS);
         EventFilter filter = checked(FilterMembers.of(members));
         members.end();
+        PatternLevel.require(state, filter);
         StreamToken token =
                 new StreamToken(stream, filter, tokens.now().plusMillis(life).truncatedTo(ChronoUnit.MILLIS));
         ApiKey maker =

@@ -3,6 +3,7 @@ package dev.penstock.broker.http.api;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.JsonMembers;
 import dev.penstock.broker.http.Request;
+import dev.penstock.broker.plan.GroupFilter;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.TableFilter;
@@ -43,6 +44,15 @@ final class FilterMembers {
                 request.query("where").orElse(""));
     }
 
+    /** Compiles a filter, or refuses the request with the fault of its expression. */
+    static GroupFilter compiled(EventFilter filter) {
+        try {
+            return GroupFilter.compile(filter);
+        } catch (IllegalArgumentException wrong) {
+            throw HttpFailure.invalid(String.valueOf(wrong.getMessage()));
+        }
+    }
+
     private static EventFilter checked(List<String> tables, List<String> actions, String where) {
         checkTables(tables);
         actions.forEach(FilterMembers::checkAction);
@@ -74,7 +84,8 @@ final class FilterMembers {
             } catch (IllegalArgumentException e) {
                 // as one that is too long
             }
-            throw HttpFailure.invalid("expected schema.* or " + TableName.RULE + " in 'filter.tables', but got '"
+            throw HttpFailure.invalid("expected schema.* or " + TableName.RULE
+                    + "; or another pattern, such as tenant_*.orders; in 'filter.tables', but got '"
                     + HttpFailure.shown(table) + "'");
         }
     }

@@ -2,6 +2,7 @@ package dev.penstock.broker.http.api;
 
 import dev.penstock.broker.events.EventReader.Page;
 import dev.penstock.broker.events.EventSelector;
+import dev.penstock.broker.groups.PatternLevel;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.OffsetInput;
 import dev.penstock.broker.http.Request;
@@ -92,6 +93,7 @@ final class FollowStream {
             throw HttpFailure.invalid("expected live=long-poll with wait");
         }
         List<EventFilter> filters = filters(exchange);
+        PatternLevel.require(state, filters.get(0));
         EventSelector selector = selector(filters);
         // A browser that comes again has its old URL, and this field; other clients send it without a value at first.
         String after = request.headers()

@@ -12,6 +12,7 @@ import dev.penstock.broker.sources.BackfillService;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupName;
 import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.KeyColumns;
 import dev.penstock.storage.model.QueueConfig;
 import dev.penstock.storage.model.StartPosition;
 import java.io.IOException;
@@ -91,7 +92,7 @@ final class GroupResponses {
         if (!config.keyColumns().isEmpty()) {
             out.writeObjectFieldStart("key_columns");
             for (var columns : config.keyColumns().entrySet()) {
-                writeTexts(out, columns.getKey(), columns.getValue());
+                writeTexts(out, KeyColumns.shown(columns.getKey()), columns.getValue());
             }
             out.writeEndObject();
         }

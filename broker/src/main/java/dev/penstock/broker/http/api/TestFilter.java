@@ -53,16 +53,8 @@ final class TestFilter implements RouteHandler {
         EventFilter filter = FilterMembers.of(members);
         int last = (int) members.integer("last", 1, FilterTrial.MAX_EVENTS).orElse(DEFAULT_EVENTS);
         members.end();
-        GroupFilter compiled = compiled(filter);
+        GroupFilter compiled = FilterMembers.compiled(filter);
         return readers.readEvents(() -> runs.run(stream, compiled, last)).thenApply(result -> render(stream, result));
-    }
-
-    private static GroupFilter compiled(EventFilter filter) {
-        try {
-            return GroupFilter.compile(filter);
-        } catch (IllegalArgumentException wrong) {
-            throw HttpFailure.invalid(String.valueOf(wrong.getMessage()));
-        }
     }
 
     private static Response render(String stream, FilterTrial.Result result) {

@@ -1,6 +1,7 @@
 package dev.penstock.broker.plan.filter;
 
 import dev.penstock.broker.plan.filter.FilterResult.Verdict;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -64,6 +65,22 @@ public final class Where {
     /** Columns whose old values it reads. */
     public Set<String> oldValues() {
         return oldValues;
+    }
+
+    /** False if the expression is true for no event of this shape, whatever its values. */
+    public boolean mayBeTrue(EventShape shape) {
+        return new ShapeEvaluation(shape).of(expression).mayBeTrue();
+    }
+
+    /** The members that the result depends on for events of this shape, in the order of the text. */
+    public Set<RowMember> members(EventShape shape) {
+        Set<RowMember> read = new LinkedHashSet<>();
+        new ShapeEvaluation(shape).addMembers(expression, read);
+        return read;
+    }
+
+    public AskedNames askedNames() {
+        return AskedNames.in(expression);
     }
 
     public FilterResult evaluate(EventAt event) {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.broker.events.RenderedEvent;
 import dev.penstock.broker.http.Json;
 import dev.penstock.storage.codec.Digests;
+import dev.penstock.storage.model.KeyColumns;
 import dev.penstock.storage.model.TableName;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
@@ -23,13 +24,14 @@ final class MessageGroupId {
 
     private MessageGroupId() {}
 
-    /** @param keyColumns by {@code schema.table} */
+    /** @param keyColumns as in the group's configuration */
     static String of(RenderedEvent event, Map<String, List<String>> keyColumns) {
         StringBuilder id = new StringBuilder(event.schema())
                 .append('.')
                 .append(event.table())
                 .append(':');
-        List<String> chosen = keyColumns.get(TableName.text(event.schema(), event.table()));
+        List<String> chosen = KeyColumns.of(keyColumns, new TableName(event.schema(), event.table()))
+                .orElse(null);
         Optional<JsonNode> row =
                 chosen == null ? Json.valueAt(event.json(), "metadata", "key") : Json.valueAt(event.json(), "record");
         if (row.orElse(null) instanceof ObjectNode columns) {
