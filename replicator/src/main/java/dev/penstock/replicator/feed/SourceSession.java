@@ -3,6 +3,7 @@ package dev.penstock.replicator.feed;
 import dev.penstock.replicator.pgoutput.Relation;
 import dev.penstock.replicator.pgoutput.TypeDefinition;
 import dev.penstock.storage.model.Lsn;
+import dev.penstock.storage.model.PublicationFacts;
 import dev.penstock.storage.model.TableName;
 import java.util.Collection;
 import java.util.List;
@@ -121,12 +122,12 @@ public interface SourceSession extends AutoCloseable {
      * @param known false while Postgres has not answered: nothing may be published, or everything
      * @param tables {@code schema.table} each
      * @param uncovered existing tables that were published before and are not any more, and {@code children}
-     * @param columns published columns by table; empty where the server does not report them
+     * @param columns published columns by table
      * @param oldValues columns with old values in updates, by table; no entry if all have them, or it is unknown
      * @param oids by table: another one if a table was dropped, and another one took its name
      * @param children unpublished tables that inherit from a published one which has published children, with their
      *     parents
-     * @param unsent operations that the publication leaves out, such as {@code delete}
+     * @param refusedWrites a sentence for each table whose updates or deletes Postgres refuses because it is published
      */
     record Coverage(
             boolean known,
@@ -136,7 +137,8 @@ public interface SourceSession extends AutoCloseable {
             Map<String, List<String>> oldValues,
             Map<String, Long> oids,
             Map<String, String> children,
-            List<String> unsent) {
+            PublicationFacts publication,
+            List<String> refusedWrites) {
         public Coverage {
             tables = List.copyOf(tables);
             uncovered = List.copyOf(uncovered);
@@ -144,11 +146,11 @@ public interface SourceSession extends AutoCloseable {
             oldValues = Map.copyOf(oldValues);
             oids = Map.copyOf(oids);
             children = Map.copyOf(children);
-            unsent = List.copyOf(unsent);
+            refusedWrites = List.copyOf(refusedWrites);
         }
 
         public Coverage(List<String> tables, List<String> uncovered) {
-            this(false, tables, uncovered, Map.of(), Map.of(), Map.of(), Map.of(), List.of());
+            this(false, tables, uncovered, Map.of(), Map.of(), Map.of(), Map.of(), PublicationFacts.UNKNOWN, List.of());
         }
     }
 }

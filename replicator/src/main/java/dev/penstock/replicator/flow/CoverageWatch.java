@@ -10,8 +10,10 @@ import dev.penstock.storage.model.SourceState;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,8 +29,14 @@ final class CoverageWatch {
 
     private static final long ALTERED_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** Interval per table: Postgres takes some 35 µs for one, so at most five thousandths of its time. */
+    /** Interval per table: Postgres takes some 0.1 ms for one, which is less than two hundredths of the time. */
     private static final long NANOS_PER_TABLE = TimeUnit.MILLISECONDS.toNanos(7);
+
+    /** Interval per table while somebody waits, so that requests cannot keep Postgres busy with many tables. */
+    private static final long REQUESTED_NANOS_PER_TABLE = TimeUnit.MICROSECONDS.toNanos(300);
+
+    /** The status names this many tables whose writes are refused; the log names all. */
+    private static final int MOST_REFUSED = 3;
 
     static final Coverage UNKNOWN = new Coverage(List.of(), List.of());
 
@@ -38,7 +46,9 @@ final class CoverageWatch {
     private final Runnable wake;
     private final BackgroundProbe<Coverage> question;
     private final Interval pace = new Interval();
+    private final CoverageRequests requests = new CoverageRequests();
     private boolean altered;
+    private long askedNanos;
     /** Tables in the log at the time of the query. */
     private Set<String> reported = Set.of();
 
@@ -47,6 +57,8 @@ final class CoverageWatch {
 
     /** Sentence about operations that are not published; else empty. */
     private String leftOut = "";
+
+    private String refusedWrites = "";
 
     CoverageWatch(SourceProbe probe, Executor thread, SourceConfig config, ReplicatedLog log, Runnable wake) {
         this.probe = probe;
@@ -61,17 +73,46 @@ final class CoverageWatch {
         altered = true;
     }
 
+    /** Completes on the source's thread when its status has the result of a check that began later. From any thread. */
+    CompletableFuture<Void> refresh() {
+        CompletableFuture<Void> done = requests.add();
+        wake.run();
+        return done;
+    }
+
+    /** The caller puts {@link #coverage} into the source's status before it calls this again. */
     void check(long nowNanos) {
-        long interval = Math.max(
-                altered ? ALTERED_INTERVAL_NANOS : INTERVAL_NANOS,
-                coverage.tables().size() * NANOS_PER_TABLE);
-        if (!question.isOpen() && pace.isDue(interval, nowNanos)) {
-            altered = false;
-            reported = Set.copyOf(log.publishedTables());
-            Set<String> known = known();
-            question.ask(() -> probe.coverage(known));
+        if (!question.isOpen()) {
+            requests.end();
+            if (pace.isDue(intervalNanos(), nowNanos)) {
+                ask(nowNanos);
+            }
         }
         question.take().ifPresent(this::take);
+        if (requests.areServed() && !question.isOpen()) {
+            wake.run();
+        }
+    }
+
+    private long intervalNanos() {
+        int tables = coverage.tables().size();
+        return requests.areWaiting()
+                ? tables * REQUESTED_NANOS_PER_TABLE
+                : Math.max(altered ? ALTERED_INTERVAL_NANOS : INTERVAL_NANOS, tables * NANOS_PER_TABLE);
+    }
+
+    /** Returns the time until a requested check may begin. The end of a query wakes the thread by itself. */
+    long restNanos(long nowNanos) {
+        return requests.areWaiting() && !question.isOpen() ? askedNanos + intervalNanos() - nowNanos : Long.MAX_VALUE;
+    }
+
+    private void ask(long nowNanos) {
+        altered = false;
+        askedNanos = nowNanos;
+        requests.begin();
+        reported = Set.copyOf(log.publishedTables());
+        Set<String> known = known();
+        question.ask(() -> probe.coverage(known));
     }
 
     private Set<String> known() {
@@ -106,14 +147,25 @@ final class CoverageWatch {
             }
         }
         String before = leftOut;
-        leftOut = leftOut(now.unsent());
+        leftOut = leftOut(now.publication().leftOut());
         if (!leftOut.isEmpty() && !leftOut.equals(before)) {
             LOG.warn("source {}: {}", config.name(), leftOut);
         }
         for (String table : replaced.compare(now.oids(), log.backfills())) {
             LOG.warn("source {}: {}", config.name(), ReplacedTables.said(List.of(table)));
         }
+        noteRefusedWrites(now.refusedWrites());
         coverage = now;
+    }
+
+    private void noteRefusedWrites(List<String> sentences) {
+        Set<String> logged = Set.copyOf(coverage.refusedWrites());
+        sentences.stream()
+                .filter(sentence -> !logged.contains(sentence))
+                .forEach(sentence -> LOG.warn("source {}: {}", config.name(), sentence));
+        int others = sentences.size() - MOST_REFUSED;
+        refusedWrites = sentences.stream().limit(MOST_REFUSED).collect(Collectors.joining("; "))
+                + (others > 0 ? "; the leader's log names " + others + " more" : "");
     }
 
     Coverage coverage() {
@@ -130,7 +182,10 @@ final class CoverageWatch {
 
     /** What operators should know although changes arrive; else empty. */
     String note() {
-        String other = replaced.note();
-        return leftOut + (leftOut.isEmpty() || other.isEmpty() ? "" : "; ") + other;
+        return joined(refusedWrites, joined(leftOut, replaced.note()));
+    }
+
+    private static String joined(String one, String other) {
+        return one.isEmpty() ? other : other.isEmpty() ? one : one + "; " + other;
     }
 }

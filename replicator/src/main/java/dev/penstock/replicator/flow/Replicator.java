@@ -80,6 +80,14 @@ public final class Replicator implements AutoCloseable {
         return loop.status();
     }
 
+    /**
+     * Reads the publication again. Completes on the source's thread when the status has the result, at once if the source
+     * does not stream, and late or never if it stops meanwhile. From any thread.
+     */
+    public CompletableFuture<Void> refreshCoverage() {
+        return loop.refreshCoverage();
+    }
+
     /** Causes of unusually long waits, by number of the backfill. From any thread. */
     public Map<Long, String> backfillWaits() {
         return loop.backfillWaits();

@@ -121,6 +121,12 @@ final class SourceLoop {
         return board.status();
     }
 
+    CompletableFuture<Void> refreshCoverage() {
+        return status().state() == SourceStatus.State.STREAMING
+                ? watches.coverage().refresh()
+                : CompletableFuture.completedFuture(null);
+    }
+
     /** The thread has paused for consumers. */
     void yielded(long nanos) {
         board.yielded(nanos);

@@ -174,6 +174,7 @@ final class StreamingRun {
     private long restNanos(long nowNanos) {
         long due = Math.min(batches.restNanos(nowNanos), backfills.restNanos(nowNanos));
         due = Math.min(due, reporter.restNanos(replyRequested, lastMessageNanos, nowNanos));
+        due = Math.min(due, watches.coverage().restNanos(nowNanos));
         return Math.max(SHORTEST_REST_NANOS, Math.min(due, LONGEST_REST_NANOS));
     }
 

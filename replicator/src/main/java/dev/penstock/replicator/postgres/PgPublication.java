@@ -3,6 +3,7 @@ package dev.penstock.replicator.postgres;
 import dev.penstock.replicator.doctor.SqlText;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.feed.SourceSession.Coverage;
+import dev.penstock.storage.model.PublicationFacts;
 import dev.penstock.storage.model.TableName;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -21,29 +22,6 @@ import java.util.TreeSet;
 
 /** What the publication covers, and its creation, on the plain connection. One thread. */
 final class PgPublication {
-
-    /** Before 15 the view has no columns. */
-    private static final String COLUMNS_14 = """
-            select schemaname, tablename, cast('{}' as text[]), cast(null as text[]), cast(c.oid as bigint)
-            from pg_catalog.pg_publication_tables
-            join pg_catalog.pg_namespace n on n.nspname = schemaname
-            join pg_catalog.pg_class c on c.relnamespace = n.oid and c.relname = tablename
-            where pubname = ?
-            """;
-
-    /** The second array has the columns with old values in updates; null if all have. */
-    private static final String COLUMNS = """
-            select schemaname, tablename, cast(attnames as text[]), case when c.relreplident <> 'f' then array(
-              select cast(a.attname as text)
-              from pg_catalog.pg_index i
-              join pg_catalog.pg_attribute a on a.attrelid = i.indrelid and a.attnum = any (cast(i.indkey as int2[]))
-              where i.indrelid = c.oid and case c.relreplident when 'i' then i.indisreplident else i.indisprimary end) end,
-              cast(c.oid as bigint)
-            from pg_catalog.pg_publication_tables
-            join pg_catalog.pg_namespace n on n.nspname = schemaname
-            join pg_catalog.pg_class c on c.relnamespace = n.oid and c.relname = tablename
-            where pubname = ?
-            """;
 
     /**
      * Tables that inherit from a published one, without partitions, which are published with it. FOR TABLE includes
@@ -66,12 +44,13 @@ final class PgPublication {
             limit 1000
             """;
 
-    private static final String UNSENT = """
-            select o.name
+    private static final String SETTINGS = """
+            select u.puballtables, array(
+              select o.name from (values ('insert', u.pubinsert), ('update', u.pubupdate), ('delete', u.pubdelete),
+                ('truncate', u.pubtruncate)) o(name, sent)
+              where not o.sent)
             from pg_catalog.pg_publication u
-            cross join lateral (values ('insert', u.pubinsert), ('update', u.pubupdate), ('delete', u.pubdelete),
-              ('truncate', u.pubtruncate)) o(name, sent)
-            where u.pubname = ? and not o.sent
+            where u.pubname = ?
             """;
 
     /**
@@ -147,9 +126,12 @@ final class PgPublication {
      */
     Coverage coverage(Set<String> known) throws SourceFault {
         try (Statement statement = admin.createStatement()) {
-            statement.execute("set lock_timeout = '50ms'");
+            // With the planner's estimates Postgres would compile the queries, which takes far longer than running them.
+            statement.execute("set lock_timeout = '50ms'; set jit = off");
             try {
-                publishedTables = covers(known);
+                Coverage now = covers(known);
+                // What was derived from an earlier result stays valid as long as it is the same object.
+                publishedTables = now.equals(publishedTables) ? publishedTables : now;
             } catch (SQLException e) {
                 if (!SqlFaults.LOCK_NOT_AVAILABLE.equals(e.getSQLState())) {
                     throw e;
@@ -163,9 +145,9 @@ final class PgPublication {
     }
 
     private Coverage covers(Set<String> known) throws SQLException {
-        Map<String, List<String>> oldValues = new HashMap<>();
-        Map<String, Long> oids = new HashMap<>();
-        Map<String, List<String>> columns = columns(oldValues, oids);
+        PublishedTables published = PublishedTables.read(admin, settings.publication());
+        Map<String, List<String>> columns = published.columns();
+        Map<String, Long> oids = published.oids();
         Map<String, String> children = children();
         children.keySet().removeAll(columns.keySet());
         Set<String> uncovered = new TreeSet<>(children.keySet());
@@ -174,53 +156,34 @@ final class PgPublication {
         if (!left.isEmpty()) {
             uncovered.addAll(existing(left, oids.values()));
         }
+        PublicationFacts facts = facts(published.facts(), UnpublishedTables.read(admin, oids.values()));
         return new Coverage(
                 true,
                 List.copyOf(columns.keySet()),
                 List.copyOf(uncovered),
                 columns,
-                oldValues,
+                published.oldValues(),
                 oids,
                 children,
-                unsent());
+                facts,
+                published.refusedWrites(facts));
     }
 
-    private List<String> unsent() throws SQLException {
-        try (PreparedStatement statement = admin.prepareStatement(UNSENT)) {
-            statement.setString(1, settings.publication());
-            List<String> operations = new ArrayList<>();
-            try (ResultSet row = statement.executeQuery()) {
-                while (row.next()) {
-                    operations.add(row.getString(1));
-                }
-            }
-            return operations;
-        }
-    }
-
-    private Map<String, List<String>> columns(Map<String, List<String>> oldValues, Map<String, Long> oids)
+    private PublicationFacts facts(
+            Map<String, PublicationFacts.Table> tables, Map<String, PublicationFacts.Unpublished> unpublished)
             throws SQLException {
-        Map<String, List<String>> columns = new TreeMap<>();
-        Map<String, String> once = new HashMap<>(); // many tables have the same names
-        boolean reported = admin.getMetaData().getDatabaseMajorVersion() >= 15;
-        try (PreparedStatement statement = admin.prepareStatement(reported ? COLUMNS : COLUMNS_14)) {
+        try (PreparedStatement statement = admin.prepareStatement(SETTINGS)) {
             statement.setString(1, settings.publication());
             try (ResultSet row = statement.executeQuery()) {
-                while (row.next()) {
-                    String table = TableName.text(row.getString(1), row.getString(2));
-                    oids.put(table, row.getLong(5));
-                    if (row.getArray(4) != null) {
-                        oldValues.put(table, FactFinder.texts(row, 4));
-                    }
-                    columns.put(
-                            table,
-                            FactFinder.texts(row, 3).stream()
-                                    .map(name -> once.computeIfAbsent(name, same -> same))
-                                    .toList());
-                }
+                boolean exists = row.next();
+                return new PublicationFacts(
+                        settings.publication(),
+                        exists && row.getBoolean(1),
+                        exists ? FactFinder.texts(row, 2) : List.of(),
+                        tables,
+                        unpublished);
             }
         }
-        return columns;
     }
 
     private Map<String, String> children() throws SQLException {

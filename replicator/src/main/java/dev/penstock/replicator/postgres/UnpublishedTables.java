@@ -1,0 +1,60 @@
+package dev.penstock.replicator.postgres;
+
+import dev.penstock.storage.model.PublicationFacts.Kind;
+import dev.penstock.storage.model.PublicationFacts.Unpublished;
+import dev.penstock.storage.model.TableName;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Reads the relations that a filter may name although they have no events. It locks none of them. Stateless. */
+final class UnpublishedTables {
+    /** The limit keeps the query cheap in a database with a great many tables of which few are published. */
+    private static final String RELATIONS = """
+            with sent as (select cast(unnest(cast(? as bigint[])) as oid) as oid)
+            select n.nspname, c.relname, rn.nspname, root.relname, case
+                when c.relkind not in ('r', 'p') then 'NO_TABLE'
+                when c.relpersistence = 'u' then 'UNLOGGED'
+                when c.relispartition and exists (
+                  select from pg_partition_ancestors(c.oid) a where cast(a.relid as oid) in (select oid from sent))
+                  then 'BY_ROOT'
+                when c.relkind = 'p' and c.oid in (
+                  select cast(a.relid as oid) from sent cross join lateral pg_partition_ancestors(sent.oid) a)
+                  then 'BY_PARTITIONS'
+                when c.relreplident = 'f' or exists (
+                  select from pg_index i where i.indrelid = c.oid and i.indimmediate and i.indisvalid
+                    and (c.relreplident = 'd' and i.indisprimary or c.relreplident = 'i' and i.indisreplident))
+                  then 'TABLE'
+                else 'WITHOUT_IDENTITY' end
+            from pg_class c
+            join pg_namespace n on n.oid = c.relnamespace
+            left join pg_class root on root.oid = case when c.relispartition then cast(pg_partition_root(c.oid) as oid) end
+            left join pg_namespace rn on rn.oid = root.relnamespace
+            where c.relkind in ('r', 'p', 'v', 'm', 'f') and n.nspname !~ '^pg_' and n.nspname <> 'information_schema'
+              and c.oid not in (select oid from sent)
+            limit 5000
+            """;
+
+    private UnpublishedTables() {}
+
+    /** @param published oids of the published tables */
+    static Map<String, Unpublished> read(Connection admin, Collection<Long> published) throws SQLException {
+        Map<String, Unpublished> relations = new HashMap<>();
+        try (PreparedStatement statement = admin.prepareStatement(RELATIONS)) {
+            statement.setArray(1, admin.createArrayOf("bigint", published.toArray()));
+            try (ResultSet row = statement.executeQuery()) {
+                while (row.next()) {
+                    String root = row.getString(4) == null ? "" : TableName.text(row.getString(3), row.getString(4));
+                    relations.put(
+                            TableName.text(row.getString(1), row.getString(2)),
+                            new Unpublished(Kind.valueOf(row.getString(5)), root));
+                }
+            }
+        }
+        return relations;
+    }
+}

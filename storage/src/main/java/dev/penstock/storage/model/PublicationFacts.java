@@ -1,0 +1,93 @@
+package dev.penstock.storage.model;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * What the catalog of Postgres says about a publication, as far as it explains why a table, a column or an action is not
+ * in the events. The replicator reads it for the broker; it is not stored.
+ *
+ * @param name empty while nothing is known
+ * @param leftOut actions that are not published
+ * @param tables published tables by {@linkplain TableName#text() name}
+ * @param unpublished other relations by name; not all of them in a database with thousands
+ */
+public record PublicationFacts(
+        String name,
+        boolean allTables,
+        List<String> leftOut,
+        Map<String, Table> tables,
+        Map<String, Unpublished> unpublished) {
+    public static final PublicationFacts UNKNOWN = new PublicationFacts("", false, List.of(), Map.of(), Map.of());
+
+    public PublicationFacts {
+        leftOut = List.copyOf(leftOut);
+        tables = Map.copyOf(tables);
+        unpublished = Map.copyOf(unpublished);
+    }
+
+    /**
+     * A published table.
+     *
+     * @param key columns that {@code metadata.key} may have
+     * @param unlisted columns that the publication's column list leaves out
+     * @param generated generated columns that are not published
+     * @param rowFilter the publication's condition in SQL; empty if there is none
+     */
+    public record Table(
+            List<String> key,
+            List<String> unlisted,
+            List<String> generated,
+            boolean hasColumnList,
+            String rowFilter,
+            boolean partitioned) {
+        public Table {
+            key = List.copyOf(key);
+            unlisted = List.copyOf(unlisted);
+            generated = List.copyOf(generated);
+        }
+
+        public Table withKey(List<String> columns) {
+            return new Table(columns, unlisted, generated, hasColumnList, rowFilter, partitioned);
+        }
+    }
+
+    /** @param root name of the topmost partitioned table of a partition; else empty */
+    public record Unpublished(Kind kind, String root) {}
+
+    /** Why a relation has no events under its name, and what publishing it would take. */
+    public enum Kind {
+        TABLE,
+        /** Postgres would refuse its updates and deletes once it is published. */
+        WITHOUT_IDENTITY,
+        UNLOGGED,
+        /** A view or a foreign table. */
+        NO_TABLE,
+        /** Its changes have the names of its partitions. */
+        BY_PARTITIONS,
+        /** Its changes have the name of a partitioned table above it. */
+        BY_ROOT
+    }
+
+    /** The beginning of a statement that changes the publication. */
+    public String alter() {
+        return "ALTER PUBLICATION " + TableName.quoted(name);
+    }
+
+    /**
+     * Statements that replace a table's column list, and keep its row filter. They are one transaction, so that no change
+     * is lost between them.
+     *
+     * @param columns empty for all columns
+     */
+    public String setColumnList(String table, List<String> columns) {
+        String only = "ONLY " + TableName.parse(table).sql();
+        Table known = tables.get(table);
+        String list = columns.stream().map(TableName::quoted).collect(Collectors.joining(", "));
+        return "BEGIN; " + alter() + " DROP TABLE " + only + "; " + alter() + " ADD TABLE " + only
+                + (columns.isEmpty() ? "" : " (" + list + ")")
+                + (known == null || known.rowFilter().isEmpty() ? "" : " WHERE (" + known.rowFilter() + ")")
+                + "; COMMIT";
+    }
+}
