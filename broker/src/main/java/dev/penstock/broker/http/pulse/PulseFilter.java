@@ -57,7 +57,7 @@ final class PulseFilter {
     /** The table and the kinds of events, by which the log's index is searched. */
     EventFilter events() {
         return new EventFilter(
-                List.of(table.name().text()),
+                List.of(table.name().exactText()),
                 conditions.keySet().stream().map(Action::word).toList(),
                 "");
     }
