@@ -1,6 +1,8 @@
 package dev.penstock.broker.deliver;
 
 import dev.penstock.broker.events.RenderedEvent;
+import dev.penstock.storage.model.DeadLetter;
+import dev.penstock.storage.model.GroupState;
 import java.util.Optional;
 
 /**
@@ -37,8 +39,8 @@ public record DeliveredMessage(
     }
 
     /**
-     * @param group whose deliveries it exhausted
-     * @param deliveries all before it came to this group
+     * @param group whose deliveries it exhausted; empty if that group is deleted
+     * @param deadLetter the message as it left that group
      */
-    public record DeadLetterOrigin(String group, int deliveries) {}
+    public record DeadLetterOrigin(Optional<GroupState> group, DeadLetter deadLetter) {}
 }

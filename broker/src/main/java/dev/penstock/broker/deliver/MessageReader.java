@@ -74,13 +74,11 @@ final class MessageReader {
         }
     }
 
-    /** Empty too if the origin is deleted. */
     private static Optional<DeliveredMessage.DeadLetterOrigin> origin(
             MachineView view, GroupState group, GroupEvent event) {
         return event.deadLetter()
                 .filter(deadLetter -> deadLetter.origin() != group.id())
-                .flatMap(deadLetter -> view.group(deadLetter.origin())
-                        .map(origin -> new DeliveredMessage.DeadLetterOrigin(origin.name(), deadLetter.deliveries())));
+                .map(deadLetter -> new DeliveredMessage.DeadLetterOrigin(view.group(deadLetter.origin()), deadLetter));
     }
 
     private static Evaluated evaluated(

@@ -3,7 +3,6 @@ package dev.penstock.broker.leader;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.penstock.broker.deliver.DeliveredMessage;
 import dev.penstock.broker.deliver.ReceiveResult;
 import dev.penstock.broker.events.Events;
 import dev.penstock.broker.groups.ServedGroups;
@@ -76,7 +75,10 @@ class MoveTaskRunnerTest {
         ReceiveResult dead = f.receive("dead", 2);
         assertThat(dead.deliveries().get(0).event().json())
                 .isEqualTo(last.deliveries().get(0).event().json());
-        assertThat(dead.deliveries().get(0).deadLetterOrigin()).hasValue(new DeliveredMessage.DeadLetterOrigin("g", 2));
+        assertThat(dead.deliveries().get(0).deadLetterOrigin()).hasValueSatisfying(origin -> {
+            assertThat(origin.group().orElseThrow().name()).isEqualTo("g");
+            assertThat(origin.deadLetter().deliveries()).isEqualTo(2);
+        });
         assertThat(dead.deliveries().get(0).deliveryCount()).isEqualTo(1);
         f.groups.ack("dead", ServedGroups.receipts(dead).subList(0, 1)).join();
 

@@ -9,7 +9,11 @@ import dev.penstock.replicator.envelope.MessageAttribute;
 import dev.penstock.replicator.envelope.MessageEnvelope;
 import dev.penstock.replicator.envelope.RenderedMessage;
 import dev.penstock.storage.model.Action;
+import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.QueueConfig;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -41,8 +45,19 @@ record ReceivedMessage(
 
     /** @param withAttributes whether the request asks for any: those of an event are made for it alone */
     static ReceivedMessage of(DeliveredMessage delivery, Queues.Queue queue, boolean withAttributes) {
-        boolean sent = queue.group().queue().isPresent() && delivery.event().action() == Action.MESSAGE;
+        boolean isSentTo = source(delivery)
+                .map(GroupConfig::queue)
+                .orElse(queue.group().queue())
+                .isPresent();
+        boolean sent = isSentTo && delivery.event().action() == Action.MESSAGE;
         return sent ? ofMessage(delivery.event(), queue.fifo()) : ofEvent(delivery, queue, withAttributes);
+    }
+
+    /** Settings of the queue that a dead letter came from. They decide its form, because a message does not change when it moves. */
+    private static Optional<GroupConfig> source(DeliveredMessage delivery) {
+        return delivery.deadLetterOrigin()
+                .flatMap(DeliveredMessage.DeadLetterOrigin::group)
+                .map(GroupState::config);
     }
 
     /** The MessageId of a message that was sent to a queue. */
@@ -58,9 +73,14 @@ record ReceivedMessage(
                 new JsonString.Range(event.json(), 0, event.json().length),
                 Optional.empty(),
                 withAttributes ? MessageAttributes.ofEvent(delivery) : new TreeMap<>(),
-                fifo ? Optional.of(MessageGroupId.of(event, queue.group().keyColumns())) : Optional.empty(),
+                fifo ? Optional.of(MessageGroupId.of(event, keyColumns(delivery, queue))) : Optional.empty(),
                 fifo ? Optional.of(event.id().toString()) : Optional.empty(),
                 Optional.empty());
+    }
+
+    private static Map<String, List<String>> keyColumns(DeliveredMessage delivery, Queues.Queue queue) {
+        Optional<GroupConfig> source = source(delivery);
+        return source.isPresent() ? source.get().keyColumns() : queue.group().keyColumns();
     }
 
     private static ReceivedMessage ofMessage(RenderedEvent event, boolean fifo) {

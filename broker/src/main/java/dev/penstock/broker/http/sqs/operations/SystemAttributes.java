@@ -1,6 +1,7 @@
 package dev.penstock.broker.http.sqs.operations;
 
 import dev.penstock.broker.deliver.DeliveredMessage;
+import dev.penstock.storage.model.DeadLetter;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -21,14 +22,7 @@ final class SystemAttributes {
         }
         all.put("SenderId", SENDER);
         all.put("SentTimestamp", Long.toString(delivery.event().commitMicros() / 1_000));
-        // Across all queues, as AWS counts it.
-        long before = delivery.deadLetterOrigin()
-                .map(DeliveredMessage.DeadLetterOrigin::deliveries)
-                .orElse(0);
-        all.put("ApproximateReceiveCount", Long.toString(before + delivery.deliveryCount()));
-        delivery.deadLetterOrigin()
-                .ifPresent(
-                        origin -> all.put("DeadLetterQueueSourceArn", queues.arn(Queues.nameOf(origin.group(), fifo))));
+        all.put("ApproximateReceiveCount", Integer.toString(delivery.deliveryCount()));
         all.put("ApproximateFirstReceiveTimestamp", Long.toString(delivery.firstDeliveredWallMillis()));
         message.groupId().ifPresent(id -> all.put("MessageGroupId", id));
         message.dedupId().ifPresent(id -> all.put("MessageDeduplicationId", id));
@@ -38,9 +32,31 @@ final class SystemAttributes {
                     "SequenceNumber",
                     SendResponse.sequenceNumber(delivery.event().offset()));
         }
+        delivery.deadLetterOrigin().ifPresent(origin -> {
+            all.putAll(ofDeadLetter(delivery, origin.deadLetter(), message, fifo));
+            origin.group()
+                    .ifPresent(group ->
+                            all.put("DeadLetterQueueSourceArn", queues.arn(Queues.nameOf(group.name(), fifo))));
+        });
         if (!names.contains("All")) {
             all.keySet().retainAll(names);
         }
         return all;
+    }
+
+    /**
+     * The attributes that differ in a dead-letter queue. AWS counts receives across queues. A FIFO queue takes the message
+     * as one that is sent at its move, with its id as the deduplication id; a standard queue keeps its times.
+     */
+    private static Map<String, String> ofDeadLetter(
+            DeliveredMessage delivery, DeadLetter deadLetter, ReceivedMessage message, boolean fifo) {
+        Map<String, String> changed = new TreeMap<>();
+        changed.put(
+                "ApproximateReceiveCount", Long.toString((long) deadLetter.deliveries() + delivery.deliveryCount()));
+        if (fifo) {
+            changed.put("SentTimestamp", Long.toString(deadLetter.deadLetteredWallMillis()));
+            changed.put("MessageDeduplicationId", message.id());
+        }
+        return changed;
     }
 }
