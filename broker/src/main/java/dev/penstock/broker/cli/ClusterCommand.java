@@ -39,14 +39,15 @@ final class ClusterCommand extends ClientCommand implements Callable<Integer> {
     }
 
     private static void printRoles(PrintWriter out, ClusterInfo cluster) {
-        TextTable table = new TextTable("node", "role", "http", "term", "level");
+        TextTable table = new TextTable("node", "role", "http", "term", "level", "version");
         for (ClusterInfo.Node node : cluster.nodes()) {
             table.row(
                     node.id(),
                     node.role(),
                     node.http(),
                     node.term(),
-                    Objects.requireNonNullElse(node.featureLevel(), ""));
+                    Objects.requireNonNullElse(node.featureLevel(), ""),
+                    node.version() == null ? "" : node.version() + " (" + node.commit() + ")");
         }
         table.print(out);
     }

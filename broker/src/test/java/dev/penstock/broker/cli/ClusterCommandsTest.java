@@ -24,12 +24,13 @@ class ClusterCommandsTest extends OnFakeApi {
 
     @Test
     void shouldShowTheCluster() {
-        api.responses("GET /v1/cluster", CLUSTER);
+        String build = "\"version\":\"0.2.0\",\"commit\":\"1a2b3c4d\",";
+        api.responses("GET /v1/cluster", CLUSTER.replace("\"role\":\"leader\"", build + "\"role\":\"leader\""));
 
         assertThat(run("cluster").out()).isEqualTo("""
-                        NODE  ROLE    HTTP           TERM  LEVEL
-                        n1    leader  http://a:7800     4      -
-                        n2    down    http://b:7800     0      -
+                        NODE  ROLE    HTTP           TERM  LEVEL  VERSION
+                        n1    leader  http://a:7800     4      -  0.2.0 (1a2b3c4d)
+                        n2    down    http://b:7800     0      -  -
 
                         NODE  APPLIED           LOG END  DIGEST
                         n1        120  0000000000000009  ab12 @ 0000000000000008
