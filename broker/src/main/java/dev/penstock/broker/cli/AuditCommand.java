@@ -32,15 +32,15 @@ final class AuditCommand extends ClientCommand implements Runnable {
     @Option(names = "--key", paramLabel = "ID", description = "Only entries of this key.")
     private String key = "";
 
+    @Option(names = "--administrative", description = "Only changes by keys with the scope admin, without tokens.")
+    private boolean administrative;
+
     @ArgGroup
     private Outcome outcome = new Outcome();
 
     private static final class Outcome {
         @Option(names = "--allowed", description = "Only changes.")
         private boolean allowed;
-
-        @Option(names = "--administrative", description = "Only changes by keys with the scope admin, without tokens.")
-        private boolean administrative;
 
         @Option(names = "--denied", description = "Only denied requests.")
         private boolean denied;
@@ -51,7 +51,7 @@ final class AuditCommand extends ClientCommand implements Runnable {
         String response = session.client()
                 .json("/v1/audit?limit=" + limit
                         + (key.isEmpty() ? "" : "&key=" + URLEncoder.encode(key, StandardCharsets.UTF_8))
-                        + (outcome.administrative ? "&administrative=true" : "")
+                        + (administrative ? "&administrative=true" : "")
                         + (outcome.denied ? "&outcome=denied" : outcome.allowed ? "&outcome=allowed" : ""));
         if (session.isJson()) {
             session.out().println(response);

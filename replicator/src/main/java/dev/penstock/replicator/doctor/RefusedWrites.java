@@ -58,12 +58,14 @@ public final class RefusedWrites {
     }
 
     private Optional<String> withFullIdentity(Entry entry, Leaf leaf) {
-        String byKey = (leaf.hasPrimaryKey() ? "Run: " : "Give it a primary key, and run: ") + identity(leaf, "DEFAULT");
+        String byKey =
+                (leaf.hasPrimaryKey() ? "Run: " : "Give it a primary key, and run: ") + identity(leaf, "DEFAULT");
         if (entry.facts().hasColumnList()) {
             return Optional.of("with a column list, which REPLICA IDENTITY FULL does not allow. "
                     + (leaf.hasPrimaryKey()
                             ? byKey
-                            : "To publish all its columns, run: " + publication.setColumnList(entry.name(), List.of())));
+                            : "To publish all its columns, run: "
+                                    + publication.setColumnList(entry.name(), List.of())));
         }
         List<String> generated = entry.facts().generated();
         return majorVersion < CHECKS_GENERATED || generated.isEmpty()

@@ -12,7 +12,6 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -126,7 +125,8 @@ final class PgPublication {
      */
     Coverage coverage(Set<String> known) throws SourceFault {
         try (Statement statement = admin.createStatement()) {
-            // With the planner's estimates Postgres would compile the queries, which takes far longer than running them.
+            // With the planner's estimates Postgres would compile the queries, which takes far longer than running
+            // them.
             statement.execute("set lock_timeout = '50ms'; set jit = off");
             try {
                 Coverage now = covers(known);

@@ -100,11 +100,15 @@ final class PublishedTables {
         String name = TableName.text(row.getString(1), row.getString(2));
         Found table = tables.get(name);
         if (table == null) {
-            table = new Found(row.getLong(3), entry(name, row), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+            table = new Found(
+                    row.getLong(3), entry(name, row), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
             tables.put(name, table);
         }
         Leaf leaf = new Leaf(
-                TableName.text(row.getString(11), row.getString(12)), row.getBoolean(14), texts(row, 15), row.getBoolean(17));
+                TableName.text(row.getString(11), row.getString(12)),
+                row.getBoolean(14),
+                texts(row, 15),
+                row.getBoolean(17));
         if (row.getBoolean(13)) {
             table.leaves().add(leaf);
         } else if (leaf.name().equals(name)) {

@@ -128,7 +128,7 @@ public final class Cursors {
                     out.writeStartObject();
                     out.writeStringField("open", name);
                     out.writeStringField("stream", stream);
-                    out.writeStringField("table", table.name().text());
+                    out.writeStringField("table", table.name().exactText());
                     out.writeBooleanField("checked", table.isChecked());
                     // Leaders of level 4 need these two.
                     out.writeStringField("actions", String.join(",", actions()));

@@ -61,8 +61,8 @@ class TablePatternsApiTest extends OnTestNode {
                 .get("token")
                 .asText();
 
-        String events = client.send("GET /v1/streams/main?tables=*_2.*,archive.o*&token=" + token
-                        + " HTTP/1.1\r\nHost: n\r\n\r\n")
+        String events = client.send(
+                        "GET /v1/streams/main?tables=*_2.*,archive.o*&token=" + token + " HTTP/1.1\r\nHost: n\r\n\r\n")
                 .response()
                 .text();
 
