@@ -101,7 +101,7 @@
     <test.jvm.args>-Xmx2g -XX:+UseParallelGC -XX:TieredStopAtLevel=1 -Dfile.encoding=UTF-8 --enable-native-access=ALL-UNNAMED</test.jvm.args>
     <test.jvm.args.jdk/>
     <!-- Tests that only the profile of their tag runs. -->
-    <test.excluded-tags>benchmarks, browser</test.excluded-tags>
+    <test.excluded-tags>benchmarks, browser, slow</test.excluded-tags>
     <test.parallel>
       junit.jupiter.execution.parallel.enabled = true
       junit.jupiter.execution.parallel.mode.default = same_thread
@@ -790,7 +790,15 @@
     <profile>
       <id>benchmarks</id>
       <properties>
-        <test.excluded-tags>browser</test.excluded-tags>
+        <test.excluded-tags>browser, slow</test.excluded-tags>
+      </properties>
+    </profile>
+    <!-- Only the longest tests, and those that need more than a JDK, Maven and Node.js. -->
+    <profile>
+      <id>slow</id>
+      <properties>
+        <test.excluded-tags/>
+        <groups>slow</groups>
       </properties>
     </profile>
     <!-- Only the tests that need a browser. -->

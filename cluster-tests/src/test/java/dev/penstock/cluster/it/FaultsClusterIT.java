@@ -9,11 +9,13 @@ import java.time.Duration;
 import java.util.List;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Kills or freezes processes under load, then checks the promises. */
 @OnSharedCluster
 @Order(2)
+@Tag("slow")
 class FaultsClusterIT {
     /** Fail-over takes a leader's silence of up to two seconds, an election, and the slot's take-over. */
     private static final long UNAVAILABLE_MILLIS = 10_000;

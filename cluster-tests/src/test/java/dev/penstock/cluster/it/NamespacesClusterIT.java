@@ -22,9 +22,11 @@ import java.util.Map;
 import java.util.Properties;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Three network namespaces in place of three machines, set up as the README says: init, then start on each. */
+@Tag("slow")
 class NamespacesClusterIT {
     private static final int HTTP_PORT = 7800;
 

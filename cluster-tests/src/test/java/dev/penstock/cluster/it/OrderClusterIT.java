@@ -22,6 +22,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
@@ -34,6 +35,7 @@ import software.amazon.awssdk.services.sqs.model.Message;
 
 /** Ordered groups as FIFO queues of an unmodified AWS SDK, through every node, over a change of the leader. */
 @OnOwnCluster
+@Tag("slow")
 class OrderClusterIT {
     private static final int ROWS = 12;
     private static final int ROUNDS = 60;

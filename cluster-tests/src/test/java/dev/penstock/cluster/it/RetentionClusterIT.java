@@ -19,10 +19,12 @@ import java.time.Duration;
 import java.util.List;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Retention deletes the same on all nodes, and reports it to groups that had not read it. */
 @OnSharedCluster
+@Tag("slow")
 class RetentionClusterIT {
 
     private static final long KEPT_BYTES = 1 << 20;

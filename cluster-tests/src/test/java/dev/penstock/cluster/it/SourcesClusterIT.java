@@ -22,9 +22,11 @@ import java.util.TreeMap;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What operators do with a source: backfill existing rows, and continue after a gap. */
+@Tag("slow")
 class SourcesClusterIT {
 
     private static final int ROWS = 20_000;

@@ -26,11 +26,13 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the programs in {@code client/typescript/examples}, which send to a server in this process. */
 @OnSharedCluster
+@Tag("slow")
 class TypeScriptExamplesClusterIT {
     private static final Path PAGE = Path.of("../docs/typescript.md");
     private static final Pattern PROGRAM = Pattern.compile("(?s)```ts\n(.*?)```");
