@@ -45,6 +45,11 @@ public interface ChangeFeed {
     /** KEEPALIVE: the server has sent all changes up to here. */
     Lsn walEnd();
 
+    /** LSN of the change that the last {@link Arrival#UNPUBLISHED} was about; 0/0 if the server did not name it. */
+    default Lsn unpublishedAt() {
+        return Lsn.ZERO;
+    }
+
     /** KEEPALIVE: the server waits for a status, for example because it is shutting down. */
     boolean replyRequested();
 

@@ -43,8 +43,9 @@ final class SourceOpener {
      * Stream, and the log's state at its opening.
      *
      * @param resentCommit commit LSN of the log's last transaction if the server has to send it again; else 0/0
+     * @param walEnd end of the server's WAL just before the opening
      */
-    record Opened(SourceState state, ChangeFeed feed, Lsn resentCommit) {}
+    record Opened(SourceState state, ChangeFeed feed, Lsn resentCommit, Lsn walEnd) {}
 
     /** Takes the next step; null while the log has not replied. */
     @Nullable
@@ -217,7 +218,7 @@ final class SourceOpener {
             ChangeFeed feed = session.stream(last.max(state.consistentPoint()));
             // Only now nobody else moves the slot: another reader may have done so since the first check.
             SlotFacts begun = check.slot(config.slot(), session.slot());
-            return new Opened(state, feed, begun.confirmed().isAfter(last) ? Lsn.ZERO : last);
+            return new Opened(state, feed, begun.confirmed().isAfter(last) ? Lsn.ZERO : last, server.walEnd());
         } catch (SourceFault.SlotBusy busy) {
             takeOver();
             throw busy;

@@ -50,6 +50,7 @@ final class StreamingRun {
     private final Watches watches;
     private final StallWatch stalls = new StallWatch();
     private final SourceState state;
+    private final AcceptedOmissions omissions;
     private final StatusBoard board;
     private final Runnable wake;
     private Lsn keepaliveEnd = Lsn.ZERO;
@@ -75,6 +76,7 @@ final class StreamingRun {
             long nowNanos) {
         SourceConfig.Limits limits = config.limits();
         this.state = opened.state();
+        this.omissions = new AcceptedOmissions(state, opened.walEnd());
         this.feed = opened.feed();
         this.board = board;
         this.wake = wake;
@@ -242,7 +244,7 @@ final class StreamingRun {
     private int read(long nowNanos) throws SourceFault {
         int taken = 0;
         while (taken < MESSAGES_PER_STEP && !pendingAppends.isFull()) {
-            ChangeFeed.Arrival arrival = poll();
+            ChangeFeed.Arrival arrival = poll(nowNanos);
             if (arrival == ChangeFeed.Arrival.NOTHING) {
                 return taken;
             }
@@ -255,7 +257,7 @@ final class StreamingRun {
             } else if (arrival == ChangeFeed.Arrival.OVERSIZED) {
                 throw changes.refuse(feed);
             } else if (arrival == ChangeFeed.Arrival.UNPUBLISHED) {
-                requirePublication();
+                requireAccepted(nowNanos);
             } else {
                 keepalive();
             }
@@ -263,26 +265,33 @@ final class StreamingRun {
         return taken;
     }
 
-    private ChangeFeed.Arrival poll() throws SourceFault {
+    private ChangeFeed.Arrival poll(long nowNanos) throws SourceFault {
         try {
             return feed.poll();
         } catch (SourceFault.Stop unsendable) {
             throw changes.withRemedy(unsendable);
         } catch (SourceFault.Gap unpublished) {
-            throw unpublished(unpublished.getMessage());
+            throw unpublished(unpublished.getMessage(), nowNanos);
         }
     }
 
-    /** Before the first event of an epoch an operator has accepted what is missing. */
-    private void requirePublication() throws SourceFault.Gap {
-        if (pendingAppends.storedLast().epoch() == state.epoch()) {
+    private void requireAccepted(long nowNanos) throws SourceFault.Gap {
+        if (!omissions.cover(
+                pendingAppends.storedLast(), flushed.durable(), written().max(feed.unpublishedAt()))) {
             throw unpublished(
-                    "the publication did not exist when changes were made: they are not in the slot's stream");
+                    "the publication did not exist when changes were made: they are not in the slot's stream",
+                    nowNanos);
         }
     }
 
-    private SourceFault.Gap unpublished(@Nullable String what) {
-        return new SourceFault.Gap("publication_missing", String.valueOf(what), flushed.durable(), written());
+    /**
+     * Proposes the changes that came before the gap, so that they precede its event. If the log refuses the gap because
+     * of them, the next connection finds it again.
+     */
+    private SourceFault.Gap unpublished(@Nullable String what, long nowNanos) {
+        batches.closeAll(nowNanos);
+        Lsn to = written().max(omissions.walEnd()).max(feed.unpublishedAt());
+        return new SourceFault.Gap("publication_missing", String.valueOf(what), flushed.durable(), to);
     }
 
     private void keepalive() throws SourceFault.Gap {

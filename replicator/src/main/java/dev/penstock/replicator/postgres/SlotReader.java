@@ -52,6 +52,7 @@ final class SlotReader implements ChangeFeed {
     private byte @Nullable [] held;
 
     private Lsn walEnd = Lsn.ZERO;
+    private Lsn unpublishedAt = Lsn.ZERO;
     private boolean replyRequested;
     private int oversizedLength;
     /** True if the last poll found nothing. */
@@ -141,6 +142,7 @@ final class SlotReader implements ChangeFeed {
                 return false;
             }
             connection.clearWarnings();
+            unpublishedAt = SqlFaults.decodedAt(warning);
             return SqlFaults.isOfPublication(warning, settings);
         } catch (SQLException e) {
             throw SqlFaults.ofReading(e, settings);
@@ -190,6 +192,11 @@ final class SlotReader implements ChangeFeed {
     @Override
     public Lsn walEnd() {
         return walEnd;
+    }
+
+    @Override
+    public Lsn unpublishedAt() {
+        return unpublishedAt;
     }
 
     @Override

@@ -8,8 +8,12 @@ import dev.penstock.replicator.feed.RowReader;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.storage.model.Lsn;
 import java.sql.SQLException;
+import java.sql.SQLWarning;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.postgresql.util.PSQLException;
+import org.postgresql.util.PSQLWarning;
 import org.postgresql.util.ServerErrorMessage;
 
 /** Maps SQL errors to faults of the source, with the remedy in one sentence. Pure. */
@@ -28,6 +32,8 @@ final class SqlFaults {
 
     /** Code if all reachable servers are in recovery. */
     static final String STANDBY = "standby";
+
+    private static final Pattern LSN = Pattern.compile("[0-9A-F]{1,8}/[0-9A-F]{1,8}");
 
     private SqlFaults() {}
 
@@ -63,6 +69,14 @@ final class SqlFaults {
         ServerErrorMessage server = error instanceof PSQLException own ? own.getServerErrorMessage() : null;
         String message = server == null ? error.getMessage() : server.getMessage();
         return message != null && message.contains(settings.publication());
+    }
+
+    /** LSN of the change that the server was decoding, from the context of its warning; 0/0 if it has none. */
+    static Lsn decodedAt(SQLWarning warning) {
+        ServerErrorMessage server = warning instanceof PSQLWarning own ? own.getServerErrorMessage() : null;
+        String context = server == null ? null : server.getWhere();
+        Matcher lsn = LSN.matcher(context == null ? "" : context);
+        return lsn.find() ? Lsn.parse(lsn.group()) : Lsn.ZERO;
     }
 
     static SourceFault of(SQLException error, PgSettings settings, String doing) {

@@ -12,6 +12,7 @@ import dev.penstock.storage.model.ChangeEvent;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -84,6 +85,21 @@ class AdoptionAndRemovalIT extends PostgresTestBase {
         source.launch(adopting(), source.log, 1);
 
         assertThat(source.events(1)).extracting(ChangeEvent::action).containsExactly(Action.GAP);
+    }
+
+    @Test
+    void shouldGoOnAfterThatGapIsAcceptedOnce() throws SQLException {
+        // given
+        source.sql(slot(source.slot), "insert into t values (1)", PUBLISH);
+        Replicator replicator = source.launch(adopting(), source.log, 1);
+        SourceHarness.awaitState(replicator, SourceStatus.State.STOPPED);
+
+        // when
+        replicator.acceptGap().orTimeout(30, TimeUnit.SECONDS).join();
+        source.sql("insert into t values (2)");
+
+        // then
+        assertThat(source.events(2)).extracting(ChangeEvent::action).containsExactly(Action.GAP, Action.INSERT);
     }
 
     @Test

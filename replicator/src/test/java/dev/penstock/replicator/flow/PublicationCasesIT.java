@@ -277,6 +277,39 @@ class PublicationCasesIT extends PostgresTestBase {
         }
     }
 
+    @Test
+    void shouldRecordEachGapOfASourceThatHasNoChangesYet() throws Exception {
+        // given
+        String omitted = "alter publication penstock rename to other; insert into t default values;"
+                + " alter publication other rename to penstock";
+        source.sql("create table t(id serial primary key)");
+        Replicator replicator = source.stream("x.t");
+
+        // when
+        source.sql(omitted);
+
+        // then
+        SourceHarness.awaitState(replicator, SourceStatus.State.STOPPED);
+
+        // when it happens again after the gap was accepted
+        replicator.acceptGap().get(30, TimeUnit.SECONDS);
+        SourceHarness.awaitState(replicator, SourceStatus.State.STREAMING);
+        source.sql(omitted);
+
+        // then
+        assertThat(source.events(2)).extracting(event -> event.action()).containsExactly(Action.GAP, Action.GAP);
+    }
+
+    @Test
+    void shouldRecordAGapWhereThePublicationOfAnIdleDatabaseWasCreatedAgain() throws Exception {
+        source.sql("create table t(id int primary key)");
+        source.stream("x.t");
+
+        source.sql("drop publication penstock; insert into t values (1); create publication penstock for table t");
+
+        assertThat(source.events(1)).extracting(event -> event.action()).containsExactly(Action.GAP);
+    }
+
     /** The publication is the same one as before. From 18 on only a warning says that changes are left out. */
     @Test
     void shouldRecordAGapWhereThePublicationHadAnotherNameForAWhile() throws Exception {
