@@ -175,8 +175,24 @@ final class SourceChangeCommands {
                         "Also drop slot and publication in the database. What somebody else may use is kept, with the reason.")
         private boolean drop;
 
+        @Mixin
+        private final ConfirmOption consent = new ConfirmOption();
+
+        private String consequence(SourceInfo found) {
+            String removal =
+                    "source '" + source + "' would be removed, and its stream would get no more changes of database '"
+                            + found.database() + "'. ";
+            return drop
+                    ? removal + "Slot '" + found.slot() + "' and publication '" + found.publication()
+                            + "' would be dropped, unless somebody else may use them. The changes that the slot holds would be lost"
+                    : removal + "Slot '" + found.slot() + "' would stay, and retain WAL on the disk of the database";
+        }
+
         @Override
         public void run() {
+            if (consent.willAsk()) {
+                consent.ask(consequence(session.client().sources().show(source)));
+            }
             Sources.Removed removed = session.client().sources().remove(source, drop);
             if (session.isJson()) {
                 session.out().println(removed.toJson());

@@ -33,6 +33,8 @@ class ConfirmationTest extends OnFakeApi {
                 new Destruction(
                         "dead-letters purge g --all", false, "all of them", "deleted 7 dead letters of group g"),
                 new Destruction("dead-letters purge g 4", false, "number 4", "deleted 1 dead letter of group g"),
+                new Destruction("sources rm crm", false, "Slot 's' would stay", "source crm is removed"),
+                new Destruction("sources rm crm --drop", false, "publication 'p' would be dropped", "slot is dropped"),
                 new Destruction("keys revoke app", false, "key 'app' would be revoked", "app is revoked"),
                 new Destruction("keys revoke app --previous", false, "the old secret", "old secret of app is revoked"),
                 new Destruction("keys rotate app --overlap 0", false, "at once", "old secret of app is revoked"),
@@ -50,6 +52,11 @@ class ConfirmationTest extends OnFakeApi {
                 .responses("DELETE /v1/streams/crm", "204")
                 .responses("DELETE /v1/groups/g/dead-letters?max=10000", "{\"dropped\":7,\"next\":null}")
                 .responses("DELETE /v1/groups/g/dead-letters/4", "{\"dropped\":1,\"next\":null}")
+                .responses(
+                        "GET /v1/sources/crm",
+                        "{\"name\":\"crm\",\"database\":\"d\",\"slot\":\"s\",\"publication\":\"p\"}")
+                .responses("DELETE /v1/sources/crm?drop=false", "{\"stream\":\"crm\",\"slot_dropped\":false}")
+                .responses("DELETE /v1/sources/crm?drop=true", "{\"stream\":\"crm\",\"slot_dropped\":true}")
                 .responses("DELETE /v1/keys/app", "204")
                 .responses("DELETE /v1/keys/app?secret=previous", "204")
                 .responses(
