@@ -72,11 +72,11 @@ final class PublicationCheck {
                     canBe ? "" : MISSING,
                     Check.PUBLICATION,
                     found + ", but slot '" + target.slot() + "' does",
-                    "a slot needs the publication to be older than itself: up to Postgres 17 it can no longer be read, from"
-                            + " 18 on changes are left out silently",
+                    "Postgres cannot send the changes that a slot holds from before its publication existed",
                     Fix.byHand(
-                            "create the publication; then run ./penstock sources resync, which replaces the slot where it has"
-                                    + " to be. A new source needs only the publication"));
+                            "if the slot is meant for a publication with another name, give that name (--publication, or"
+                                    + " source.publication). Otherwise create the publication. If a source has stopped, then run"
+                                    + " ./penstock sources resync, which replaces the slot where it has to be"));
         }
         if (target.tables().isEmpty()) {
             return Finding.obstacle(

@@ -103,6 +103,13 @@ class AdoptionAndRemovalIT extends PostgresTestBase {
     }
 
     @Test
+    void shouldAskForTheNameOfThePublicationIfItIsMissing() throws SQLException {
+        source.sql("create publication crm for table t", slot(source.slot));
+
+        assertThat(refusal(adopting())).contains("publication 'penstock' does not exist", "--publication");
+    }
+
+    @Test
     void shouldRefuseAPhysicalSlot() throws SQLException {
         source.sql(PUBLISH, "select pg_create_physical_replication_slot('" + source.slot + "')");
         try {
