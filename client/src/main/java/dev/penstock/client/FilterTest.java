@@ -42,6 +42,11 @@ public record FilterTest(@JsonValue ObjectNode json) {
         return json.path("complete").asBoolean();
     }
 
+    /** Parts of the filter that can never match, each with what helps; empty if there are none. */
+    public List<String> warnings() {
+        return json.path("warnings").valueStream().map(JsonNode::asText).toList();
+    }
+
     /** First events that would be delivered. */
     public List<Match> matches() {
         List<Match> matches = new ArrayList<>();

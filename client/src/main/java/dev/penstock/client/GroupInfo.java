@@ -50,7 +50,7 @@ public record GroupInfo(@JsonValue ObjectNode json) {
         return json.path("mode").asText();
     }
 
-    /** Only events of these tables, {@code schema.table} or {@code schema.*}; empty = all. */
+    /** Only events of these tables, {@code schema.table} or a pattern such as {@code tenant_*.orders}; empty = all. */
     public List<String> tables() {
         return texts(json.path("filter").path("tables"));
     }
@@ -63,6 +63,11 @@ public record GroupInfo(@JsonValue ObjectNode json) {
     /** Columns of its filter or order that the source does not publish, {@code schema.table.column}. */
     public List<String> missingColumns() {
         return texts(json.path("missing_columns"));
+    }
+
+    /** Parts of its filter that can never match, each with what helps; empty if there are none. */
+    public List<String> warnings() {
+        return texts(json.path("warnings"));
     }
 
     /** Only these actions; empty = all. */

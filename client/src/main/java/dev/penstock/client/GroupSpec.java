@@ -85,7 +85,7 @@ public final class GroupSpec {
         return with("backfill", true);
     }
 
-    /** @param names {@code schema.table} or {@code schema.*}; empty = all */
+    /** @param names {@code schema.table} or a pattern such as {@code tenant_*.orders}; empty = all */
     public GroupSpec ofTables(List<String> names) {
         return withFilter("tables", List.copyOf(names));
     }

@@ -55,7 +55,7 @@ public final class GroupUpdate {
     /**
      * Replaces the whole filter. An empty filter selects all events.
      *
-     * @param tables {@code schema.table} or {@code schema.*}; empty = all
+     * @param tables {@code schema.table} or a pattern such as {@code tenant_*.orders}; empty = all
      * @param actions such as insert; empty = all
      * @param where filter expression; null = none
      */

@@ -11,7 +11,8 @@ final class EventOptions {
             names = "--table",
             paramLabel = "SCHEMA.TABLE",
             split = ",",
-            description = "Only events of this table, or of schema.*; may be repeated.")
+            description =
+                    "Only events of this table, or of a pattern such as public.* or tenant_*.orders; may be repeated.")
     private List<String> tables = List.of();
 
     @Option(

@@ -50,6 +50,7 @@ final class FiltersCommand extends ParentCommand {
             filter = events.narrow(filter);
             filter = where == null ? filter : filter.matching(where);
             FilterTest result = session.client().testFilter(filter, last);
+            GroupsCommand.warn(session, result.warnings());
             if (session.isJson()) {
                 session.out().println(result);
                 return;

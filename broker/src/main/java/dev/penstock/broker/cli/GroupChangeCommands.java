@@ -55,7 +55,9 @@ final class GroupChangeCommands {
                 names = "--table",
                 paramLabel = "SCHEMA.TABLE",
                 split = ",",
-                description = "Only events of this table, or of schema.*; may be repeated. Replaces the whole filter.")
+                description =
+                        "Only events of this table, or of a pattern such as public.* or tenant_*.orders; may be repeated."
+                                + " Replaces the whole filter.")
         private List<String> tables = List.of();
 
         @Option(
@@ -87,7 +89,9 @@ final class GroupChangeCommands {
                 throw new CommandFailed(
                         ExitCode.USAGE, "nothing to change was given", "see: penstock groups update --help");
             }
-            show(session, session.client().updateGroup(group, update));
+            GroupInfo updated = session.client().updateGroup(group, update);
+            show(session, updated);
+            GroupsCommand.warn(session, updated.warnings());
         }
     }
 }

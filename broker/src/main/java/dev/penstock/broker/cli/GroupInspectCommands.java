@@ -21,12 +21,13 @@ final class GroupInspectCommands {
 
         @Override
         public void run() {
-            PenstockClient client = session.client();
+            GroupInfo found = session.client().group(group);
             if (session.isJson()) {
-                session.out().println(client.json("/v1/groups/" + Names.inPath(group)));
+                session.out().println(found);
             } else {
-                print(session.out(), client.group(group));
+                print(session.out(), found);
             }
+            GroupsCommand.warn(session, found.warnings());
         }
 
         private static void print(PrintWriter out, GroupInfo group) {

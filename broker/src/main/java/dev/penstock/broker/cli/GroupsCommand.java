@@ -43,6 +43,10 @@ final class GroupsCommand extends ParentCommand {
         table.print(out);
     }
 
+    static void warn(Session session, List<String> warnings) {
+        warnings.forEach(warning -> session.err().println("warning: " + warning));
+    }
+
     static void seek(Session session, ConfirmOption consent, String group, String to, boolean dryRun) {
         StartAt position = StartPositionOption.parse(to);
         PenstockClient client = session.client();
@@ -118,7 +122,7 @@ final class GroupsCommand extends ParentCommand {
                 names = "--key-column",
                 paramLabel = "SCHEMA.TABLE=COLUMN[,COLUMN]",
                 description = "With --ordering key: order by these columns instead of the primary key, such as"
-                        + " public.orders=customer_id. May be repeated.")
+                        + " public.orders=customer_id. The table may be a pattern. May be repeated.")
         private Map<String, String> keyColumns = Map.of();
 
         @Mixin
@@ -140,7 +144,9 @@ final class GroupsCommand extends ParentCommand {
             } else {
                 print(session.out(), List.of(client.group(group)));
             }
-            if (!created.unpublishedTables().isEmpty()) {
+            warn(session, created.warnings());
+            // A node of version 0.1 names the tables, but has no warnings.
+            if (created.warnings().isEmpty() && !created.unpublishedTables().isEmpty()) {
                 session.err()
                         .println("warning: the source does not publish "
                                 + String.join(", ", created.unpublishedTables())

@@ -15,6 +15,7 @@ import dev.penstock.replicator.flow.SourceStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -78,9 +79,20 @@ public final class SourceReaders implements SourceView {
     public Published published(String source) {
         return replicator(source)
                 .map(one -> one.status().coverage())
-                .map(coverage ->
-                        new Published(coverage.known(), coverage.columns(), coverage.oldValues(), coverage.children()))
+                .map(coverage -> new Published(
+                        coverage.known(),
+                        coverage.columns(),
+                        coverage.oldValues(),
+                        coverage.children(),
+                        coverage.publication()))
                 .orElse(Published.UNKNOWN);
+    }
+
+    @Override
+    public CompletableFuture<Void> refreshPublished(String source) {
+        return replicator(source)
+                .map(Replicator::refreshCoverage)
+                .orElseGet(() -> CompletableFuture.completedFuture(null));
     }
 
     @Override

@@ -94,6 +94,10 @@ public final class BackfillService {
         return GroupNeeds.missing(group, filters, sources.published(source));
     }
 
+    public FilterCheck filterCheck() {
+        return new FilterCheck(sources, filters);
+    }
+
     /** The reason why a running backfill waits; empty if it makes progress, or does not run. */
     public Optional<String> wait(String source, BackfillState backfill) {
         return backfill.phase() == Phase.RUNNING ? sources.backfillWait(source, backfill.id()) : Optional.empty();

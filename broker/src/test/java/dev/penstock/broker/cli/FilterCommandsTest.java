@@ -2,6 +2,7 @@ package dev.penstock.broker.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class FilterCommandsTest extends OnFakeApi {
@@ -35,6 +36,24 @@ class FilterCommandsTest extends OnFakeApi {
                         penstock: record.
                         penstock:        ^
                         """);
+    }
+
+    @Test
+    void shouldPrintWarningsOnStandardErrorAndSucceed() {
+        String body = "{\"name\":\"g\",\"complete\":true,\"warnings\":[\"one\",\"two\"]}";
+        for (String request :
+                List.of("POST /v1/filters/test", "POST /v1/groups", "PATCH /v1/groups/g", "GET /v1/groups/g")) {
+            api.responses(request, body);
+        }
+
+        for (String command :
+                List.of("filters test true", "groups create g", "groups update g --where true", "groups show g")) {
+            CliRun run = run((command + " -o json").split(" "));
+
+            assertThat(run.exitCode()).as(command).isZero();
+            assertThat(run.err()).as(command).containsOnlyOnce("warning: one\nwarning: two\n");
+            assertThat(run.out()).as(command).isEqualTo(body + "\n");
+        }
     }
 
     @Test

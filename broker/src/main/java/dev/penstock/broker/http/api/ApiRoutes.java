@@ -16,6 +16,7 @@ import dev.penstock.broker.http.route.Route.Repeat;
 import dev.penstock.broker.http.route.RouteHandler;
 import dev.penstock.broker.ports.AppliedState;
 import dev.penstock.broker.sources.BackfillService;
+import dev.penstock.broker.sources.FilterCheck;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -75,7 +76,9 @@ public final class ApiRoutes {
         WebhookGuard guard = new WebhookGuard(groups);
         DeadLetterApi deadLetters = new DeadLetterApi(groups, readers);
         HealthApi health = new HealthApi(ports.health(), readers);
-        TestFilter testFilter = new TestFilter(ports.filters(), readers, ports.defaultStream());
+        FilterCheck check = ports.backfills().filterCheck();
+        FreshPublication fresh = new FreshPublication(check, ports.defaultStream());
+        TestFilter testFilter = new TestFilter(ports.filters(), check, readers, ports.defaultStream());
         OpenApiDocument document = new OpenApiDocument(readers);
         return List.of(
                 route(
@@ -83,7 +86,7 @@ public final class ApiRoutes {
                                 "/v1/groups",
                                 Access.admin(),
                                 form,
-                                new CreateGroup(groups, ports.backfills(), ports.defaultStream()))
+                                fresh.before(new CreateGroup(groups, ports.backfills(), ports.defaultStream())))
                         .onLeader(Repeat.SAFE),
                 route(
                                 "GET",
@@ -108,7 +111,7 @@ public final class ApiRoutes {
                         .onLeader(Repeat.SAFE),
                 route("DELETE", "/v1/groups/{group}", Access.admin(), form, new DeleteGroup(groups))
                         .onLeader(Repeat.NEVER),
-                route("PATCH", "/v1/groups/{group}", Access.admin(), form, new UpdateGroup(groups, readers))
+                route("PATCH", "/v1/groups/{group}", Access.admin(), form, new UpdateGroup(groups, check, readers))
                         .onLeader(Repeat.SAFE),
                 route("POST", "/v1/groups/{group}/pause", Access.admin(), form, UpdateGroup.pause(groups, true))
                         .onLeader(Repeat.SAFE),
@@ -200,7 +203,13 @@ public final class ApiRoutes {
                                 form,
                                 new TraceEvent(groups, readers))
                         .onLeader(Repeat.SAFE),
-                route("POST", "/v1/filters/test", Access.of(testFilter::stream, Scope.READ), form, testFilter),
+                route(
+                                "POST",
+                                "/v1/filters/test",
+                                Access.of(testFilter::stream, Scope.READ),
+                                form,
+                                fresh.before(testFilter))
+                        .onLeaderIfAny(),
                 route("GET", "/v1/cluster", Access.monitor(), form, new ClusterApi(ports.cluster())),
                 // Idempotent.
                 route(

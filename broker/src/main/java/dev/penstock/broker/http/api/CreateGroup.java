@@ -170,6 +170,7 @@ final class CreateGroup implements RouteHandler {
             GroupResponses.writeConfiguration(out, created.group(), stream);
             out.writeStringField("delivery", groups.deliveryOf(created.group()).word());
             GroupResponses.writeMissing(out, missing);
+            GroupResponses.writeWarnings(out, backfills.filterCheck(), created.group(), stream);
             if (begun != null) {
                 out.writeObjectField("backfills", begun);
             }

@@ -9,6 +9,7 @@ import dev.penstock.broker.http.Durations;
 import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.Response;
 import dev.penstock.broker.sources.BackfillService;
+import dev.penstock.broker.sources.FilterCheck;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupName;
 import dev.penstock.storage.model.GroupState;
@@ -67,12 +68,18 @@ final class GroupResponses {
         out.writeFieldName("oldest_unsettled_age");
         out.writeNumber(Durations.seconds(described.oldestUnsettledMillis()));
         writeMissing(out, missing);
+        writeWarnings(out, backfills.filterCheck(), group, described.stream());
         out.writeEndObject();
     }
 
     static void writeMissing(JsonGenerator out, GroupNeeds missing) throws IOException {
         writeTexts(out, "unpublished_tables", missing.tables());
         writeTexts(out, "missing_columns", missing.columns());
+    }
+
+    static void writeWarnings(JsonGenerator out, FilterCheck check, GroupState group, String stream)
+            throws IOException {
+        writeTexts(out, "warnings", check.warnings(group, stream));
     }
 
     static void writeState(JsonGenerator out, GroupState group) throws IOException {

@@ -10,24 +10,28 @@ import dev.penstock.broker.http.route.Exchange;
 import dev.penstock.broker.http.route.RouteHandler;
 import dev.penstock.broker.inspect.FilterTrial;
 import dev.penstock.broker.plan.GroupFilter;
+import dev.penstock.broker.sources.FilterCheck;
 import dev.penstock.storage.model.EventFilter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 
-/** {@code POST /v1/filters/test}: what a filter would let through of the newest events, as this node has them. */
+/** {@code POST /v1/filters/test}: what a filter would let through of the newest events, and its warnings. */
 final class TestFilter implements RouteHandler {
 
     private static final int DEFAULT_EVENTS = 1_000;
     private static final byte[] CLOSE = "]}".getBytes(StandardCharsets.US_ASCII);
 
     private final FilterRuns runs;
+    private final FilterCheck check;
     private final ReaderPool readers;
     private final String defaultStream;
 
-    TestFilter(FilterRuns runs, ReaderPool readers, String defaultStream) {
+    TestFilter(FilterRuns runs, FilterCheck check, ReaderPool readers, String defaultStream) {
         this.runs = runs;
+        this.check = check;
         this.readers = readers;
         this.defaultStream = defaultStream;
     }
@@ -54,10 +58,11 @@ final class TestFilter implements RouteHandler {
         int last = (int) members.integer("last", 1, FilterTrial.MAX_EVENTS).orElse(DEFAULT_EVENTS);
         members.end();
         GroupFilter compiled = FilterMembers.compiled(filter);
-        return readers.readEvents(() -> runs.run(stream, compiled, last)).thenApply(result -> render(stream, result));
+        return readers.readEvents(
+                () -> render(stream, runs.run(stream, compiled, last), check.warnings(filter, compiled, stream)));
     }
 
-    private static Response render(String stream, FilterTrial.Result result) {
+    private static Response render(String stream, FilterTrial.Result result, List<String> warnings) {
         List<byte[]> body = new ArrayList<>(2 + 2 * result.shown().size());
         StringBuilder text = new StringBuilder("{\"stream\":").append(Json.text(stream));
         text.append(",\"from\":\"").append(Offsets.format(result.from()));
@@ -66,6 +71,9 @@ final class TestFilter implements RouteHandler {
         text.append(",\"matched\":").append(result.matched());
         text.append(",\"not_matched\":").append(result.notMatched());
         text.append(",\"failed\":").append(result.failed());
+        if (!warnings.isEmpty()) {
+            text.append(warnings.stream().map(Json::text).collect(Collectors.joining(",", ",\"warnings\":[", "]")));
+        }
         text.append(",\"matches\":[");
         String between = "";
         for (FilterTrial.Shown shown : result.shown()) {

@@ -9,7 +9,9 @@ import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.groups.ReaderPool;
 import dev.penstock.broker.http.route.Exchange;
 import dev.penstock.broker.http.route.RouteHandler;
+import dev.penstock.broker.sources.FilterCheck;
 import dev.penstock.storage.model.GroupChange;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -17,9 +19,11 @@ import java.util.concurrent.CompletableFuture;
 final class UpdateGroup implements RouteHandler {
 
     private final GroupService groups;
+    private final FilterCheck check;
     private final ReaderPool readers;
 
-    UpdateGroup(GroupService groups, ReaderPool readers) {
+    UpdateGroup(GroupService groups, FilterCheck check, ReaderPool readers) {
+        this.check = check;
         this.groups = groups;
         this.readers = readers;
     }
@@ -30,7 +34,7 @@ final class UpdateGroup implements RouteHandler {
             String name = GroupNames.ofGroup(exchange);
             JsonMembers.ofBody(exchange.request()).end();
             return groups.update(name, new GroupChange.Builder().paused(paused).build())
-                    .thenApply(updated -> render(groups, updated));
+                    .thenApply(updated -> render(groups, updated, List.of()));
         };
     }
 
@@ -49,7 +53,12 @@ final class UpdateGroup implements RouteHandler {
                     checkOrdering(found, ordering.get());
                     return groups.update(name, change);
                 });
-        return updated.thenApply(done -> render(groups, done));
+        boolean hasFilter = members.has("filter");
+        return updated.thenCompose(done -> hasFilter
+                        ? check.refresh(done.stream()).thenApply(refreshed -> done)
+                        : CompletableFuture.completedFuture(done))
+                .thenApplyAsync(
+                        done -> render(groups, done, check.warnings(done.group(), done.stream())), exchange.executor());
     }
 
     /** Stored rows of unsettled messages depend on the ordering. */
@@ -60,12 +69,13 @@ final class UpdateGroup implements RouteHandler {
         }
     }
 
-    private static Response render(GroupService groups, Updated updated) {
+    private static Response render(GroupService groups, Updated updated, List<String> warnings) {
         return GroupResponses.json(200, updated.logIndex(), out -> {
             out.writeStartObject();
             GroupResponses.writeConfiguration(out, updated.group(), updated.stream());
             out.writeStringField("delivery", groups.deliveryOf(updated.group()).word());
             GroupResponses.writeState(out, updated.group());
+            GroupResponses.writeTexts(out, "warnings", warnings);
             out.writeEndObject();
         });
     }

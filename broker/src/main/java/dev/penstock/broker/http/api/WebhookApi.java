@@ -125,7 +125,7 @@ final class WebhookApi {
                     out.writeArrayFieldStart("webhooks");
                     for (WebhookService.Shown one : all) {
                         out.writeStartObject();
-                        WebhookResponses.write(out, one);
+                        WebhookResponses.write(out, one, backfills.filterCheck());
                         out.writeEndObject();
                     }
                     out.writeEndArray();
@@ -255,6 +255,10 @@ final class WebhookApi {
     private CompletableFuture<Response> shown(int status, String name, long logIndex, @Nullable String secret) {
         return readers.read(() -> webhooks.describe(name))
                 .thenApply(shown -> WebhookResponses.one(
-                        status, shown, Math.max(logIndex, shown.group().logIndex()), secret));
+                        status,
+                        shown,
+                        backfills.filterCheck(),
+                        Math.max(logIndex, shown.group().logIndex()),
+                        secret));
     }
 }

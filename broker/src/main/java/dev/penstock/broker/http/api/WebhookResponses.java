@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import dev.penstock.broker.http.Durations;
 import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.Response;
+import dev.penstock.broker.sources.FilterCheck;
 import dev.penstock.broker.webhooks.Attempt;
 import dev.penstock.broker.webhooks.EndpointProxy;
 import dev.penstock.broker.webhooks.EndpointResponse;
@@ -27,10 +28,11 @@ final class WebhookResponses {
 
     private WebhookResponses() {}
 
-    static Response one(int status, WebhookService.Shown shown, long logIndex, @Nullable String secret) {
+    static Response one(
+            int status, WebhookService.Shown shown, FilterCheck check, long logIndex, @Nullable String secret) {
         Response response = GroupResponses.json(status, logIndex, out -> {
             out.writeStartObject();
-            write(out, shown);
+            write(out, shown, check);
             if (secret != null) {
                 out.writeStringField("secret", secret);
             }
@@ -50,7 +52,7 @@ final class WebhookResponses {
                 .with("Cache-Control", "no-store");
     }
 
-    static void write(JsonGenerator out, WebhookService.Shown shown) throws IOException {
+    static void write(JsonGenerator out, WebhookService.Shown shown, FilterCheck check) throws IOException {
         Webhook webhook = shown.webhook();
         GroupState group = shown.group().group();
         out.writeStringField("name", group.name());
@@ -74,6 +76,7 @@ final class WebhookResponses {
         out.writeNumberField("in_flight", group.leased());
         out.writeNumberField("delayed", group.delayed());
         out.writeNumberField("dead_letters", group.deadLetters());
+        GroupResponses.writeWarnings(out, check, group, shown.group().stream());
     }
 
     /** Without the credentials of the proxy and the key of the certificate. */

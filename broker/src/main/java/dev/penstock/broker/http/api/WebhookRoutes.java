@@ -26,10 +26,11 @@ public final class WebhookRoutes {
             ReaderPool readers,
             String defaultStream) {
         WebhookApi api = new WebhookApi(groups, backfills, webhooks, task, readers, defaultStream);
+        FreshPublication fresh = new FreshPublication(backfills.filterCheck(), defaultStream);
         return List.of(
                 route("GET", "", api::list).onLeader(Repeat.SAFE),
                 // A repeated creation or rotation would not return the secret that is used.
-                route("POST", "", api::create).onLeader(Repeat.NEVER),
+                route("POST", "", fresh.before(api::create)).onLeader(Repeat.NEVER),
                 route("GET", "/{webhook}", api::show).onLeader(Repeat.SAFE),
                 route("PATCH", "/{webhook}", api::update).onLeader(Repeat.SAFE),
                 route("DELETE", "/{webhook}", api::delete).onLeader(Repeat.NEVER),

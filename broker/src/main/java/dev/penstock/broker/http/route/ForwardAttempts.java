@@ -9,6 +9,7 @@ import dev.penstock.broker.ports.ErrorCode;
 import dev.penstock.broker.ports.LeaderView;
 import dev.penstock.broker.ports.Refused;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
@@ -23,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * that.
  */
 final class ForwardAttempts {
+
+    /** The refusal of a route that the leader's version handles on any node. Released nodes send this text. */
+    static final String NOT_FORWARDED = "this request is answered on any node; it is not forwarded";
 
     /** Leadership changes wake us; this is for the news that does not come, such as a peer that is up again. */
     private static final long RETRY_MILLIS = 100;
@@ -148,11 +152,21 @@ final class ForwardAttempts {
         } catch (IllegalArgumentException unreadable) {
             decoded = new ForwardedResponse.Unknown(String.valueOf(unreadable.getMessage()));
         }
-        if (decoded instanceof ForwardedResponse.Relayed relayed) {
+        if (decoded instanceof ForwardedResponse.Relayed relayed && isLeftToThisNode(relayed.response())) {
+            later();
+        } else if (decoded instanceof ForwardedResponse.Relayed relayed) {
             take(relay(relayed, sentNanos, reply), reply);
         } else {
             retryOrFail(decoded instanceof ForwardedResponse.Unknown);
         }
+    }
+
+    /** During an upgrade the leader may be of a version that does not take this route from other nodes. */
+    private boolean isLeftToThisNode(Response response) {
+        return route.placement() == Route.Placement.LEADER_IF_ANY
+                && response.status() == 404
+                && response.body().stream()
+                        .anyMatch(part -> new String(part, StandardCharsets.UTF_8).contains(NOT_FORWARDED));
     }
 
     /**

@@ -328,7 +328,7 @@ public final class Router implements RequestHandler {
         try {
             Route route = allowed(exchange, match);
             if (route.placement() == Route.Placement.LOCAL) {
-                throw new HttpFailure(ErrorCode.NOT_FOUND, "this request is answered on any node; it is not forwarded");
+                throw new HttpFailure(ErrorCode.NOT_FOUND, ForwardAttempts.NOT_FORWARDED);
             }
             CompletableFuture<Response> rendered = new CompletableFuture<>();
             Ignored.outcome(call(exchange, route).whenComplete((response, thrown) -> {

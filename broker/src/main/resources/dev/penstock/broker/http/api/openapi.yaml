@@ -868,7 +868,7 @@ paths:
                 max_deliveries: { type: integer, minimum: 0, maximum: 2147483647, default: 0 }
                 dead_letter_group: { type: string }
                 ordering: { enum: [none, key], default: none, description: '`key`: a change of a row is sent after the earlier ones were accepted.' }
-                key_columns: { type: object, maxProperties: 100, additionalProperties: { type: array, minItems: 1, maxItems: 16, items: { type: string } } }
+                key_columns: { type: object, maxProperties: 1000, additionalProperties: { type: array, minItems: 1, maxItems: 16, items: { type: string } } }
                 mode: { enum: [changes, rows], default: changes }
                 retention: { enum: [trim, hold], default: trim }
                 filter: { $ref: '#/components/schemas/Filter' }
@@ -1582,7 +1582,7 @@ paths:
     post:
       operationId: testFilter
       tags: [streams]
-      summary: Test a filter on the newest events of this node.
+      summary: Test a filter on the newest events of a stream.
       security: [{ bearer: [read] }]
       requestBody:
         content:
@@ -1617,6 +1617,7 @@ paths:
                   matched: { type: integer, minimum: 0 }
                   not_matched: { type: integer, minimum: 0 }
                   failed: { type: integer, minimum: 0, description: Events that would be delivered because the expression fails on them. }
+                  warnings: { $ref: '#/components/schemas/FilterWarnings' }
                   matches:
                     type: array
                     maxItems: 100
@@ -3214,9 +3215,14 @@ components:
       type: object
       additionalProperties: false
       properties:
-        tables: { type: array, maxItems: 1000, items: { type: string, description: '`schema.table` or `schema.*`; a name with a dot in double quotes' } }
+        tables: { type: array, maxItems: 1000, items: { type: string, description: '`schema.table`, or a pattern such as `public.*` or `tenant_*.orders`; a name with a dot or a `*` in double quotes' } }
         actions: { type: array, maxItems: 1000, items: { $ref: '#/components/schemas/Action' } }
         where: { type: string, maxLength: 4096, description: Expression over the values of the event. }
+
+    FilterWarnings:
+      type: array
+      items: { type: string }
+      description: Sentences for people about parts of the filter that can never match, each with what helps. Missing if there are none.
 
     GroupChange:
       type: object
@@ -3245,8 +3251,8 @@ components:
             description: Failed deliveries after which a message becomes a dead letter; 0 means no limit. }
         dead_letter_group: { type: string, description: Group of the same stream and ordering that receives the dead letters as messages. }
         ordering: { enum: [none, key], default: none, description: '`key`: a change of a row is delivered after the earlier ones were acknowledged.' }
-        key_columns: { type: object, maxProperties: 100, additionalProperties: { type: array, minItems: 1, maxItems: 16, items: { type: string } },
-            description: 'With `ordering: key`: by `schema.table`, the columns that replace the key of its rows.' }
+        key_columns: { type: object, maxProperties: 1000, additionalProperties: { type: array, minItems: 1, maxItems: 16, items: { type: string } },
+            description: 'With `ordering: key`: by `schema.table` or a pattern of tables, the columns that replace the key of its rows.' }
         mode: { enum: [changes, rows], default: changes, description: '`rows`: of several pending versions of a row only the newest is delivered.' }
         retention: { enum: [trim, hold], default: trim }
         filter: { $ref: '#/components/schemas/Filter' }
@@ -3269,8 +3275,8 @@ components:
         max_deliveries: { type: integer, minimum: 0 }
         dead_letter_group: { $ref: '#/components/schemas/GroupName' }
         ordering: { enum: [none, key] }
-        key_columns: { type: object, maxProperties: 100, additionalProperties: { type: array, minItems: 1, maxItems: 16, items: { type: string } },
-            description: 'With `ordering: key`: by `schema.table`, the columns that replace the key of its rows.' }
+        key_columns: { type: object, maxProperties: 1000, additionalProperties: { type: array, minItems: 1, maxItems: 16, items: { type: string } },
+            description: 'With `ordering: key`: by `schema.table` or a pattern of tables, the columns that replace the key of its rows.' }
         mode: { enum: [changes, rows] }
         retention: { enum: [trim, hold] }
         filter: { $ref: '#/components/schemas/Filter' }
@@ -3286,6 +3292,7 @@ components:
         created_at: { $ref: '#/components/schemas/Time' }
         backfills: { type: array, items: { type: integer }, description: 'Numbers of the backfills, if `backfill` was requested.' }
         unpublished_tables: { type: array, items: { type: string }, description: 'Tables of the filter that the source does not publish, because they are misspelt, renamed, not created yet, or published by partition. Missing if there are none.' }
+        warnings: { $ref: '#/components/schemas/FilterWarnings' }
         missing_columns: { type: array, items: { type: string }, description: 'Columns of the expression or of `key_columns` that the source does not publish, for example after they were renamed, and `changes.…` for old values that need REPLICA IDENTITY FULL. Missing if there are none.' }
         state: { enum: [active, paused] }
         floor: { $ref: '#/components/schemas/Offset', description: The low watermark. The group has finished all events below it. }
@@ -3353,6 +3360,7 @@ components:
           properties: { subject: { type: string }, expires_at: { $ref: '#/components/schemas/Time' } }
         backfills: { type: array, items: { type: integer }, description: 'Numbers of the backfills, if `backfill` was requested.' }
         state: { enum: [active, paused, disabled] }
+        warnings: { $ref: '#/components/schemas/FilterWarnings' }
         reason: { type: [string, 'null'], description: 'Why it is disabled, or why nothing can be sent.' }
         failing_since: { $ref: '#/components/schemas/TimeOrNull', description: Time since which all requests have failed. }
         paused_until: { $ref: '#/components/schemas/TimeOrNull',

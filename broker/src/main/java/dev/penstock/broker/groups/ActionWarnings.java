@@ -1,0 +1,77 @@
+package dev.penstock.broker.groups;
+
+import dev.penstock.broker.plan.filter.EventShape;
+import dev.penstock.storage.model.Action;
+import dev.penstock.storage.model.PublicationFacts;
+import dev.penstock.storage.model.TableName;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Warnings about actions that a filter asks for and can never select. Immutable. */
+final class ActionWarnings {
+
+    private final Selection selection;
+
+    ActionWarnings(Selection selection) {
+        this.selection = selection;
+    }
+
+    Stream<String> all() {
+        return Selection.TABLE_ACTIONS.stream()
+                .filter(action -> selection.names(action) && selection.filter.wants(action))
+                .flatMap(action -> of(action).stream());
+    }
+
+    private Optional<String> of(Action action) {
+        PublicationFacts publication = selection.published.facts();
+        String never = "the filter never selects the action " + action.word();
+        if (publication.leftOut().contains(action.word())) {
+            return Optional.of(never + ", because the publication leaves it out. Run: " + publication.alter()
+                    + " SET (publish = 'insert, update, delete, truncate')");
+        }
+        List<TableName> aimedAt = selection.tables.stream()
+                .filter(table -> selection.aimsAt(table, action))
+                .toList();
+        if (aimedAt.isEmpty()) {
+            return cause(action).map(cause -> never + ", because " + cause);
+        }
+        List<TableName> lacking = selection.worthAWarning(
+                aimedAt.stream().filter(table -> lacksIdentity(table, action)).toList(), aimedAt.size());
+        if (lacking.isEmpty()) {
+            return Optional.empty();
+        }
+        List<String> identity = selection.identity(lacking.get(0)).orElse(List.of());
+        String cause = identity.isEmpty()
+                ? "Postgres refuses it in a published table without a replica identity"
+                : "a delete has only the columns of the replica identity (" + String.join(", ", identity) + ")";
+        return Optional.of(never + " of " + NameHints.listed(lacking) + ", because " + cause + ". "
+                + selection.fullIdentity(lacking));
+    }
+
+    /** Why no table's events of this action can match; empty if the expression excludes them on purpose. */
+    private Optional<String> cause(Action action) {
+        boolean needsMembers = selection.tables.stream()
+                .anyMatch(table -> selection.filter.mayMatch(EventShape.of(Optional.of(table), action)));
+        if (!needsMembers) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                action == Action.TRUNCATE
+                        ? "the expression reads columns, and a truncate has none"
+                        : "the expression reads old values, and only an update has changes");
+    }
+
+    private boolean lacksIdentity(TableName table, Action action) {
+        Optional<List<String>> identity = selection.identity(table);
+        if (identity.isEmpty() || (action != Action.UPDATE && action != Action.DELETE)) {
+            return false;
+        }
+        // A column that the table does not have gets a warning of its own.
+        return identity.get().isEmpty()
+                || (action == Action.DELETE
+                        && !selection.mayMatch(table, action)
+                        && selection.filter.mayMatch(
+                                new EventShape(Optional.of(table), action, member -> selection.has(table, member))));
+    }
+}

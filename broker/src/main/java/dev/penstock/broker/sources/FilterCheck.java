@@ -1,0 +1,49 @@
+package dev.penstock.broker.sources;
+
+import dev.penstock.broker.groups.FilterWarnings;
+import dev.penstock.broker.plan.CompiledFilters;
+import dev.penstock.broker.plan.GroupFilter;
+import dev.penstock.broker.ports.SourceView;
+import dev.penstock.storage.model.EventFilter;
+import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.GroupState;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** Checks filters against what their source publishes, which only the leader knows. Thread-safe. */
+public final class FilterCheck {
+
+    /** Postgres does not list the publication while one of its tables is locked. */
+    private static final long REFRESH_TIMEOUT_MILLIS = 2_000;
+
+    private final SourceView sources;
+    private final CompiledFilters filters;
+
+    FilterCheck(SourceView sources, CompiledFilters filters) {
+        this.sources = sources;
+        this.filters = filters;
+    }
+
+    /**
+     * Reads the publication again, because a filter often follows a migration at once. Completes on a thread that must
+     * not be kept busy, at the latest after a timeout.
+     */
+    public CompletableFuture<Void> refresh(String source) {
+        return sources.refreshPublished(source).completeOnTimeout(null, REFRESH_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    public List<String> warnings(GroupState group, String source) {
+        GroupConfig config = group.config();
+        return filters.of(group)
+                .filter(filter -> config.queue().isEmpty())
+                .map(filter ->
+                        FilterWarnings.of(config.filter(), filter, config.keyColumns(), sources.published(source)))
+                .orElse(List.of());
+    }
+
+    public List<String> warnings(EventFilter written, GroupFilter filter, String source) {
+        return FilterWarnings.of(written, filter, Map.of(), sources.published(source));
+    }
+}

@@ -1,0 +1,91 @@
+package dev.penstock.broker.http.route;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.penstock.broker.http.InMemoryGroups;
+import dev.penstock.broker.http.Json;
+import dev.penstock.broker.http.RawClient;
+import dev.penstock.broker.http.Response;
+import dev.penstock.broker.http.TestNode;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The warnings of filters in the responses of a follower. */
+class FilterWarningsForwardTest {
+
+    private static final String MISSPELT = "'filter':{'tables':['audit.log'],'where':'record.lien == 1'}";
+    private static final String GOOD = "'filter':{'tables':['audit.log'],'where':'record.line == 1'}";
+    private static final String WARNING = "did you mean line?";
+
+    private TestNode leader;
+    private TestNode follower;
+
+    @BeforeEach
+    void start() throws IOException {
+        leader = TestNode.start("n1", new InMemoryGroups());
+        follower = TestNode.start("n2", new InMemoryGroups());
+        leader.leader.leads("n1");
+        follower.leader.follows("n1");
+        follower.peers.put("n1", leader.uri());
+    }
+
+    @AfterEach
+    void stop() {
+        follower.close();
+        leader.close();
+    }
+
+    private String warnings(String method, String path, String body) throws IOException {
+        try (RawClient client = follower.connect()) {
+            RawClient.RawResponse response = client.call(method, path, TestNode.ADMIN, body.replace('\'', '"'));
+            assertThat(response.status()).as(response.text()).isBetween(200, 201);
+            return Json.trustedObject(response.body()).findPath("warnings").toString();
+        }
+    }
+
+    @Test
+    void shouldWarnOfAGroupUntilItsFilterIsCorrected() throws IOException {
+        assertThat(warnings("POST", "/v1/groups", "{'name':'g'," + MISSPELT + "}"))
+                .contains(WARNING);
+        assertThat(warnings("GET", "/v1/groups/g", "")).contains(WARNING);
+        assertThat(warnings("GET", "/v1/groups", "")).contains(WARNING);
+
+        assertThat(warnings("PATCH", "/v1/groups/g", "{" + GOOD + "}")).isEmpty();
+        assertThat(warnings("GET", "/v1/groups/g", "")).isEmpty();
+        assertThat(warnings("PATCH", "/v1/groups/g", "{" + MISSPELT + "}")).contains(WARNING);
+    }
+
+    @Test
+    void shouldWarnOfAWebhook() throws IOException {
+        String webhook = "{'name':'w','url':'http://127.0.0.1:" + leader.uri().getPort() + "/hook'," + MISSPELT + "}";
+
+        assertThat(warnings("POST", "/v1/webhooks", webhook)).contains(WARNING);
+        assertThat(warnings("PATCH", "/v1/webhooks/w", "{'batch_size':2}")).contains(WARNING);
+        assertThat(warnings("GET", "/v1/webhooks/w", "")).contains(WARNING);
+        assertThat(warnings("GET", "/v1/webhooks", "")).contains(WARNING);
+    }
+
+    @Test
+    void shouldTestAFilterOnTheLeader() throws IOException {
+        assertThat(warnings("POST", "/v1/filters/test", "{" + MISSPELT + "}")).contains(WARNING);
+        assertThat(warnings("POST", "/v1/filters/test", "{" + GOOD + "}")).isEmpty();
+        assertThat(follower.handled.get()).isZero();
+    }
+
+    @Test
+    void shouldTestAFilterItselfIfTheLeaderIsOfAnEarlierRelease() throws IOException {
+        Response refusal = Response.text(
+                404,
+                "application/problem+json",
+                "{\"code\":\"NOT_FOUND\",\"detail\":\"this request is answered on any node; it is not forwarded\"}");
+        leader.forwardOverride = Optional.of(
+                call -> CompletableFuture.completedFuture(new ForwardedResponse.Relayed(refusal, -1, 0).encode()));
+
+        assertThat(warnings("POST", "/v1/filters/test", "{" + GOOD + "}")).isEmpty();
+        assertThat(follower.handled.get()).isOne();
+    }
+}
