@@ -25,6 +25,7 @@ import dev.penstock.broker.http.route.Router;
 import dev.penstock.broker.http.sequin.SequinRoutes;
 import dev.penstock.broker.http.server.HttpServer;
 import dev.penstock.broker.http.server.ServerTls;
+import dev.penstock.broker.http.server.TrustedProxies;
 import dev.penstock.broker.http.sqs.SqsDefaults;
 import dev.penstock.broker.http.sqs.SqsForm;
 import dev.penstock.broker.http.sqs.operations.SqsRoutes;
@@ -103,7 +104,15 @@ final class NodeHttp implements AutoCloseable {
             return new NodeHttp(
                     readers,
                     HttpServer.start(
-                            network.loops(), bind, limits, network.counters(), members(addresses), router, peers, tls));
+                            network.loops(),
+                            bind,
+                            limits,
+                            network.counters(),
+                            members(addresses),
+                            TrustedProxies.of(config.http().trustedProxies()),
+                            router,
+                            peers,
+                            tls));
         } catch (IOException e) {
             readers.close();
             throw e;

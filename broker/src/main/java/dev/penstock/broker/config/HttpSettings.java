@@ -34,9 +34,17 @@ public record HttpSettings(
                         + " [token](http-api.md#tokens-for-browsers); `*` for all.",
                 pattern = "\\*|https?://[a-z0-9.:\\[\\]-]+",
                 patternInWords = "an origin such as https://app.example, in lower case and without a path, or *")
-        List<String> corsOrigins) {
+        List<String> corsOrigins,
+
+        @Setting(
+                key = "trusted_proxies",
+                doc =
+                        "Addresses and networks of [proxies](proxy.md) that may name the client in `X-Forwarded-For`, such as"
+                                + " `10.1.2.0/24`.")
+        List<String> trustedProxies) {
 
     public HttpSettings {
         corsOrigins = List.copyOf(corsOrigins);
+        trustedProxies = List.copyOf(trustedProxies);
     }
 }

@@ -7,7 +7,8 @@ public record LimitSettings(
 
         @Setting(
                 key = "connections_per_address",
-                doc = "The same from one address. Raise it if clients come through one proxy or NAT.",
+                doc =
+                        "The same from one address. Raise it if clients share an address, as behind NAT or a proxy that is not in `http.trusted_proxies`.",
                 fallback = "200",
                 atLeast = "1",
                 atMost = "100000")

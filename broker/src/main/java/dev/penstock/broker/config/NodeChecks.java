@@ -1,7 +1,7 @@
 package dev.penstock.broker.config;
 
-import dev.penstock.broker.webhooks.AddressRule;
 import dev.penstock.broker.webhooks.EndpointProxy;
+import dev.penstock.broker.webhooks.Network;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -40,7 +40,8 @@ final class NodeChecks {
         checkPort("raft");
         checkPortsDiffer();
         new RaftTlsChecks(bound, problems).run();
-        checkNetworks();
+        checkNetworks("http.trusted_proxies");
+        checkNetworks("webhooks.allowed_networks");
         checkProxy();
         checkOrder("timeouts.election_min", "timeouts.election_max", true);
         checkOrder("limits.connections_per_address", "limits.connections", false);
@@ -200,12 +201,12 @@ final class NodeChecks {
         }
     }
 
-    private void checkNetworks() {
-        for (int i = 0; i < bound.sizeOf("webhooks.allowed_networks"); i++) {
-            String key = "webhooks.allowed_networks[" + i + "]";
+    private void checkNetworks(String list) {
+        for (int i = 0; i < bound.sizeOf(list); i++) {
+            String key = list + "[" + i + "]";
             bound.get(key, String.class).ifPresent(network -> {
                 try {
-                    AddressRule.allowing(List.of(network));
+                    Network.parse(network);
                 } catch (IllegalArgumentException e) {
                     add(key, String.valueOf(e.getMessage()));
                 }

@@ -51,10 +51,14 @@ public record Headers(List<Header> fields) {
         if (before.isEmpty() || (isSameName && !lacksPort)) {
             return Optional.empty();
         }
+        return Optional.of(withHost(before));
+    }
+
+    Headers withHost(String host) {
         List<Header> replaced = new ArrayList<>(fields);
         replaced.removeIf(field -> field.name.equalsIgnoreCase("Host"));
-        replaced.add(new Header("Host", before));
-        return Optional.of(new Headers(replaced));
+        replaced.add(new Header("Host", host));
+        return new Headers(replaced);
     }
 
     private static String withoutPort(String host) {

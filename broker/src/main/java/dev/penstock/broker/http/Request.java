@@ -12,6 +12,7 @@ public final class Request {
     private final RequestHead head;
     private final byte[] body;
     private final boolean secure;
+    private final boolean viaTrustedProxy;
     private volatile @Nullable ObjectNode parsed;
 
     /**
@@ -19,6 +20,11 @@ public final class Request {
      * @param secure it came over TLS
      */
     public Request(RequestHead head, byte[] body, boolean secure) {
+        this(head, body, secure, false);
+    }
+
+    private Request(RequestHead head, byte[] body, boolean secure, boolean viaTrustedProxy) {
+        this.viaTrustedProxy = viaTrustedProxy;
         this.head = head;
         this.body = body;
         this.secure = secure;
@@ -38,6 +44,16 @@ public final class Request {
 
     public boolean secure() {
         return secure;
+    }
+
+    /** Whether one of {@code http.trusted_proxies} has sent it to the node that got it first. */
+    public boolean isViaTrustedProxy() {
+        return viaTrustedProxy;
+    }
+
+    /** The same request, with this value of {@link #isViaTrustedProxy}. */
+    public Request viaTrustedProxy(boolean trusted) {
+        return trusted == viaTrustedProxy ? this : new Request(head, body, secure, trusted);
     }
 
     /**

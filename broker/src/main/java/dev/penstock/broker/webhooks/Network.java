@@ -6,14 +6,14 @@ import java.util.Arrays;
 import java.util.regex.Pattern;
 
 /** A range of IP addresses: those that share the first bits. Never looks up a name. */
-record Network(byte[] address, int bits) {
+public record Network(byte[] address, int bits) {
 
     /** Java takes a text of this form for an address, never for a name. */
     private static final Pattern ADDRESS = Pattern.compile(
             "(25[0-5]|2[0-4]\\d|1?\\d?\\d)(\\.(25[0-5]|2[0-4]\\d|1?\\d?\\d)){3}|[0-9a-fA-F.]*:[0-9a-fA-F:.]*");
 
     /** Throws {@link IllegalArgumentException} naming the text. */
-    static Network parse(String text) {
+    public static Network parse(String text) {
         String[] parts = text.split("/", 2);
         try {
             if (ADDRESS.matcher(parts[0]).matches()) {
@@ -29,7 +29,7 @@ record Network(byte[] address, int bits) {
         throw new IllegalArgumentException("expected a network such as 10.0.0.0/8 or fd00::/8, but got '" + text + "'");
     }
 
-    boolean contains(byte[] other) {
+    public boolean contains(byte[] other) {
         if (other.length != address.length) {
             return false;
         }

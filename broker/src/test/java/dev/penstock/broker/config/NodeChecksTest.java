@@ -34,6 +34,10 @@ class NodeChecksTest {
                 .singleElement()
                 .asString()
                 .contains("webhooks.allowed_networks[1]", "10.0.0.0/33");
+        assertThat(problems("http: { trusted_proxies: [10.0.0.1, proxy.example] }\n"))
+                .singleElement()
+                .asString()
+                .contains("http.trusted_proxies[1]", "proxy.example");
     }
 
     @Test

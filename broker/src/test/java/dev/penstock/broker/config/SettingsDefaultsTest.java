@@ -26,7 +26,12 @@ class SettingsDefaultsTest {
     void shouldDefaultHttp() {
         assertThat(config.http())
                 .isEqualTo(new HttpSettings(
-                        new Address("127.0.0.1", 7800), Optional.empty(), Optional.empty(), false, List.of()));
+                        new Address("127.0.0.1", 7800),
+                        Optional.empty(),
+                        Optional.empty(),
+                        false,
+                        List.of(),
+                        List.of()));
     }
 
     @Test

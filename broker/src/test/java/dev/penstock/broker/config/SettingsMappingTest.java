@@ -36,6 +36,7 @@ class SettingsMappingTest {
                 certificate_file: tls.crt
                 key_file: /etc/penstock/tls.key
               cors_origins: [https://app.example, "*"]
+              trusted_proxies: [10.1.2.0/24, "::1"]
               insecure: true
             raft:
               bind: 0.0.0.0:7101
@@ -142,7 +143,8 @@ class SettingsMappingTest {
                                 Optional.of(new TlsSettings(
                                         directory.resolve("tls.crt"), Path.of("/etc/penstock/tls.key"))),
                                 true,
-                                List.of("https://app.example", "*")),
+                                List.of("https://app.example", "*"),
+                                List.of("10.1.2.0/24", "::1")),
                         new RaftSettings(
                                 new Address("0.0.0.0", 7101),
                                 Optional.of(new Address("b.example", 7101)),

@@ -39,6 +39,7 @@ import dev.penstock.broker.http.route.Router;
 import dev.penstock.broker.http.sequin.SequinRoutes;
 import dev.penstock.broker.http.server.HttpServer;
 import dev.penstock.broker.http.server.ServerTls;
+import dev.penstock.broker.http.server.TrustedProxies;
 import dev.penstock.broker.http.sqs.SqsDefaults;
 import dev.penstock.broker.http.sqs.SqsForm;
 import dev.penstock.broker.http.sqs.operations.SqsRoutes;
@@ -213,6 +214,18 @@ public final class TestNode implements AutoCloseable {
             HttpCounters counters,
             Optional<ServerTls> tls)
             throws IOException {
+        this(id, groups, limits, members, counters, tls, TrustedProxies.NONE);
+    }
+
+    public TestNode(
+            String id,
+            InMemoryGroups groups,
+            HttpLimits limits,
+            Set<InetAddress> members,
+            HttpCounters counters,
+            Optional<ServerTls> tls,
+            TrustedProxies proxies)
+            throws IOException {
         this.counters = counters;
         this.readers = new ReaderPool(2, counters);
         this.id = id;
@@ -301,6 +314,7 @@ public final class TestNode implements AutoCloseable {
                 limits,
                 counters,
                 () -> members,
+                proxies,
                 router,
                 new PeerServer(id, peerKeys, peerHandlers, counters.responseMemory()),
                 tls);

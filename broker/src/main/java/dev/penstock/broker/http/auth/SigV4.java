@@ -3,6 +3,7 @@ package dev.penstock.broker.http.auth;
 import dev.penstock.broker.http.Headers;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.PercentCoding;
+import dev.penstock.broker.http.PublicAddress;
 import dev.penstock.broker.http.Request;
 import dev.penstock.broker.http.RequestHead;
 import dev.penstock.broker.http.auth.Authenticator.Denied;
@@ -20,7 +21,6 @@ import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -206,10 +206,9 @@ final class SigV4 {
             return false;
         }
         boolean any = false;
-        List<Headers> sent = new ArrayList<>(List.of(request.headers()));
-        request.headers().beforeProxy().ifPresent(sent::add);
-        for (Headers headers : sent) {
-            for (String path : signedPaths(request.head().rawPath())) {
+        PublicAddress sent = new PublicAddress(request);
+        for (Headers headers : sent.headers()) {
+            for (String path : signedPaths(sent.paths())) {
                 String canonical = CanonicalRequest.of(request, headers, signature, path, payloadHash);
                 // ISO-8859-1 turns the header values back into the bytes that came.
                 String hash = HexFormat.of().formatHex(sha256(canonical.getBytes(StandardCharsets.ISO_8859_1)));
@@ -225,12 +224,14 @@ final class SigV4 {
      * Clients differ in whether they encode the path once more, and in whether they leave out empty segments; for most paths all
      * are the same.
      */
-    private static Set<String> signedPaths(String path) {
-        String normalized = path.contains("//") ? path.replaceAll("/{2,}", "/") : path;
+    private static Set<String> signedPaths(List<String> sent) {
         Set<String> paths = new LinkedHashSet<>();
-        for (String form : List.of(path, normalized)) {
-            paths.add(PercentCoding.encode(form, true));
-            paths.add(form);
+        for (String path : sent) {
+            String normalized = path.contains("//") ? path.replaceAll("/{2,}", "/") : path;
+            for (String form : List.of(path, normalized)) {
+                paths.add(PercentCoding.encode(form, true));
+                paths.add(form);
+            }
         }
         return paths;
     }

@@ -45,7 +45,7 @@ public final class Exchange {
     private volatile long deadlineNanos = startNanos;
 
     /**
-     * @param client the other end of the connection; empty if that is a node that forwards
+     * @param client the other end of the connection, or whom a trusted proxy names; empty if a node forwards
      * @param executor the event loop of the connection
      * @param sink takes the one response, on any thread
      */

@@ -31,6 +31,9 @@ record ForwardedRequest(Request request, String requestId, Identity identity, lo
      */
     private static final int VERSION = 2;
 
+    /** Follows the body if the request came through a trusted proxy. */
+    private static final byte VIA_TRUSTED_PROXY = 1;
+
     byte[] encode() {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(1024);
         try (DataOutputStream out = new DataOutputStream(bytes)) {
@@ -51,7 +54,8 @@ record ForwardedRequest(Request request, String requestId, Identity identity, lo
         } catch (IOException e) {
             throw new UncheckedIOException("writing to memory", e);
         }
-        return joined(bytes, List.of(request.body()));
+        byte[] mark = request.isViaTrustedProxy() ? new byte[] {VIA_TRUSTED_PROXY} : new byte[0];
+        return joined(bytes, List.of(request.body(), mark));
     }
 
     /** The body behind the fields before it, copied once. */
@@ -82,7 +86,7 @@ record ForwardedRequest(Request request, String requestId, Identity identity, lo
             String target = in.readUTF();
             boolean http11 = in.readBoolean();
             RequestHead head = new RequestHead(method, target, http11, new Headers(readHeaders(in)));
-            Request request = new Request(head, readBody(in), secure);
+            Request request = new Request(head, readBody(in), secure).viaTrustedProxy(in.read() == VIA_TRUSTED_PROXY);
             return new ForwardedRequest(request, requestId, new Identity(keyId, permissions), remaining);
         } catch (IOException e) {
             throw new IllegalArgumentException("a forwarded request is cut short", e);

@@ -204,7 +204,9 @@ public final class Router implements RequestHandler {
 
     /** Handles the operation in an exchange of its own, whose response is translated. */
     private void translate(Exchange exchange) {
-        Request operation = translation.operation(exchange.request());
+        Request operation = translation
+                .operation(exchange.request())
+                .viaTrustedProxy(exchange.request().isViaTrustedProxy());
         Optional<Route.Match> match = table.match(operation.head());
         String target = match.map(found -> found.route().path()).orElse("");
         Exchange inner = new Exchange(

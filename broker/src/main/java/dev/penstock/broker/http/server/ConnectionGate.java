@@ -1,153 +1,243 @@
 package dev.penstock.broker.http.server;
 
 import dev.penstock.broker.http.HttpCounters;
+import dev.penstock.broker.http.HttpCounters.Limit;
+import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.HttpLimits;
 import dev.penstock.broker.http.LineLimit;
+import dev.penstock.broker.http.Request;
+import dev.penstock.broker.http.RequestHead;
 import dev.penstock.broker.http.peer.Ignored;
 import dev.penstock.broker.ports.ErrorCode;
-import io.netty.buffer.Unpooled;
-import io.netty.channel.ChannelHandler.Sharable;
-import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.socket.SocketChannel;
-import io.netty.handler.ssl.SslHandler;
-import io.netty.util.ReferenceCountUtil;
+import io.netty.channel.Channel;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Counts connections, in all and per address, and turns away what is above the limits. Connections from addresses of the
- * cluster's members are counted apart, so that no crowd of clients can keep the nodes from each other. First in every
- * pipeline; shared, thread-safe.
+ * Counts connections, in all and per address, and refuses what is above the limits. Connections from addresses of the
+ * cluster's members are counted apart, so that no crowd of clients can keep the nodes from each other. Thread-safe.
+ *
+ * <p>A connection above a limit stays open until its first request, because that may be a health check. A trusted proxy
+ * has no limit per address: each of its requests counts as a connection of its client until it is answered.
  */
-@Sharable
-final class ConnectionGate extends ChannelInboundHandlerAdapter {
+final class ConnectionGate {
 
     private static final Logger LOG = LoggerFactory.getLogger(ConnectionGate.class);
 
-    /** Refusals that wait for their response to arrive. Connections beyond are closed without one. */
-    private static final int MAX_POLITE_REFUSALS = 64;
-
-    private static final long POLITE_MILLIS = 200;
+    /** Connections above the limits. One more closes the oldest, so that silent ones cannot keep a health check out. */
+    static final int MAX_EXCESS_CONNECTIONS = 128;
 
     private final HttpLimits limits;
     private final HttpCounters counters;
     private final Supplier<Set<InetAddress>> memberAddresses;
+    private final TrustedProxies proxies;
     private final AtomicInteger clients = new AtomicInteger();
     private final AtomicInteger peers = new AtomicInteger();
-    private final AtomicInteger refusals = new AtomicInteger();
     private final LineLimit lines = new LineLimit(System::nanoTime);
     private final Map<InetAddress, Integer> perAddress = new ConcurrentHashMap<>();
 
+    /** The oldest comes first. Guarded by itself. */
+    private final Set<Admission> excess = new LinkedHashSet<>();
+
     /** @param memberAddresses as they are now; asked on event loops */
-    ConnectionGate(HttpLimits limits, HttpCounters counters, Supplier<Set<InetAddress>> memberAddresses) {
+    ConnectionGate(
+            HttpLimits limits,
+            HttpCounters counters,
+            Supplier<Set<InetAddress>> memberAddresses,
+            TrustedProxies proxies) {
         this.limits = limits;
         this.counters = counters;
         this.memberAddresses = memberAddresses;
+        this.proxies = proxies;
     }
 
-    @Override
-    public void channelActive(ChannelHandlerContext context) {
-        InetAddress address = addressOf(context);
-        if (memberAddresses.get().contains(address)) {
-            admit(context, peers, limits.maxPeerConnections(), HttpCounters.Limit.PEER_CONNECTIONS, () -> {});
-            return;
+    /** Counts a new connection until it closes. */
+    Admission admit(Channel channel, InetAddress remote) {
+        Admission admission = new Admission(channel, remote, count(channel, remote));
+        onClose(channel, admission::endRequest);
+        if (admission.isExcess()) {
+            keepExcess(admission);
         }
-        int fromAddress = perAddress.merge(address, 1, Integer::sum);
-        Runnable leave = () -> perAddress.computeIfPresent(address, (key, count) -> count == 1 ? null : count - 1);
-        if (fromAddress > limits.maxConnectionsPerAddress()) {
-            leave.run();
-            refuse(context, HttpCounters.Limit.CONNECTIONS_PER_ADDRESS, limits.maxConnectionsPerAddress());
-            return;
+        return admission;
+    }
+
+    /** Returns the limit that the connection exceeds, in which case it is not counted. */
+    private Optional<Limit> count(Channel channel, InetAddress remote) {
+        if (memberAddresses.get().contains(remote)) {
+            return count(channel, peers, limits.maxPeerConnections(), () -> {})
+                    ? Optional.empty()
+                    : Optional.of(Limit.PEER_CONNECTIONS);
         }
-        admit(context, clients, limits.maxConnections(), HttpCounters.Limit.CONNECTIONS, leave);
+        boolean limited = !proxies.contains(remote);
+        if (limited && !enter(remote)) {
+            return Optional.of(Limit.CONNECTIONS_PER_ADDRESS);
+        }
+        Runnable leave = limited ? () -> leave(remote) : () -> {};
+        return count(channel, clients, limits.maxConnections(), leave)
+                ? Optional.empty()
+                : Optional.of(Limit.CONNECTIONS);
     }
 
-    private static InetAddress addressOf(ChannelHandlerContext context) {
-        return ((InetSocketAddress) context.channel().remoteAddress()).getAddress();
-    }
-
-    private void admit(
-            ChannelHandlerContext context, AtomicInteger count, int limit, HttpCounters.Limit name, Runnable leave) {
-        if (count.incrementAndGet() > limit) {
-            count.decrementAndGet();
+    private boolean count(Channel channel, AtomicInteger open, int limit, Runnable leave) {
+        if (open.incrementAndGet() > limit) {
+            open.decrementAndGet();
             leave.run();
-            refuse(context, name, limit);
-            return;
+            return false;
         }
         counters.connectionOpened();
-        Ignored.outcome(context.channel().closeFuture().addListener(closed -> {
-            count.decrementAndGet();
+        onClose(channel, () -> {
+            open.decrementAndGet();
             leave.run();
             counters.connectionClosed();
-        }));
-        context.fireChannelActive();
+        });
+        return true;
     }
 
-    /** The limit with the setting that raises it. */
-    private static String named(HttpCounters.Limit limit, int most) {
-        return switch (limit) {
-            case CONNECTIONS_PER_ADDRESS -> most + " connections from one address (limits.connections_per_address)";
-            case CONNECTIONS -> most + " connections from clients (limits.connections)";
-            default -> most + " connections from nodes";
-        };
+    private boolean enter(InetAddress address) {
+        if (perAddress.merge(address, 1, Integer::sum) > limits.maxConnectionsPerAddress()) {
+            leave(address);
+            return false;
+        }
+        return true;
     }
 
-    private void refuse(ChannelHandlerContext context, HttpCounters.Limit limit, int most) {
+    private void leave(InetAddress address) {
+        perAddress.computeIfPresent(address, (key, count) -> count == 1 ? null : count - 1);
+    }
+
+    private void keepExcess(Admission admission) {
+        synchronized (excess) {
+            excess.add(admission);
+            if (excess.size() > MAX_EXCESS_CONNECTIONS) {
+                Admission oldest = excess.iterator().next();
+                excess.remove(oldest);
+                oldest.channel.eventLoop().execute(oldest::evict);
+            }
+        }
+        onClose(admission.channel, () -> {
+            synchronized (excess) {
+                excess.remove(admission);
+            }
+        });
+    }
+
+    private static void onClose(Channel channel, Runnable action) {
+        Ignored.outcome(channel.closeFuture().addListener(closed -> action.run()));
+    }
+
+    /** Counts and logs a refusal, and returns its reason. */
+    private String report(Limit limit, InetAddress address) {
         counters.hit(limit);
-        String reason = "this node takes at most " + named(limit, most);
-        InetAddress address = addressOf(context);
+        String reason = "this node takes at most " + named(limit);
         lines.next(limit.word() + address)
                 .ifPresent(leftOut -> LOG.warn(
                         "A connection from {} was refused: {}{}",
                         address.getHostAddress(),
                         reason,
                         LineLimit.note(leftOut)));
-        if (context.pipeline().get(SslHandler.class) != null) {
-            // A response would cost a TLS handshake, which is the scarce resource here.
-            Ignored.outcome(context.close());
-            return;
-        }
-        if (refusals.incrementAndGet() > MAX_POLITE_REFUSALS) {
-            refusals.decrementAndGet();
-            Ignored.outcome(context.close());
-            return;
-        }
-        Ignored.outcome(context.channel().closeFuture().addListener(closed -> refusals.decrementAndGet()));
-        context.pipeline().addAfter(context.name(), null, new Dropping());
-        Ignored.outcome(context.writeAndFlush(Unpooled.copiedBuffer(response(reason), StandardCharsets.US_ASCII))
-                .addListener(sent -> {
-                    if (context.channel() instanceof SocketChannel socket && socket.isActive()) {
-                        Ignored.outcome(socket.shutdownOutput());
-                    }
-                }));
-        Ignored.outcome(context.channel()
-                .eventLoop()
-                .schedule(() -> Ignored.outcome(context.close()), POLITE_MILLIS, TimeUnit.MILLISECONDS));
+        return reason;
     }
 
-    private static String response(String detail) {
-        ErrorCode code = ErrorCode.TOO_MANY_CONNECTIONS;
-        String body = "{\"type\":\"" + code.type() + "\",\"title\":\"" + code.title() + "\",\"status\":503,\"code\":\""
-                + code + "\",\"detail\":\"" + detail + "\"}";
-        return "HTTP/1.1 503 Service Unavailable\r\nContent-Type: application/problem+json\r\nRetry-After: 1\r\n"
-                + "Connection: close\r\nContent-Length: " + body.length() + "\r\n\r\n" + body;
+    /** The limit with the setting that raises it. */
+    private String named(Limit limit) {
+        return switch (limit) {
+            case CONNECTIONS_PER_ADDRESS ->
+                limits.maxConnectionsPerAddress() + " connections from one address (limits.connections_per_address)";
+            case CONNECTIONS -> limits.maxConnections() + " connections from clients (limits.connections)";
+            default -> limits.maxPeerConnections() + " connections from nodes";
+        };
     }
 
-    /** Reads and drops bytes of a refused client, so that a reset does not destroy the response. */
-    private static final class Dropping extends ChannelInboundHandlerAdapter {
-        @Override
-        public void channelRead(ChannelHandlerContext context, Object message) {
-            ReferenceCountUtil.release(message);
+    private static boolean isHealthCheck(RequestHead head) {
+        return (head.method().equals("GET") || head.method().equals("HEAD"))
+                && head.rawPath().startsWith("/health/");
+    }
+
+    /** What one connection may do, and whose request it carries. Used on the connection's event loop. */
+    final class Admission {
+
+        private final Channel channel;
+        private final InetAddress remote;
+        private final boolean fromProxy;
+        private final Optional<Limit> exceeded;
+        private InetAddress client;
+        private boolean asked;
+
+        /** The client behind a proxy for whom the current request counts. */
+        private @Nullable InetAddress counted;
+
+        private Admission(Channel channel, InetAddress remote, Optional<Limit> exceeded) {
+            this.channel = channel;
+            this.remote = remote;
+            this.fromProxy = proxies.contains(remote);
+            this.exceeded = exceeded;
+            this.client = remote;
+        }
+
+        /** Whether the connection is above a limit, and so may carry one health check and nothing else. */
+        boolean isExcess() {
+            return exceeded.isPresent();
+        }
+
+        /** Throws {@link HttpFailure} if a limit refuses the request. */
+        void beginRequest(RequestHead head) {
+            asked = true;
+            client = fromProxy ? proxies.clientOf(remote, head.headers()) : remote;
+            if (isHealthCheck(head)) {
+                return;
+            }
+            if (isExcess()) {
+                throw refusal();
+            }
+            if (fromProxy && !proxies.contains(client)) {
+                if (!enter(client)) {
+                    throw refusal(Limit.CONNECTIONS_PER_ADDRESS);
+                }
+                counted = client;
+            }
+        }
+
+        void endRequest() {
+            if (counted != null) {
+                leave(counted);
+                counted = null;
+            }
+        }
+
+        /** The address of the client of the current request. */
+        InetAddress client() {
+            return client;
+        }
+
+        /** Marks the request if a trusted proxy has sent it. */
+        Request marked(Request request) {
+            return request.viaTrustedProxy(fromProxy);
+        }
+
+        /** Refuses a connection that {@link #isExcess}. */
+        HttpFailure refusal() {
+            return refusal(exceeded.orElseThrow());
+        }
+
+        private HttpFailure refusal(Limit limit) {
+            asked = true;
+            return new HttpFailure(ErrorCode.TOO_MANY_CONNECTIONS, report(limit, client));
+        }
+
+        private void evict() {
+            if (!asked) {
+                report(exceeded.orElseThrow(), remote);
+            }
+            Ignored.outcome(channel.close());
         }
     }
 }

@@ -21,7 +21,6 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.util.ReferenceCountUtil;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Future;
@@ -56,6 +55,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     }
 
     private final RequestDecoder decoder;
+    private final ConnectionGate.Admission admission;
     private final RequestReceiver receiver;
     private final RequestHandler handler;
     private final ProtocolSwitch protocols;
@@ -75,12 +75,14 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     /** @param decoder the one before it in the pipeline */
     HttpConnection(
             RequestDecoder decoder,
+            ConnectionGate.Admission admission,
             RequestHandler handler,
             ProtocolSwitch protocols,
             HttpLimits limits,
             HttpCounters counters) {
         this.decoder = decoder;
-        this.receiver = new RequestReceiver(decoder, handler, limits, counters);
+        this.admission = admission;
+        this.receiver = new RequestReceiver(decoder, admission, handler, limits, counters);
         this.handler = handler;
         this.protocols = protocols;
         this.limits = limits;
@@ -90,7 +92,19 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     @Override
     public void channelActive(ChannelHandlerContext context) {
         checkReceiving(context);
+        if (admission.isExcess()) {
+            Ignored.outcome(context.executor()
+                    .schedule(
+                            () -> refuseExcess(context), limits.headerDeadline().toMillis(), TimeUnit.MILLISECONDS));
+        }
         context.fireChannelActive();
+    }
+
+    /** Refuses a connection above a limit that has not sent a health check in time. */
+    private void refuseExcess(ChannelHandlerContext context) {
+        if (phase == Phase.RECEIVE) {
+            refuse(context, admission.refusal());
+        }
     }
 
     @Override
@@ -125,9 +139,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         enter(Phase.EXCHANGE);
         Exchange opened = new Exchange(
                 request,
-                context.channel().remoteAddress() instanceof InetSocketAddress client
-                        ? Optional.ofNullable(client.getAddress())
-                        : Optional.empty(),
+                Optional.of(admission.client()),
                 Exchange.newRequestId(),
                 context.channel().eventLoop(),
                 response -> respondSoon(context, request, response));
@@ -189,6 +201,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
                 context,
                 sent,
                 !draining
+                        && !admission.isExcess()
                         && request.head().keepsAlive()
                         && receiver.isWhole()
                         && sent.feed().isEmpty());
@@ -263,6 +276,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
             writer = null;
         }
         receiver.release();
+        admission.endRequest();
         exchange = null;
     }
 

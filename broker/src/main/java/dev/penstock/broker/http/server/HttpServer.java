@@ -58,6 +58,7 @@ public final class HttpServer implements AutoCloseable {
      * Binds and serves. Throws {@link IOException} if the address cannot be bound.
      *
      * @param members present addresses of the cluster's nodes, whose connections are counted apart
+     * @param proxies those that may name the client of a request
      * @param tls empty = plain HTTP
      */
     public static HttpServer start(
@@ -66,11 +67,12 @@ public final class HttpServer implements AutoCloseable {
             HttpLimits limits,
             HttpCounters counters,
             Supplier<Set<InetAddress>> members,
+            TrustedProxies proxies,
             Router router,
             PeerServer peers,
             Optional<ServerTls> tls)
             throws IOException {
-        ConnectionGate gate = new ConnectionGate(limits, counters, members);
+        ConnectionGate gate = new ConnectionGate(limits, counters, members, proxies);
         ProtocolSwitch protocols = (head, channel) -> switchToPeer(peers, head, channel);
         return start(loops, bind, limits, counters, gate, router, protocols, tls);
     }
@@ -99,7 +101,8 @@ public final class HttpServer implements AutoCloseable {
                     protected void initChannel(SocketChannel connection) {
                         connections.add(connection);
                         RequestDecoder decoder = new RequestDecoder(limits);
-                        connection.pipeline().addLast(gate);
+                        ConnectionGate.Admission admission = gate.admit(
+                                connection, connection.remoteAddress().getAddress());
                         tls.ifPresent(own -> connection
                                 .pipeline()
                                 .addLast(own.newHandler(connection.alloc(), limits.headerDeadline())));
@@ -108,7 +111,7 @@ public final class HttpServer implements AutoCloseable {
                                 .addLast(
                                         decoder,
                                         new HttpResponseEncoder(),
-                                        new HttpConnection(decoder, handler, protocols, limits, counters));
+                                        new HttpConnection(decoder, admission, handler, protocols, limits, counters));
                     }
                 });
         ChannelFuture bound = bootstrap.bind(bind).awaitUninterruptibly();

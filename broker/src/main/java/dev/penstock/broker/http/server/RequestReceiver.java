@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 final class RequestReceiver {
 
     private final RequestDecoder decoder;
+    private final ConnectionGate.Admission admission;
     private final RequestHandler handler;
     private final HttpLimits limits;
     private final HttpCounters counters;
@@ -42,8 +43,14 @@ final class RequestReceiver {
     private boolean whole;
     private long bodyStartNanos;
 
-    RequestReceiver(RequestDecoder decoder, RequestHandler handler, HttpLimits limits, HttpCounters counters) {
+    RequestReceiver(
+            RequestDecoder decoder,
+            ConnectionGate.Admission admission,
+            RequestHandler handler,
+            HttpLimits limits,
+            HttpCounters counters) {
         this.decoder = decoder;
+        this.admission = admission;
         this.handler = handler;
         this.limits = limits;
         this.counters = counters;
@@ -70,7 +77,7 @@ final class RequestReceiver {
             return Optional.empty();
         }
         boolean secure = context.pipeline().get(SslHandler.class) != null;
-        return Optional.of(new Request(received, receiving.bytes(), secure));
+        return Optional.of(admission.marked(new Request(received, receiving.bytes(), secure)));
     }
 
     private void begin(ChannelHandlerContext context, HttpRequest request) {
@@ -81,6 +88,7 @@ final class RequestReceiver {
         HeadRules.checkSize(sent, limits);
         RequestHead checked = HeadRules.check(sent);
         head = checked;
+        admission.beginRequest(checked);
         long length = HttpUtil.getContentLength(request, HttpUtil.isTransferEncodingChunked(request) ? -1L : 0L);
         boolean needed = length == 0 || handler.needsBody(checked);
         body = new RequestBody(length, handler.maxBodyBytes(checked), needed, limits, counters);

@@ -201,6 +201,20 @@ class SigV4Test {
         assertThat(outcome instanceof Granted).isEqualTo(granted);
     }
 
+    @ParameterizedTest
+    @CsvSource({"true", "false"})
+    void shouldTakeThePortOnlyFromATrustedProxy(boolean trusted) {
+        List<Header> passed = new ArrayList<>(BOTO3);
+        passed.replaceAll(field -> field.name().equalsIgnoreCase("Host") ? new Header("Host", "localhost") : field);
+        Request signed = request("/", passed, BOTO3_BODY, BOTO3_SIGNATURE);
+        List<Header> all = new ArrayList<>(signed.headers().fields());
+        all.add(new Header("X-Forwarded-Port", "19399"));
+        RequestHead head = new RequestHead("POST", "/", true, new Headers(all));
+        Request request = new Request(head, signed.body()).viaTrustedProxy(trusted);
+
+        assertThat(check("2026-11-21T01:11:41Z", request) instanceof Granted).isEqualTo(trusted);
+    }
+
     @Test
     void shouldAllowFifteenMinutesOfSkewEitherWay() {
         Request request = request("/", BOTO3, BOTO3_BODY, BOTO3_SIGNATURE);

@@ -15,12 +15,14 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.http.HttpResponseEncoder;
+import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -41,10 +43,15 @@ class HttpConnectionTest {
 
     private EmbeddedChannel open() {
         RequestDecoder decoder = new RequestDecoder(HttpLimits.defaults());
-        return new EmbeddedChannel(
-                decoder,
-                new HttpResponseEncoder(),
-                new HttpConnection(decoder, new Collecting(), ProtocolSwitch.NONE, HttpLimits.defaults(), counters));
+        EmbeddedChannel opened = new EmbeddedChannel(decoder, new HttpResponseEncoder());
+        ConnectionGate.Admission admission = new ConnectionGate(
+                        HttpLimits.defaults(), counters, Set::of, TrustedProxies.NONE)
+                .admit(opened, InetAddress.getLoopbackAddress());
+        opened.pipeline()
+                .addLast(new HttpConnection(
+                        decoder, admission, new Collecting(), ProtocolSwitch.NONE, HttpLimits.defaults(), counters))
+                .fireChannelActive();
+        return opened;
     }
 
     private final class Collecting implements RequestHandler {

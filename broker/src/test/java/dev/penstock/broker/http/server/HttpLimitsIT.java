@@ -276,7 +276,7 @@ class HttpLimitsIT {
             }
 
             try (RawClient client = started.connect()) {
-                RawClient.RawResponse response = client.response();
+                RawClient.RawResponse response = client.call("GET", "/v1/groups", TestNode.ADMIN, "");
                 assertThat(response.status()).isEqualTo(503);
                 assertThat(response.header("retry-after")).isEqualTo("1");
                 assertThat(response.text()).contains("at most 3 connections", "limits.connections_per_address");
@@ -288,7 +288,8 @@ class HttpLimitsIT {
             clients.remove(0).close();
             await().until(() -> started.counters.openConnections() == 2);
             try (RawClient client = started.connect()) {
-                assertThat(client.call("GET", "/health/live", "", "").status()).isEqualTo(200);
+                assertThat(client.call("GET", "/v1/groups", TestNode.ADMIN, "").status())
+                        .isEqualTo(200);
             }
         } finally {
             for (RawClient client : clients) {
@@ -324,7 +325,8 @@ class HttpLimitsIT {
             assertThat(second.call("GET", "/health/live", "", "").status()).isEqualTo(200);
 
             try (RawClient third = started.connect()) {
-                assertThat(third.response().status()).isEqualTo(503);
+                assertThat(third.call("GET", "/v1/groups", TestNode.ADMIN, "").status())
+                        .isEqualTo(503);
             }
         }
         assertThat(started.counters.hits(Limit.PEER_CONNECTIONS)).isEqualTo(1);
@@ -341,7 +343,8 @@ class HttpLimitsIT {
                                 new java.net.InetSocketAddress(InetAddress.getLoopbackAddress(), started.port()),
                                 HttpLimits.defaults(),
                                 new HttpCounters(),
-                                new ConnectionGate(HttpLimits.defaults(), new HttpCounters(), () -> Set.of()),
+                                new ConnectionGate(
+                                        HttpLimits.defaults(), new HttpCounters(), () -> Set.of(), TrustedProxies.NONE),
                                 started.router,
                                 ProtocolSwitch.NONE,
                                 Optional.empty());

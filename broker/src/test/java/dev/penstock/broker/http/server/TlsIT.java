@@ -141,6 +141,17 @@ class TlsIT {
     }
 
     @Test
+    void shouldAnswerAHealthCheckAboveTheLimitOfConnections() throws IOException, GeneralSecurityException {
+        HttpLimits none = HttpLimits.defaults().withConnections(0, 0, 0);
+        try (TestNode full = new TestNode("n2", new InMemoryGroups(), none, Set.of(), counters, Optional.of(tls));
+                SSLSocket socket = connect(full.port())) {
+            socket.getOutputStream().write("GET /health/live HTTP/1.0\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+
+            assertThat(socket.getInputStream().readAllBytes()).asString().startsWith("HTTP/1.1 200");
+        }
+    }
+
+    @Test
     void shouldServeClientsThatTrustIt() throws IOException {
         node.log.append(3_000);
 

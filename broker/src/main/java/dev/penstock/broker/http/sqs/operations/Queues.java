@@ -4,7 +4,7 @@ import dev.penstock.broker.deliver.ExtensionRule;
 import dev.penstock.broker.groups.GroupDescription;
 import dev.penstock.broker.groups.GroupService;
 import dev.penstock.broker.groups.GroupService.Tags;
-import dev.penstock.broker.http.Headers;
+import dev.penstock.broker.http.PublicAddress;
 import dev.penstock.broker.http.groups.GroupCache;
 import dev.penstock.broker.http.groups.ReaderPool;
 import dev.penstock.broker.http.groups.RedriveAllowPolicy;
@@ -237,16 +237,7 @@ final class Queues {
 
     /** A URL under which this client reached us. */
     String url(Exchange exchange, String queueName) {
-        Headers headers = exchange.request().headers();
-        String host = headers.beforeProxy().orElse(headers).first("Host").orElse("localhost");
-        // TLS may end here, or at a proxy, which reports that.
-        boolean secure = exchange.request().secure()
-                || exchange.request()
-                        .headers()
-                        .first("X-Forwarded-Proto")
-                        .filter("https"::equalsIgnoreCase)
-                        .isPresent();
-        return (secure ? "https://" : "http://") + host + "/" + settings.account() + "/" + queueName;
+        return new PublicAddress(exchange.request()).endpoint() + "/" + settings.account() + "/" + queueName;
     }
 
     String arn(String queueName) {
