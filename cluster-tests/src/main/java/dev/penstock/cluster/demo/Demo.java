@@ -45,6 +45,8 @@ final class Demo implements AutoCloseable {
     private static final List<String> ALLOW_LOCAL_WEBHOOKS =
             List.of("webhooks:", "  allowed_networks: ['127.0.0.0/8', '::1']");
 
+    private static final List<String> LOCAL_PROXIES = List.of("127.0.0.0/8", "::1");
+
     private static final Duration READY_PATIENCE = Duration.ofSeconds(90);
 
     private final DemoOptions options;
@@ -253,7 +255,7 @@ final class Demo implements AutoCloseable {
                         state.key(),
                         specs,
                         ALLOW_LOCAL_WEBHOOKS)
-                .write();
+                .write(LOCAL_PROXIES);
         for (NodeSpec spec : specs) {
             nodes.add(new ClientBrokerApi(spec.http(), state.key().token()));
         }

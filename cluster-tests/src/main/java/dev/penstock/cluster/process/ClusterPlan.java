@@ -76,10 +76,15 @@ public record ClusterPlan(
 
     /** Writes the configuration files, readable by their owner only, and makes the directories. */
     public void write() throws IOException {
+        write(List.of());
+    }
+
+    /** @param trustedProxies left out of the files if empty, because older releases refuse the setting */
+    public void write(List<String> trustedProxies) throws IOException {
         for (NodeSpec node : nodes) {
             Files.createDirectories(node.directory());
             writeSecret(node.directory().resolve("password"), source.password() + "\n");
-            writeSecret(node.config(), yaml(node));
+            writeSecret(node.config(), yaml(node, trustedProxies));
         }
     }
 
@@ -89,7 +94,7 @@ public record ClusterPlan(
         Files.writeString(file, text);
     }
 
-    private String yaml(NodeSpec self) {
+    private String yaml(NodeSpec self, List<String> trustedProxies) {
         StringBuilder yaml = new StringBuilder();
         section(yaml, "cluster", Map.of("id", clusterId, "secret", clusterSecret, "master_key", masterKey));
         section(
@@ -97,6 +102,11 @@ public record ClusterPlan(
                 "node",
                 Map.of("id", self.id(), "data_dir", self.dataDirectory().toString()));
         section(yaml, "http", Map.of("bind", "127.0.0.1:" + self.httpPort()));
+        if (!trustedProxies.isEmpty()) {
+            yaml.append("  trusted_proxies:\n");
+            trustedProxies.forEach(
+                    proxy -> yaml.append("    - ").append(quoted(proxy)).append('\n'));
+        }
         section(yaml, "raft", Map.of("bind", "127.0.0.1:" + self.raftPort()));
         yaml.append("peers:\n");
         for (NodeSpec peer : nodes) {
