@@ -33,8 +33,8 @@ class GroupInspectCommandsTest extends OnFakeApi {
                 PROPERTY              VALUE
                 group                 workers
                 stream                main
-                delivery              pull
                 state                 paused
+                delivery              pull
                 ordering              key
                 mode                  changes
                 tables                public.orders, audit.*
