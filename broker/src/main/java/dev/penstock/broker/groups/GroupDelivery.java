@@ -13,13 +13,11 @@ public enum GroupDelivery {
     /** The group is the cursor of a named stream of Prisma Pulse's client. */
     PULSE;
 
-    private static final String PULSE_TAG = "pulse";
-
     static GroupDelivery of(MachineView view, GroupState group) {
         if (view.webhook(group).isPresent()) {
             return WEBHOOK;
         }
-        return view.tags(group).containsKey(PULSE_TAG) ? PULSE : PULL;
+        return PulseMark.isOn(view, group) ? PULSE : PULL;
     }
 
     public String word() {

@@ -207,4 +207,15 @@ class WebhookGuardTest extends OnTestNode {
                         .text())
                 .contains("\"delivery\":\"pull\"");
     }
+
+    @Test
+    void shouldNotTakeAnOrdinaryTagForTheMarkOfPulse() throws IOException {
+        client.sqs("CreateQueue", TestNode.ADMIN, "{\"QueueName\":\"jobs\",\"tags\":{\"pulse\":\"main\"}}");
+
+        assertThat(client.sqs("ListQueueTags", TestNode.ADMIN, "{\"QueueUrl\":\"jobs\"}")
+                        .text())
+                .contains("\"pulse\":\"main\"");
+        assertThat(client.call("GET", "/v1/groups/jobs", TestNode.ADMIN, "").text())
+                .contains("\"delivery\":\"pull\"");
+    }
 }
