@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,6 +51,7 @@ public final class Router implements RequestHandler {
     private final RouteAudit audit;
     private final CorsRules cors;
     private final EventSources eventSources;
+    private final Revocations revocations;
 
     /**
      * @param nativeForm errors of requests without a route
@@ -79,6 +81,7 @@ public final class Router implements RequestHandler {
         this.audit = new RouteAudit(authenticator, trail, counters);
         this.cors = cors;
         this.eventSources = new EventSources(limits.leaderWait());
+        this.revocations = new Revocations(authenticator);
         this.observer = observer;
         forward.serve(this);
     }
@@ -351,34 +354,30 @@ public final class Router implements RequestHandler {
     }
 
     private void finish(Exchange exchange, Route route, CompletableFuture<Response> result) {
-        Ignored.outcome(result.whenComplete((response, thrown) -> {
-            if (response != null && route.placement() == Route.Placement.LEADER_THEN_HERE) {
-                Ignored.outcome(
-                        authenticator.knows(response.logIndex()).thenRun(() -> reply(exchange, route, response)));
-            } else if (response != null) {
-                reply(exchange, route, unlessRevoked(exchange, route, response));
-            } else {
-                reply(exchange, route, render(exchange, route.name(), route.form(), cause(thrown)));
-            }
-        }));
+        BiConsumer<Response, Throwable> respond = (response, thrown) -> finish(exchange, route, response, thrown);
+        // A change takes effect whatever becomes of the key, so its outcome is always reported and audited.
+        if (route.handsOutEvents() && !route.isAdministrative()) {
+            revocations.guard(
+                    exchange,
+                    result,
+                    respond,
+                    denied -> reply(exchange, route.name(), refusal(exchange, route.name(), route.form(), denied)));
+        } else {
+            Ignored.outcome(result.whenComplete(respond));
+        }
     }
 
-    /** A secret that was revoked while its request waited gets no messages. */
-    private Response unlessRevoked(Exchange exchange, Route route, Response response) {
-        if (response.feed().isPresent()) {
-            Response.Feed feed = response.feed().get();
-            return response.followedBy(() -> feed.next().thenApply(piece -> isRevoked(exchange) ? List.of() : piece));
+    private void finish(Exchange exchange, Route route, @Nullable Response response, @Nullable Throwable thrown) {
+        if (response == null) {
+            reply(exchange, route, render(exchange, route.name(), route.form(), cause(thrown)));
+        } else if (route.placement() == Route.Placement.LEADER_THEN_HERE) {
+            Ignored.outcome(authenticator.knows(response.logIndex()).thenRun(() -> reply(exchange, route, response)));
+        } else {
+            Response watched = response.feed()
+                    .map(feed -> response.followedBy(revocations.until(exchange, feed)))
+                    .orElse(response);
+            reply(exchange, route, watched);
         }
-        if (!route.handsOutEvents() || !isRevoked(exchange)) {
-            return response;
-        }
-        response.sendDeadline().ifPresent(grant -> grant.releaseMessages().run());
-        return refusal(exchange, route.name(), route.form(), Authenticator.revoked());
-    }
-
-    private boolean isRevoked(Exchange exchange) {
-        return exchange.key().filter(authenticator::isRevoked).isPresent()
-                || exchange.token().filter(authenticator::isOver).isPresent();
     }
 
     private void failed(Exchange exchange, String route, ErrorForm form, Throwable failure) {

@@ -96,7 +96,10 @@ class KeysApiTest extends OnTestNode {
             assertThat(response.status()).isEqualTo(401);
             assertThat(response.text()).doesNotContain("receipt");
         }
-        await().until(() -> node.groups.state("orders").ready() == 1);
+        assertThat(admin("POST", "/v1/groups/orders/receive", "{\"wait\":\"9s\"}")
+                        .text())
+                .as("the message is not hidden until its visibility timeout")
+                .contains("receipt");
     }
 
     /** The key has a good secret still: it is the one that was used that counts. */
