@@ -69,13 +69,24 @@ public record Headers(List<Header> fields) {
      * Whether the comma-separated list of that name contains the token, such as {@code close} in {@code Connection}.
      */
     public boolean hasToken(String name, String token) {
-        for (String value : all(name)) {
-            for (String part : value.split(",", -1)) {
-                if (part.strip().equalsIgnoreCase(token)) {
-                    return true;
-                }
+        for (String element : elements(name)) {
+            if (element.equalsIgnoreCase(token)) {
+                return true;
             }
         }
         return false;
+    }
+
+    /** The elements of a comma-separated list, of all fields of that name in order, without the empty ones. */
+    public List<String> elements(String name) {
+        List<String> elements = new ArrayList<>();
+        for (String value : all(name)) {
+            for (String part : value.split(",", -1)) {
+                if (!part.isBlank()) {
+                    elements.add(part.strip());
+                }
+            }
+        }
+        return elements;
     }
 }

@@ -1,5 +1,8 @@
 package dev.penstock.broker.http;
 
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
 /**
  * Request line and header fields.
  *
@@ -7,6 +10,8 @@ package dev.penstock.broker.http;
  * @param http11 false for HTTP/1.0
  */
 public record RequestHead(String method, String target, boolean http11, Headers headers) {
+
+    private static final Pattern WEIGHT = Pattern.compile(";\\s*[qQ]=([01](\\.[0-9]{0,3})?)");
 
     /** The path as sent, percent-encoded. Signatures are computed over it. */
     public String rawPath() {
@@ -20,10 +25,20 @@ public record RequestHead(String method, String target, boolean http11, Headers 
         return start < 0 ? "" : target.substring(start + 1);
     }
 
-    /** Whether the client accepts this type but not ordinary JSON. Generated clients accept every type. */
+    /** Whether the client prefers this type to ordinary JSON. Generated clients accept every type with the same weight. */
     public boolean asksFor(String contentType) {
-        String accept = headers.first("Accept").orElse("");
-        return accept.contains(contentType) && !accept.contains(Response.JSON);
+        return weightOf(contentType) > weightOf(Response.JSON);
+    }
+
+    /** The weight with which {@code Accept} names this very type, in upper or lower case; 0 if it does not. */
+    public double weightOf(String contentType) {
+        for (String range : headers.elements("Accept")) {
+            if (range.split(";", 2)[0].strip().equalsIgnoreCase(contentType)) {
+                Matcher weight = WEIGHT.matcher(range);
+                return weight.find() ? Double.parseDouble(weight.group(1)) : 1;
+            }
+        }
+        return 0;
     }
 
     public boolean keepsAlive() {

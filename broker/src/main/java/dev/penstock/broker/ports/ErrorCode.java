@@ -39,6 +39,7 @@ public enum ErrorCode {
     /** Some member runs, or may come back with, an older version. Nothing was applied. */
     UPGRADE_UNFINISHED(409, "The cluster's upgrade is not finished"),
     OFFSET_TRIMMED(410, "The offset is no longer stored"),
+    PRECONDITION_FAILED(412, "The condition of the request is false"),
     BODY_TOO_LARGE(413, "The body is too large"),
     TARGET_TOO_LONG(414, "The request line is too long"),
     EXPECTATION_FAILED(417, "The expectation is not supported"),

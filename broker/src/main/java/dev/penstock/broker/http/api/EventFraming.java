@@ -1,7 +1,6 @@
 package dev.penstock.broker.http.api;
 
 import dev.penstock.broker.events.EventReader.Page;
-import dev.penstock.broker.events.Offsets;
 import dev.penstock.broker.events.RenderedEvent;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.Request;
@@ -9,6 +8,7 @@ import dev.penstock.broker.http.Response;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -45,7 +45,7 @@ enum EventFraming {
     static Optional<EventFraming> accepted(Request request) {
         return ENDLESS.stream()
                 .filter(framing -> request.head().asksFor(framing.contentType))
-                .findFirst();
+                .max(Comparator.comparingDouble(framing -> request.head().weightOf(framing.contentType)));
     }
 
     static EventFraming of(Request request) {
@@ -59,23 +59,16 @@ enum EventFraming {
                 .orElseThrow(() -> HttpFailure.invalid("expected live=sse, live=ndjson or live=long-poll"));
     }
 
-    /** The position from which a client continues. */
-    static String position(long next) {
-        return next == 0 ? "-1" : Offsets.format(next - 1);
+    /** The begin of a response, before its first events. */
+    List<byte[]> opening() {
+        return this == SSE ? List.of(ascii("retry: 500\n: connected\n\n")) : List.of();
     }
 
-    /** The begin of a response. A client that begins at the end learns its offset. */
-    List<byte[]> first(Page page) {
-        if (this != SSE) {
-            return piece(page);
+    /** @param position after the page */
+    List<byte[]> events(Page page, String position) {
+        if (isEndless() && page.events().isEmpty()) {
+            return List.of();
         }
-        List<byte[]> first = new ArrayList<>();
-        first.add(ascii("retry: 500\n: connected\n\n"));
-        first.addAll(page.events().isEmpty() ? List.of(control(page)) : piece(page));
-        return first;
-    }
-
-    List<byte[]> piece(Page page) {
         List<byte[]> piece = new ArrayList<>(2 + 2 * page.events().size());
         if (this == NDJSON) {
             for (RenderedEvent event : page.events()) {
@@ -85,7 +78,7 @@ enum EventFraming {
             return piece;
         }
         boolean sse = this == SSE;
-        piece.add(ascii(sse ? "id: " + position(page.next()) + "\nevent: data\ndata: [" : "["));
+        piece.add(ascii(sse ? "id: " + position + "\nevent: data\ndata: [" : "["));
         for (RenderedEvent event : page.events()) {
             if (piece.size() > 1) {
                 piece.add(ascii(","));
@@ -93,18 +86,14 @@ enum EventFraming {
             piece.add(sse ? oneLine(event.json()) : event.json());
         }
         piece.add(ascii(sse ? "]\n\n" : "]"));
-        if (sse) {
-            piece.add(control(page));
-        }
         return piece;
     }
 
-    /** A piece in one array, for many clients. */
-    SharedReads.Piece shared(Page page) {
-        boolean hasEvents = !page.events().isEmpty();
+    /** The events in one array, for many clients. */
+    SharedReads.Piece shared(Page page, String position) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        (hasEvents ? piece(page) : passed(page)).forEach(bytes::writeBytes);
-        return new SharedReads.Piece(bytes.toByteArray(), hasEvents, page.next(), page.atEnd());
+        events(page, position).forEach(bytes::writeBytes);
+        return new SharedReads.Piece(bytes.toByteArray(), !page.events().isEmpty(), page.next(), page.atEnd());
     }
 
     /** A sign of life. */
@@ -112,18 +101,13 @@ enum EventFraming {
         return List.of(ascii(this == SSE ? ": hb\n\n" : "\n"));
     }
 
-    /**
-     * The position after events that the filter rejected, so that a client that reconnects does not have them evaluated
-     * again.
-     */
-    List<byte[]> passed(Page page) {
-        return this == SSE ? List.of(control(page)) : beat();
-    }
-
-    private static byte[] control(Page page) {
-        String position = position(page.next());
-        return ascii("id: " + position + "\nevent: control\ndata: {\"streamNextOffset\":\"" + position
-                + "\",\"streamCursor\":\"" + position + "\"" + (page.atEnd() ? ",\"upToDate\":true" : "") + "}\n\n");
+    /** Tells a client of server-sent events where it is. The other formats have nothing for that. */
+    List<byte[]> control(String position, String cursor, boolean upToDate) {
+        if (this != SSE) {
+            return List.of();
+        }
+        return List.of(ascii("id: " + position + "\nevent: control\ndata: {\"streamNextOffset\":\"" + position
+                + "\",\"streamCursor\":\"" + cursor + "\"" + (upToDate ? ",\"upToDate\":true" : "") + "}\n\n"));
     }
 
     /** Values of type json are as they were written; in JSON a line can end only where a blank would do. */

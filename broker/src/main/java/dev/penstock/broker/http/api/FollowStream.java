@@ -4,7 +4,6 @@ import dev.penstock.broker.events.EventReader.Page;
 import dev.penstock.broker.events.EventSelector;
 import dev.penstock.broker.groups.PatternLevel;
 import dev.penstock.broker.http.HttpFailure;
-import dev.penstock.broker.http.OffsetInput;
 import dev.penstock.broker.http.Request;
 import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.auth.StreamTokens;
@@ -14,14 +13,20 @@ import dev.penstock.broker.ports.AppliedState;
 import dev.penstock.broker.ports.ErrorCode;
 import dev.penstock.broker.ports.Refused;
 import dev.penstock.broker.ports.Streams;
+import dev.penstock.storage.codec.Digests;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.StreamState;
+import java.security.MessageDigest;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -34,13 +39,11 @@ final class FollowStream {
     /** Servers and proxies between give up a silent connection after half a minute or more. */
     static final Duration HEARTBEAT = Duration.ofSeconds(15);
 
-    private static final String BEGINNING = "-1";
-    private static final String END = "now";
     private static final int MAX_EVENTS = 1_000;
     private static final long MAX_PIECE_BYTES = 256 * 1024;
     private static final long PAUSE_MILLIS = 1_000;
+    private static final int TAG_BYTES = 16;
 
-    /** Clients of Durable Streams send a cursor, which is for caches. */
     private static final String[] PARAMETERS = {
         "offset", "live", "wait", "tables", "actions", "where", "cursor", StreamTokens.PARAMETER
     };
@@ -51,6 +54,7 @@ final class FollowStream {
     private final StreamEnd end;
     private final ReaderPool readers;
     private final Duration heartbeat;
+    private final StreamPositions positions;
     private final GatherInterval gather = new GatherInterval();
     private final SharedReads shared = new SharedReads(System::nanoTime);
 
@@ -67,7 +71,15 @@ final class FollowStream {
         this.end = end;
         this.readers = readers;
         this.heartbeat = heartbeat;
+        this.positions = new StreamPositions(state);
     }
+
+    /**
+     * What a request asks for.
+     *
+     * @param filters the client's and, if it has a token, the token's
+     */
+    record Reader(String stream, EventFraming framing, List<EventFilter> filters, StreamCursor cursor) {}
 
     /** Whether events are wanted, not the description of the stream. */
     static boolean isAsked(Request request) {
@@ -92,63 +104,79 @@ final class FollowStream {
         if (framing != EventFraming.LONG_POLL && request.query("wait").isPresent()) {
             throw HttpFailure.invalid("expected live=long-poll with wait");
         }
-        List<EventFilter> filters = filters(exchange);
-        PatternLevel.require(state, filters.get(0));
-        EventSelector selector = selector(filters);
+        Reader reader = new Reader(
+                stream, framing, filters(exchange), StreamCursor.after(request.query("cursor"), Instant.now()));
+        PatternLevel.require(state, reader.filters().get(0));
+        EventSelector selector = selector(reader.filters());
         // A browser that comes again has its old URL, and this field; other clients send it without a value at first.
         String after = request.headers()
                 .first("Last-Event-ID")
                 .filter(id -> !id.isEmpty())
                 .or(() -> request.query("offset"))
-                .orElse(BEGINNING);
-        CompletableFuture<Void> isThere = isOffset(after)
-                ? end.reaches(stream, firstAfter(after), exchange.executor())
+                .orElse(StreamPositions.BEGINNING);
+        CompletableFuture<Void> isThere = StreamPositions.isOffset(after)
+                ? end.reaches(stream, StreamPositions.firstAfter(after), exchange.executor())
                 : CompletableFuture.completedFuture(null);
-        return isThere.thenCompose(yes -> follow(exchange, stream, framing, filters, selector, after));
+        return isThere.thenCompose(yes -> firstPage(exchange, reader, selector, after))
+                .thenApply(page -> framing.isEndless()
+                        ? endless(exchange, reader, page)
+                        : array(reader, page, !after.equals(StreamPositions.END)));
     }
 
-    private CompletableFuture<Response> follow(
-            Exchange exchange,
-            String stream,
-            EventFraming framing,
-            List<EventFilter> filters,
-            EventSelector selector,
-            String after) {
-        if (framing == EventFraming.LONG_POLL) {
-            long untilNanos = ReadEvents.untilNanos(exchange, HEARTBEAT.toMillis());
-            return new EventPoll(growth, readers)
-                    .read(
-                            exchange,
-                            () -> read(stream, start(stream, after), selector),
-                            next -> read(stream, next, selector),
-                            untilNanos)
-                    .thenApply(page -> respond(framing, page));
+    private CompletableFuture<Page> firstPage(Exchange exchange, Reader reader, EventSelector selector, String after) {
+        Supplier<Page> first = () -> readAfter(reader.stream(), after, selector);
+        if (reader.framing() != EventFraming.LONG_POLL) {
+            return readers.readEvents(first);
         }
-        return readers.readEvents(() -> read(stream, start(stream, after), selector))
-                .thenApply(page -> {
-                    Response response = respond(framing, page);
-                    return !framing.isEndless()
-                            ? response
-                            : response.with("X-Accel-Buffering", "no")
-                                    .followedBy(
-                                            new Following(stream, framing, filters, page.next(), exchange.executor()));
-                });
+        long untilNanos = ReadEvents.untilNanos(exchange, HEARTBEAT.toMillis());
+        return new EventPoll(growth, readers)
+                .read(exchange, first, next -> read(reader.stream(), next, selector), untilNanos);
     }
 
     /** Proxies that compress hold events back until a block is full, unless they may not transform the response. */
-    private static Response respond(EventFraming framing, Page page) {
-        String position = EventFraming.position(page.next());
-        boolean nothing = framing == EventFraming.LONG_POLL && page.events().isEmpty();
-        Response response = (nothing
-                        ? Response.empty(204)
-                        : Response.of(200, framing.contentType(), framing.first(page)))
-                .with("Cache-Control", framing.isEndless() ? "no-store, no-transform" : "no-store")
-                .with("Stream-Next-Offset", position);
-        if (framing.isEndless()) {
-            return response;
+    private Response endless(Exchange exchange, Reader reader, Page page) {
+        EventFraming framing = reader.framing();
+        String position = positions.before(page.next());
+        List<byte[]> body = new ArrayList<>(framing.opening());
+        body.addAll(framing.events(page, position));
+        body.addAll(framing.control(position, reader.cursor().at(Instant.now()), page.atEnd()));
+        return positioned(Response.of(200, framing.contentType(), body), "no-store, no-transform", position)
+                .with("X-Accel-Buffering", "no")
+                .followedBy(new Following(reader, page.next(), page.atEnd(), exchange.executor()));
+    }
+
+    /** @param isRepeatable whether the request names a position that stays the same, so that a client may ask by an entity tag */
+    private Response array(Reader reader, Page page, boolean isRepeatable) {
+        boolean polls = reader.framing() == EventFraming.LONG_POLL;
+        String position = positions.before(page.next());
+        Response response = Response.empty(204);
+        // A 204 says that the client is up to date.
+        if (!polls || !page.events().isEmpty() || !page.atEnd()) {
+            response = Response.of(200, Response.JSON, reader.framing().events(page, position));
+            response = isRepeatable ? response.with("ETag", entityTag(response.body(), page)) : response;
         }
-        Response whole = framing == EventFraming.LONG_POLL ? response.with("Stream-Cursor", position) : response;
-        return page.atEnd() ? whole.with("Stream-Up-To-Date", "true") : whole;
+        response = positioned(response, "no-store", position);
+        response = polls ? response.with("Stream-Cursor", reader.cursor().at(Instant.now())) : response;
+        return page.atEnd() ? response.with("Stream-Up-To-Date", "true") : response;
+    }
+
+    /** Adds what a client of Durable Streams asks of a stream's description with {@code HEAD}. */
+    Response withEnd(Response description, StreamState stream) {
+        return positioned(description, "no-store", positions.before(stream.end()));
+    }
+
+    private static Response positioned(Response response, String cacheControl, String position) {
+        return response.with("Cache-Control", cacheControl)
+                .with("X-Content-Type-Options", "nosniff")
+                .with("Stream-Next-Offset", position);
+    }
+
+    /** Made of the content, so that it is the same on all nodes, and differs for another stream of the same name. */
+    private static String entityTag(List<byte[]> body, Page page) {
+        MessageDigest digest = Digests.sha256();
+        body.forEach(digest::update);
+        return "\"" + HexFormat.of().formatHex(digest.digest(), 0, TAG_BYTES) + ":" + page.next()
+                + (page.atEnd() ? ":end" : "") + "\"";
     }
 
     /** What the client asks for and, if it has a token, what that lets it see. */
@@ -167,23 +195,18 @@ final class FollowStream {
         }
     }
 
-    private static boolean isOffset(String after) {
-        return !after.equals(BEGINNING) && !after.equals(END);
-    }
-
-    private static long firstAfter(String offset) {
-        return Math.min(OffsetInput.parse(offset), Long.MAX_VALUE - 1) + 1;
-    }
-
-    /** The first offset that is wanted by one who has read {@code after}. */
-    private long start(String stream, String after) {
-        if (isOffset(after)) {
-            return firstAfter(after);
+    private Page readAfter(String stream, String after, EventSelector selector) {
+        if (StreamPositions.isOffset(after)) {
+            return read(stream, StreamPositions.firstAfter(after), selector);
         }
+        StreamState found;
         try (MachineView view = state.openView()) {
-            StreamState found = Streams.named(stream, state, view);
-            return after.equals(END) ? found.end() : found.earliest();
+            found = Streams.named(stream, state, view);
         }
+        // Nothing is read at the end: it must have no events, even if the stream grows at this moment.
+        return after.equals(StreamPositions.END)
+                ? new Page(List.of(), found.end(), true)
+                : read(stream, found.earliest(), selector);
     }
 
     private Page read(String stream, long offset, EventSelector selector) {
@@ -192,24 +215,23 @@ final class FollowStream {
 
     /** One client's way along the stream; asked for one piece at a time. */
     final class Following implements Response.Feed {
-        private final String stream;
-        private final EventFraming framing;
-        private final List<EventFilter> filters;
+        private final Reader reader;
         private final EventSelector selector;
         private final Executor executor;
         private volatile long next;
         private volatile boolean atEnd;
 
-        /** Position that the client has received. */
+        /** Position that the client has received, and whether it was told that this is the end. */
         private volatile long reported;
 
-        Following(String stream, EventFraming framing, List<EventFilter> filters, long next, Executor executor) {
-            this.stream = stream;
-            this.framing = framing;
-            this.filters = filters;
-            this.selector = selector(filters);
+        private volatile boolean reportedEnd;
+
+        Following(Reader reader, long next, boolean reportedEnd, Executor executor) {
+            this.reader = reader;
+            this.selector = selector(reader.filters());
             this.next = next;
             this.reported = next;
+            this.reportedEnd = reportedEnd;
             this.executor = executor;
         }
 
@@ -225,9 +247,9 @@ final class FollowStream {
             StreamGrowth.StreamWaiter grown = growth.watch();
             long offset = next;
             return shared.read(
-                            new SharedReads.Position(stream, offset, filters, framing),
+                            new SharedReads.Position(reader.stream(), offset, reader.filters(), reader.framing()),
                             growth.count(),
-                            () -> readers.readEvents(() -> framing.shared(read(stream, offset, selector))))
+                            () -> readers.readEvents(() -> readShared(offset)))
                     .whenComplete((piece, failure) -> {
                         if (failure != null || piece.hasEvents() || !piece.atEnd()) {
                             grown.leave();
@@ -236,9 +258,9 @@ final class FollowStream {
                     .thenCompose(piece -> {
                         next = piece.next();
                         atEnd = piece.atEnd();
-                        if (piece.hasEvents()) {
-                            reported = next;
-                            return CompletableFuture.completedFuture(List.of(piece.bytes()));
+                        if (piece.hasEvents() || (atEnd && !reportedEnd && reader.framing() == EventFraming.SSE)) {
+                            grown.leave();
+                            return CompletableFuture.completedFuture(report(piece));
                         }
                         long left = untilNanos - System.nanoTime();
                         CompletableFuture<Boolean> more =
@@ -250,10 +272,25 @@ final class FollowStream {
                     .exceptionallyCompose(this::afterFailure);
         }
 
-        private List<byte[]> beat(SharedReads.Piece piece) {
-            boolean passed = reported != piece.next();
+        private SharedReads.Piece readShared(long offset) {
+            Page page = read(reader.stream(), offset, selector);
+            return reader.framing().shared(page, positions.before(page.next()));
+        }
+
+        private List<byte[]> report(SharedReads.Piece piece) {
             reported = piece.next();
-            return passed ? List.of(piece.bytes()) : framing.beat();
+            reportedEnd = piece.atEnd();
+            List<byte[]> bytes = new ArrayList<>(List.of(piece.bytes()));
+            bytes.addAll(reader.framing()
+                    .control(positions.before(piece.next()), reader.cursor().at(Instant.now()), piece.atEnd()));
+            return bytes;
+        }
+
+        /** Reports the position after events that the filter rejected, so that they are not evaluated again after a reconnect. */
+        private List<byte[]> beat(SharedReads.Piece piece) {
+            return reported != piece.next() && reader.framing() == EventFraming.SSE
+                    ? report(piece)
+                    : reader.framing().beat();
         }
 
         /** Overload does not end the response: browsers would not reconnect. */
@@ -263,7 +300,7 @@ final class FollowStream {
             return over
                     ? CompletableFuture.failedFuture(failure)
                     : new CompletableFuture<List<byte[]>>()
-                            .completeOnTimeout(framing.beat(), PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+                            .completeOnTimeout(reader.framing().beat(), PAUSE_MILLIS, TimeUnit.MILLISECONDS);
         }
     }
 }

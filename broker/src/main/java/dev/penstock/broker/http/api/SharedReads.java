@@ -30,7 +30,7 @@ final class SharedReads {
     /**
      * Events of a stream as they are sent.
      *
-     * @param bytes without events: what tells the client its position
+     * @param bytes empty without events
      * @param next offset of the first event behind them
      * @param atEnd whether there were no more
      */

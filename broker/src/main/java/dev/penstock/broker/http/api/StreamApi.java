@@ -86,7 +86,8 @@ final class StreamApi {
                         return Streams.named(name, state, view);
                     }
                 })
-                .thenApply(stream -> Response.of(200, Response.JSON, Json.bytes(out -> write(out, stream))));
+                .thenApply(stream ->
+                        follow.withEnd(Response.of(200, Response.JSON, Json.bytes(out -> write(out, stream))), stream));
     }
 
     private CompletableFuture<Response> update(Exchange exchange) {

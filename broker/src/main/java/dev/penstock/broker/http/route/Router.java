@@ -257,6 +257,7 @@ public final class Router implements RequestHandler {
             }
             throw lacksScope;
         }
+        Preconditions.checkChange(exchange, route);
         if (route.handsOutEvents()) {
             // Looked at again by who reads them; here it saves a lease, and the way to the leader.
             responseMemory.check();
@@ -376,7 +377,7 @@ public final class Router implements RequestHandler {
             Response watched = response.feed()
                     .map(feed -> response.followedBy(revocations.until(exchange, feed)))
                     .orElse(response);
-            reply(exchange, route, watched);
+            reply(exchange, route, Preconditions.applyTo(exchange, route, watched));
         }
     }
 

@@ -103,6 +103,7 @@ final class ResponseWriter {
         fields.set(DATE, DateField.of(Instant.now()));
         if (response.status() >= 200
                 && response.status() != 204
+                && response.status() != 304
                 && response.feed().isEmpty()) {
             fields.set(CONTENT_LENGTH, response.bodyBytes());
         }

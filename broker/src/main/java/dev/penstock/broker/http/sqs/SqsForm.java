@@ -50,7 +50,8 @@ public final class SqsForm implements ErrorForm {
             case BODY_TOO_LARGE -> new SqsFailure(SqsError.TOO_LARGE, detail);
             case HEADERS_TOO_LARGE, TARGET_TOO_LONG -> new SqsFailure(SqsError.HEADERS_TOO_LARGE, detail);
             case REQUEST_TIMEOUT -> new SqsFailure(SqsError.TIMEOUT, detail);
-            case MALFORMED_REQUEST, EXPECTATION_FAILED -> new SqsFailure(SqsError.SERIALIZATION, detail);
+            case MALFORMED_REQUEST, EXPECTATION_FAILED, PRECONDITION_FAILED ->
+                new SqsFailure(SqsError.SERIALIZATION, detail);
             case INVALID_REQUEST, OFFSET_OUT_OF_RANGE, OFFSET_TRIMMED, GROUP_EXISTS ->
                 new SqsFailure(SqsError.INVALID_PARAMETER_VALUE, detail);
             // Errors of the APIs for keys, sources and the cluster, which SQS does not have, and those that a retry

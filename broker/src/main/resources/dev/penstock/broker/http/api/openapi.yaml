@@ -1230,7 +1230,7 @@ paths:
       description: |
         With a parameter, or the header `Last-Event-ID`, the answer has the events behind an offset instead. Without `live` it is one array, up to 256 KiB or one
         event, and `Stream-Next-Offset` is the `offset` to go on with. With `live` it does not end: `sse` for server-sent events, also with
-        `Accept: text/event-stream`; `ndjson` for a line for each event, also with `Accept: application/x-ndjson`, unless the header has `application/json` too. With `long-poll` the
+        `Accept: text/event-stream`; `ndjson` for a line for each event, also with `Accept: application/x-ndjson`, unless the header gives `application/json` as much weight. With `long-poll` the
         array comes as soon as there are events, or a 204 after `wait`.
 
         `tables`, `actions` and `where` are those of a group's filter. Messages to queues are left out unless `actions` names `message`; with a
@@ -1240,7 +1240,7 @@ paths:
         - name: offset
           in: query
           description: Read the events after this offset. `-1`, the default, is the start of the stream, `now` its end.
-          schema: { type: string, pattern: '^(-1|now|[0-9]{1,19})$' }
+          schema: { type: string, pattern: '^(-0*1|now|[0-9]{1,19})$' }
           examples: { array: { value: '-1' }, filtered: { value: '-1' }, sse: { value: '-1' }, ndjson: { value: '-1' }, usual: { value: now },
               no_offset: { value: soon } }
         - name: live
@@ -1269,7 +1269,7 @@ paths:
           examples: { filtered: { value: record.amount > 100 } }
         - name: cursor
           in: query
-          description: Ignored. Clients of Durable Streams send it for caches.
+          description: The last `Stream-Cursor`, which clients of Durable Streams send for caches. The response has a greater one.
           schema: { type: string }
         - name: Last-Event-ID
           in: header
@@ -1281,6 +1281,7 @@ paths:
           headers:
             Stream-Next-Offset: { $ref: '#/components/headers/StreamNextOffset' }
             Stream-Up-To-Date: { $ref: '#/components/headers/StreamUpToDate' }
+            ETag: { description: 'Of an array, unless `offset` is `now`. A request that names it in `If-None-Match` gets a 304.', schema: { type: string } }
           content:
             application/json:
               schema:
@@ -1309,7 +1310,7 @@ paths:
                   offset to go on with.
               examples:
                 sse:
-                  value: "retry: 500\n\nid: 0000000000004711\nevent: data\ndata: [{…}]\n\nid: 0000000000004711\nevent: control\ndata: {\"streamNextOffset\":\"0000000000004711\",\"streamCursor\":\"0000000000004711\",\"upToDate\":true}\n\n"
+                  value: "retry: 500\n\nid: 0000000000004711\nevent: data\ndata: [{…}]\n\nid: 0000000000004711\nevent: control\ndata: {\"streamNextOffset\":\"0000000000004711\",\"streamCursor\":\"3341160\",\"upToDate\":true}\n\n"
             application/x-ndjson:
               schema: { type: string, description: 'An event (`#/components/schemas/Event`) in each line. Empty lines keep the connection alive.' }
               examples:
@@ -2670,8 +2671,8 @@ components:
 
   headers:
     StreamNextOffset:
-      description: The `offset` with which to continue after these events.
-      schema: { type: string, pattern: '^(-1|[0-9]{16,19})$' }
+      description: The `offset` with which to continue after these events. Before the first event of a stream it is `-000000000000001`.
+      schema: { type: string, pattern: '^(-0*1|[0-9]{16,19})$' }
     StreamUpToDate:
       description: Present if the response has all events that this node has.
       schema: { type: string, enum: ['true'] }
@@ -3042,6 +3043,7 @@ components:
             - MASTER_KEY
             - UPGRADE_UNFINISHED
             - OFFSET_TRIMMED
+            - PRECONDITION_FAILED
             - BODY_TOO_LARGE
             - TARGET_TOO_LONG
             - EXPECTATION_FAILED

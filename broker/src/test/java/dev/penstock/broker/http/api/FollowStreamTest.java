@@ -45,12 +45,12 @@ class FollowStreamTest extends OnTestNode {
         assertThat(head.header("content-type")).isEqualTo("text/event-stream");
         assertThat(head.header("cache-control")).isEqualTo("no-store, no-transform");
         assertThat(head.header("x-accel-buffering")).isEqualTo("no");
-        assertThat(client.until("true}\n\n"))
+        assertThat(withoutCursor(client.until("true}\n\n")))
                 .startsWith("retry: 500\n: connected\n\nid: 0000000000000001\nevent: data\ndata: [{\"id\":\"e0\"")
                 .contains("}},{\"id\":\"e1\"")
                 .endsWith(
                         "}}]\n\nid: 0000000000000001\nevent: control\ndata: {\"streamNextOffset\":\"0000000000000001\","
-                                + "\"streamCursor\":\"0000000000000001\",\"upToDate\":true}\n\n");
+                                + "\"streamCursor\":\"\",\"upToDate\":true}\n\n");
 
         node.log.append(1);
 
@@ -66,7 +66,7 @@ class FollowStreamTest extends OnTestNode {
         assertThat(events.status()).isEqualTo(200);
         assertThat(events.text()).startsWith("[{\"id\":\"e0\"");
         assertThat(events.header("stream-next-offset")).isEqualTo("0000000000000000");
-        assertThat(events.header("stream-cursor")).isEqualTo("0000000000000000");
+        assertThat(events.header("stream-cursor")).containsOnlyDigits();
         assertThat(events.header("stream-up-to-date")).isEqualTo("true");
     }
 
@@ -138,10 +138,10 @@ class FollowStreamTest extends OnTestNode {
 
         follow(STREAM + "?offset=now", "Accept: text/event-stream\r\n");
 
-        assertThat(client.until("}\n\n"))
+        assertThat(withoutCursor(client.until("}\n\n")))
                 .isEqualTo(
                         "retry: 500\n: connected\n\nid: 0000000000000002\nevent: control\ndata: {\"streamNextOffset\":"
-                                + "\"0000000000000002\",\"streamCursor\":\"0000000000000002\",\"upToDate\":true}\n\n");
+                                + "\"0000000000000002\",\"streamCursor\":\"\",\"upToDate\":true}\n\n");
     }
 
     @Test
@@ -263,9 +263,7 @@ class FollowStreamTest extends OnTestNode {
                 node.readers,
                 Duration.ofMillis(1));
 
-        assertThat(follow
-                        .new Following(
-                                "main", EventFraming.SSE, List.of(EventFilter.ALL, EventFilter.ALL), 0, Runnable::run)
+        assertThat(follow.new Following(reader(EventFilter.ALL), 0, true, Runnable::run)
                         .next()
                         .join())
                 .containsExactly(": hb\n\n".getBytes(StandardCharsets.US_ASCII));
@@ -285,8 +283,8 @@ class FollowStreamTest extends OnTestNode {
                 new StreamEnd(node.stored, growth, () -> node.caughtUp),
                 node.readers,
                 Duration.ofMillis(1));
-        List<EventFilter> none = List.of(new EventFilter(List.of(), List.of(), "record.id > 3"), EventFilter.ALL);
-        Response.Feed feed = follow.new Following("main", EventFraming.SSE, none, 0, Runnable::run);
+        EventFilter none = new EventFilter(List.of(), List.of(), "record.id > 3");
+        Response.Feed feed = follow.new Following(reader(none), 0, true, Runnable::run);
 
         assertThat(text(feed.next().join())).startsWith("id: 0000000000000002\nevent: control\n");
         assertThat(text(feed.next().join())).isEqualTo(": hb\n\n");
@@ -296,5 +294,14 @@ class FollowStreamTest extends OnTestNode {
         return piece.stream()
                 .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
                 .collect(Collectors.joining());
+    }
+
+    private static FollowStream.Reader reader(EventFilter filter) {
+        return new FollowStream.Reader("main", EventFraming.SSE, List.of(filter), new StreamCursor(0));
+    }
+
+    /** The cursor depends on the time. */
+    private static String withoutCursor(String events) {
+        return events.replaceAll("(\"streamCursor\":\")[0-9]+", "$1");
     }
 }
