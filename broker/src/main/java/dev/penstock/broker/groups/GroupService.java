@@ -71,6 +71,7 @@ public final class GroupService implements AutoCloseable {
     private final GroupInspection inspection;
     private final EventTrace trace;
     private final DeadLetterService deadLetters;
+    private final RetryService retries;
 
     public GroupService(
             CommandSubmitter submitter,
@@ -130,6 +131,7 @@ public final class GroupService implements AutoCloseable {
         this.inspection = new GroupInspection(leader, state, batches, wallClock, nanoTime);
         this.trace = new EventTrace(leader, state, batches, wallClock, nanoTime);
         this.deadLetters = new DeadLetterService(commands, leader, state, new Readers(readers), nanoTime);
+        this.retries = new RetryService(commands, state, new Readers(readers));
     }
 
     /** The clock of {@link ReceiveResult#plannedNanos}. */
@@ -261,7 +263,7 @@ public final class GroupService implements AutoCloseable {
             return CompletableFuture.failedFuture(
                     new Refused(ErrorCode.INVALID_REQUEST, String.valueOf(e.getMessage())));
         }
-        return commands.onGroup(
+        CompletableFuture<Updated> updated = commands.onGroup(
                 name,
                 group -> {
                     requireReadable(change.applyTo(group.config()));
@@ -284,6 +286,9 @@ public final class GroupService implements AutoCloseable {
                                 view.stream(now.streamId()).orElseThrow().name());
                     }
                 });
+        return updated.thenCompose(done -> change.paused().equals(Optional.of(false)) && isWebhook(name)
+                ? retries.afterRepair(name).thenApply(retried -> done)
+                : updated);
     }
 
     /** A valid change may still be invalid together with the group's other settings. */
@@ -358,6 +363,10 @@ public final class GroupService implements AutoCloseable {
 
     public DeadLetterService deadLetters() {
         return deadLetters;
+    }
+
+    public RetryService retries() {
+        return retries;
     }
 
     /** The blocked keys of an ordered group, and why they are blocked. Reads block on the store. */

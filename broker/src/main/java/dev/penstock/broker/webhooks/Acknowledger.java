@@ -64,13 +64,18 @@ final class Acknowledger {
             byDelay.computeIfAbsent(RetryDelay.millis(deliveries, retryAfterMillis, random), delay -> new ArrayList<>())
                     .add(delivery);
         }
-        byDelay.forEach((delayMillis, deliveries) -> {
-            List<String> receipts =
-                    deliveries.stream().map(DeliveredMessage::receipt).toList();
-            releasing++;
-            repeat(() -> parts.groups().nack(group, receipts, delayMillis), receipts.size(), 0, () -> {
-                releasing--;
-            });
+        byDelay.forEach((delayMillis, deliveries) -> release(deliveries, delayMillis));
+    }
+
+    /** Counts a failed delivery of each message, which comes again after the delay. */
+    void release(List<DeliveredMessage> failed, long delayMillis) {
+        if (failed.isEmpty()) {
+            return;
+        }
+        List<String> receipts = failed.stream().map(DeliveredMessage::receipt).toList();
+        releasing++;
+        repeat(() -> parts.groups().nack(group, receipts, delayMillis), receipts.size(), 0, () -> {
+            releasing--;
         });
     }
 

@@ -31,6 +31,11 @@ record EndpointPace(int window, int failures, int pauses, long pausedUntilMillis
         return nowMillis < pausedUntilMillis;
     }
 
+    /** Keeps the window, because the endpoint has not yet shown that it works. */
+    EndpointPace unpaused() {
+        return new EndpointPace(window, failures, 0, Long.MIN_VALUE);
+    }
+
     EndpointPace succeeded(int concurrency) {
         return new EndpointPace(Math.min(concurrency, window + 1), 0, 0, pausedUntilMillis);
     }

@@ -80,6 +80,11 @@ final class WebhookDelivery {
                 && !resumed;
     }
 
+    /** Ends the pause that the endpoint has asked for, or that its failures have caused. */
+    void endPause() {
+        paceIs(pace.unpaused());
+    }
+
     /** Sends nothing more. Messages of requests in flight are still acknowledged. */
     void close() {
         closed = true;
@@ -200,7 +205,12 @@ final class WebhookDelivery {
                         request.wallMillis(), ids, batch.deliveries().get(0).deliveryCount(), again, response, effect));
         parts.observer().answered(endpoint.group(), response.status(), again, response.millis());
         acknowledger.ack(outcome.accepted());
-        acknowledger.releaseLater(request.to(), outcome.failed(), response.retryAfterMillis());
+        if (request.to().url().equals(endpoint.url())) {
+            acknowledger.releaseLater(request.to(), outcome.failed(), response.retryAfterMillis());
+        } else {
+            // A failure at the earlier URL is no reason to keep the new one waiting.
+            acknowledger.release(outcome.failed(), 0);
+        }
         parts.groups().releaseMessages(batch.leaseOf(outcome.uncounted())).run();
         if (!closed && request.to().revision() == endpoint.revision()) {
             judge(request, response, effect.pace());

@@ -3,6 +3,7 @@ package dev.penstock.broker.webhooks;
 import dev.penstock.broker.groups.DeadLetterService;
 import dev.penstock.broker.groups.GroupDescription;
 import dev.penstock.broker.groups.GroupService;
+import dev.penstock.broker.groups.RetryService;
 import dev.penstock.broker.keys.MasterKey;
 import dev.penstock.broker.ports.AppliedState;
 import dev.penstock.broker.ports.ErrorCode;
@@ -33,6 +34,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -159,9 +161,27 @@ public final class WebhookService {
         }
     }
 
+    /** A new URL gets the messages that wait for a retry at once. */
     public CompletableFuture<Long> update(String name, WebhookChange settings) {
-        return submit(
-                name, NO_CHANGE, (update, before) -> WebhookWrites.update(name, update, before, settings, secrets));
+        AtomicBoolean moved = new AtomicBoolean();
+        CompletableFuture<Long> updated = submit(name, NO_CHANGE, (update, before) -> {
+            moved.set(settings.url()
+                    .filter(url -> !url.equals(URI.create(before.webhook().url())))
+                    .isPresent());
+            return WebhookWrites.update(name, update, before, settings, secrets);
+        });
+        return updated.thenCompose(
+                index -> moved.get() ? groups.retries().afterRepair(name).thenApply(retried -> index) : updated);
+    }
+
+    /** See {@link RetryService#retryNow}. Refused for a group without an endpoint. */
+    public CompletableFuture<RetryService.Retried> retryNow(String name, OptionalLong offset) {
+        try (MachineView view = state.openView()) {
+            named(view, name);
+        } catch (Refused refused) {
+            return CompletableFuture.failedFuture(refused);
+        }
+        return groups.retries().retryNow(name, offset);
     }
 
     /** Deletes the group with its endpoint. */
@@ -216,7 +236,7 @@ public final class WebhookService {
                         changed.next().isPresent() ? changed.next() : next));
     }
 
-    /** Pauses or resumes; a resumed webhook continues where it was, and has all the time again to recover. */
+    /** Pauses or resumes; a resumed webhook retries its waiting messages at once, and has all the time again to recover. */
     public CompletableFuture<Long> pause(String name, boolean paused) {
         return change(
                 name,

@@ -66,6 +66,7 @@ public final class WebhookTask implements AutoCloseable {
     public void start() {
         leader.onChange(this::changed);
         parts.service().onChange(this::changed);
+        parts.groups().retries().onRetry(group -> parts.execute(group, () -> endPause(group)));
         ScheduledFuture<?> unused =
                 parts.loop().scheduleWithFixedDelay(this::follow, 0, LOOK_MILLIS, TimeUnit.MILLISECONDS);
     }
@@ -116,6 +117,14 @@ public final class WebhookTask implements AutoCloseable {
         } catch (Refused refused) {
             return CompletableFuture.failedFuture(refused);
         }
+    }
+
+    private void endPause(String group) {
+        WebhookDelivery delivery = deliveries.get(group);
+        if (delivery != null) {
+            delivery.endPause();
+        }
+        follow();
     }
 
     private void changed() {

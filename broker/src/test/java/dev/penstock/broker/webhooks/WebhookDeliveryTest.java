@@ -331,7 +331,7 @@ class WebhookDeliveryTest {
         webhooks.service.pause("hook", false).join();
         webhooks.run();
 
-        assertThat(sent).hasSize(1);
+        assertThat(sent).as("the refused event and the new one").hasSize(2);
         assertThat(webhooks.service.describe("hook").pausedUntilWallMillis()).isZero();
     }
 

@@ -154,6 +154,14 @@ public final class ApiRoutes {
                         .withBatchBody(),
                 route("POST", "/v1/groups/{group}/seek", Access.admin(), form, new SeekGroup(groups))
                         .onLeader(Repeat.NEVER),
+                route(
+                                "POST",
+                                "/v1/groups/{group}/retry-now",
+                                Access.admin(),
+                                form,
+                                exchange -> RetryNow.handle(
+                                        exchange, GroupNames.ofGroup(exchange), groups.retries()::retryNow))
+                        .onLeader(Repeat.NEVER),
                 route("GET", "/v1/groups/{group}/dead-letters", Access.group(), form, guard.around(deadLetters.list()))
                         .onLeader(Repeat.SAFE),
                 route(

@@ -162,6 +162,11 @@ final class WebhookApi {
         return webhooks.pause(name, paused).thenCompose(index -> shown(200, name, index, null));
     }
 
+    /** {@code POST /v1/webhooks/{webhook}/retry-now}. */
+    CompletableFuture<Response> retryNow(Exchange exchange) {
+        return RetryNow.handle(exchange, name(exchange), webhooks::retryNow);
+    }
+
     /** {@code POST /v1/webhooks/{webhook}/test}: sends one made-up event now. */
     CompletableFuture<Response> test(Exchange exchange) {
         exchange.request().onlyQuery();

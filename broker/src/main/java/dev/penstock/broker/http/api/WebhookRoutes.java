@@ -38,6 +38,7 @@ public final class WebhookRoutes {
                         .onLeader(Repeat.SAFE),
                 route("POST", "/{webhook}/resume", exchange -> api.pause(exchange, false))
                         .onLeader(Repeat.SAFE),
+                route("POST", "/{webhook}/retry-now", api::retryNow).onLeader(Repeat.NEVER),
                 route("POST", "/{webhook}/test", api::test)
                         .onLeader(Repeat.NEVER)
                         .waiting(api::testMillis),

@@ -270,6 +270,23 @@ paths:
         '409': { $ref: '#/components/responses/Changed' }
         '503': { $ref: '#/components/responses/Unavailable' }
 
+  /v1/groups/{group}/retry-now:
+    parameters: [{ $ref: '#/components/parameters/Group' }]
+    post:
+      operationId: retryGroupNow
+      tags: [groups]
+      summary: End the delays of the messages that wait after a failed delivery.
+      security: [{ bearer: [admin] }]
+      requestBody: { $ref: '#/components/requestBodies/RetryNow' }
+      responses:
+        '200': { $ref: '#/components/responses/Retried' }
+        '400': { $ref: '#/components/responses/Invalid' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '404': { $ref: '#/components/responses/UnknownGroup' }
+        '409': { $ref: '#/components/responses/NotRetried' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+
   /v1/groups/{group}/seek:
     parameters: [{ $ref: '#/components/parameters/Group' }]
     post:
@@ -1031,7 +1048,7 @@ paths:
     post:
       operationId: resumeWebhook
       tags: [webhooks]
-      summary: Resume a paused or disabled webhook where it stopped.
+      summary: Resume a webhook where it stopped, and send the events that wait for a retry at once.
       security: [{ bearer: [admin] }]
       requestBody: { $ref: '#/components/requestBodies/Nothing' }
       responses:
@@ -1051,6 +1068,23 @@ paths:
         '403': { $ref: '#/components/responses/Forbidden' }
         '404': { $ref: '#/components/responses/UnknownGroup' }
         '409': { $ref: '#/components/responses/Changed' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+
+  /v1/webhooks/{webhook}/retry-now:
+    parameters: [{ $ref: '#/components/parameters/Webhook' }]
+    post:
+      operationId: retryWebhookNow
+      tags: [webhooks]
+      summary: Send the events that wait after a failed request at once.
+      security: [{ bearer: [admin] }]
+      requestBody: { $ref: '#/components/requestBodies/RetryNow' }
+      responses:
+        '200': { $ref: '#/components/responses/Retried' }
+        '400': { $ref: '#/components/responses/Invalid' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '404': { $ref: '#/components/responses/UnknownGroup' }
+        '409': { $ref: '#/components/responses/NotRetried' }
         '503': { $ref: '#/components/responses/Unavailable' }
 
   /v1/webhooks/{webhook}/test:
@@ -2760,6 +2794,20 @@ components:
       examples: { received: { value: 60s } }
 
   requestBodies:
+    RetryNow:
+      description: With `offset`, only the message of that event is retried. Without it, all are.
+      content:
+        application/json:
+          schema:
+            type: object
+            additionalProperties: false
+            properties:
+              offset: { $ref: '#/components/schemas/OffsetInput' }
+          examples:
+            all:
+              value: {}
+            one:
+              value: { offset: '0000000000004711' }
     Nothing:
       description: Empty, or an empty object.
       content:
@@ -2884,6 +2932,24 @@ components:
                   detail: "there is no key 'no-such-key'", request_id: 9f0c }
     Changed:
       description: The group was changed again and again by other requests. Nothing was applied.
+      content: { application/problem+json: { schema: { $ref: '#/components/schemas/Problem' } } }
+    Retried:
+      description: The messages can be delivered. Messages in flight, and those that wait for their first delivery, are left as they are.
+      headers: { penstock-log-index: { $ref: '#/components/headers/LogIndex' } }
+      content:
+        application/json:
+          schema:
+            type: object
+            required: [retried]
+            properties:
+              retried: { type: integer, minimum: 0, description: Number of messages whose delay has ended. }
+          examples:
+            all:
+              value: { retried: 12 }
+            one:
+              value: { retried: 1 }
+    NotRetried:
+      description: A seek has moved the group meanwhile, or the upgrade of the cluster is not finished.
       content: { application/problem+json: { schema: { $ref: '#/components/schemas/Problem' } } }
     KeyChanged:
       description: The key is revoked or was changed by another request, or the master key is missing. Nothing was applied.

@@ -15,6 +15,8 @@ import dev.penstock.broker.webhooks.ClientCertificate;
 import dev.penstock.broker.webhooks.EndpointProxy;
 import dev.penstock.broker.webhooks.EndpointRequest;
 import dev.penstock.broker.webhooks.EndpointTransport;
+import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.CommandCodec;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.StartPosition;
 import java.io.IOException;
@@ -68,6 +70,25 @@ class WebhooksApiTest {
         assertThat(call(200, "POST", "/hook/rotate-secret", "{}").path("secret").asText())
                 .startsWith("whsec_")
                 .isNotEqualTo(created.path("secret").asText());
+    }
+
+    @Test
+    void shouldRetryAWebhookOrItsGroupAndRefuseBadInput() throws IOException {
+        call(201, "POST", "", HOOK);
+        client.call("POST", "/v1/groups", TestNode.ADMIN, "{\"name\":\"workers\"}");
+        call(409, "POST", "/hook/retry-now", "");
+        node.webhooks
+                .log
+                .submit(List.of(new Command.RaiseFeatureLevel(CommandCodec.FEATURE_LEVEL)))
+                .join();
+
+        assertThat(call(200, "POST", "/hook/retry-now", "")).hasToString("{\"retried\":0}");
+        assertThat(client.call("POST", "/v1/groups/workers/retry-now", TestNode.ADMIN, "{\"offset\":7}")
+                        .text())
+                .isEqualTo("{\"retried\":0}");
+        call(400, "POST", "/hook/retry-now", "{\"offset\":\"-1\"}");
+        call(400, "POST", "/hook/retry-now", "{\"offsets\":[1]}");
+        call(404, "POST", "/workers/retry-now", "{}");
     }
 
     @Test
