@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -133,6 +134,15 @@ public final class PenstockClient {
 
     public GroupInfo resumeGroup(String group) {
         return call("POST", groupPath(group, "/resume"), Json.EMPTY_OBJECT, true, GroupInfo.class);
+    }
+
+    /**
+     * Ends the delays of the messages that wait after a failed delivery, and returns their number.
+     *
+     * @param offset of the only message to retry; empty for all
+     */
+    public long retryNow(String group, OptionalLong offset) {
+        return Retried.request(this, groupPath(group, "/retry-now"), offset);
     }
 
     public void deleteGroup(String group) {

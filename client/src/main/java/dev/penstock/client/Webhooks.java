@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -227,9 +228,18 @@ public final class Webhooks {
         return client.call("POST", path(webhook, "/pause"), Json.EMPTY_OBJECT, true, WebhookInfo.class);
     }
 
-    /** Resumes a paused or disabled webhook where it stopped. */
+    /** Resumes a webhook where it stopped, and sends the events that wait for a retry at once. */
     public WebhookInfo resume(String webhook) {
         return client.call("POST", path(webhook, "/resume"), Json.EMPTY_OBJECT, true, WebhookInfo.class);
+    }
+
+    /**
+     * Sends the events that wait after a failed request at once, and returns their number.
+     *
+     * @param offset of the only event to send; empty for all
+     */
+    public long retryNow(String webhook, OptionalLong offset) {
+        return Retried.request(client, path(webhook, "/retry-now"), offset);
     }
 
     /** Sends a test event, which is in no stream. */
