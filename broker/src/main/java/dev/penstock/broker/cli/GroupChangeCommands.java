@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Commands {@code groups update|pause|resume}. Stateless. */
+/** Commands {@code groups update|pause|resume|retry-now}. Stateless. */
 final class GroupChangeCommands {
 
     private GroupChangeCommands() {}
@@ -38,6 +38,21 @@ final class GroupChangeCommands {
         @Override
         public void run() {
             show(session, session.client().resumeGroup(group));
+        }
+    }
+
+    @Command(
+            name = "retry-now",
+            description = "Ends the delays of the messages that wait after a failed delivery.",
+            footer = {"", "Example: ./penstock groups retry-now workers --offset 4711"})
+    static final class RetryNow extends ClientCommand.OfGroup implements Runnable {
+
+        @Mixin
+        private final RetryOptions retry = new RetryOptions();
+
+        @Override
+        public void run() {
+            retry.print(session, group, session.client().retryNow(group, retry.offset()));
         }
     }
 

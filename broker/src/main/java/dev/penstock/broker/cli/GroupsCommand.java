@@ -25,6 +25,7 @@ import picocli.CommandLine.Parameters;
             GroupChangeCommands.Update.class,
             GroupChangeCommands.Pause.class,
             GroupChangeCommands.Resume.class,
+            GroupChangeCommands.RetryNow.class,
             GroupsCommand.Seek.class,
             GroupsCommand.Remove.class
         })

@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Commands {@code webhooks test|attempts|pause|resume|rotate-secret|recover|delete}. Stateless. */
+/** Commands {@code webhooks test|attempts|pause|resume|retry-now|rotate-secret|recover|delete}. Stateless. */
 final class WebhookCommands {
 
     private static final String TIMES = "a time (2026-11-21T10:00:00Z or -2h)";
@@ -62,12 +62,27 @@ final class WebhookCommands {
         }
     }
 
-    @Command(name = "resume", description = "Resumes a paused or disabled webhook where it stopped.")
+    @Command(name = "resume", description = "Resumes a webhook, and sends the events that wait for a retry at once.")
     static final class Resume extends OfWebhook implements Runnable {
 
         @Override
         public void run() {
             WebhooksCommand.show(session, session.client().webhooks().resume(webhook));
+        }
+    }
+
+    @Command(
+            name = "retry-now",
+            description = "Sends the events that wait after a failed request at once.",
+            footer = {"", "Example: ./penstock webhooks retry-now orders --offset 4711"})
+    static final class RetryNow extends OfWebhook implements Runnable {
+
+        @Mixin
+        private final RetryOptions retry = new RetryOptions();
+
+        @Override
+        public void run() {
+            retry.print(session, webhook, session.client().webhooks().retryNow(webhook, retry.offset()));
         }
     }
 

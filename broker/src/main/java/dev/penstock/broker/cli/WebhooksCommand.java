@@ -25,6 +25,7 @@ import picocli.CommandLine.Parameters;
             WebhookCommands.Attempts.class,
             WebhookCommands.Pause.class,
             WebhookCommands.Resume.class,
+            WebhookCommands.RetryNow.class,
             WebhookCommands.RotateSecret.class,
             WebhookCommands.Recover.class,
             WebhookCommands.Delete.class
@@ -104,7 +105,7 @@ final class WebhooksCommand extends ParentCommand {
         private Ordering ordering = Ordering.none;
 
         @Mixin
-        private final GroupOptions settings = new GroupOptions();
+        private final DeliveryOptions settings = new DeliveryOptions();
 
         @Option(
                 names = "--backfill",

@@ -81,6 +81,25 @@ class WebhooksCommandTest extends OnFakeApi {
     }
 
     @Test
+    void shouldSayHowManyMessagesAreRetried() {
+        api.responses("POST /v1/webhooks/orders/retry-now", "{\"retried\":3}")
+                .responses("POST /v1/groups/workers/retry-now", "{\"retried\":0}");
+
+        assertThat(run("webhooks", "retry-now", "orders").out()).isEqualTo("retried 3\n");
+        CliRun none = run("groups", "retry-now", "workers", "--offset", "0000000000000089", "--json");
+        assertThat(none.out()).isEqualTo("{\"retried\":0}\n");
+        assertThat(none.err()).contains("no message with this offset waits");
+    }
+
+    @Test
+    void shouldOfferAVisibilityTimeoutForGroupsOnly() {
+        assertThat(run("webhooks", "add", "--help").out())
+                .contains("--max-deliveries")
+                .doesNotContain("--visibility-timeout");
+        assertThat(run("groups", "create", "--help").out()).contains("--max-deliveries", "--visibility-timeout");
+    }
+
+    @Test
     void shouldShowTheSecretOfANewWebhookOnce() {
         String created = WEBHOOK.replaceFirst("\\{", "{\"secret\":\"whsec_c2VjcmV0\",");
         api.responses("POST /v1/webhooks", created);
