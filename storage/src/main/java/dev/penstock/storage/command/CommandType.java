@@ -425,7 +425,9 @@ public enum CommandType {
     static CommandType ofTag(int tag) {
         CommandType type = tag < LARGEST ? BY_TAG[tag] : null;
         if (type == null) {
-            throw new UnknownFormatException("command tag", tag, "1 to 58");
+            int last =
+                    Arrays.stream(values()).mapToInt(known -> known.tag).max().orElseThrow();
+            throw new UnknownFormatException("command tag", tag, "1 to " + last);
         }
         return type;
     }
