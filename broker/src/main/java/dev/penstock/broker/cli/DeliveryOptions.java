@@ -54,9 +54,9 @@ final class DeliveryOptions {
                     "hold: retention keeps the events that this group has not acknowledged. Default of a new group: trim.")
     private @Nullable Retention retention;
 
-    /** The settings that were given. */
-    GroupUpdate update() {
-        GroupUpdate update = GroupUpdate.none();
+    /** Adds the settings that were given. */
+    GroupUpdate addTo(GroupUpdate before) {
+        GroupUpdate update = before;
         update = delay == null ? update : update.delayedBy(delay);
         update = maxDeliveries == null ? update : update.atMostDelivered(maxDeliveries);
         update = deadLetterGroup == null ? update : update.deadLettersTo(deadLetterGroup);

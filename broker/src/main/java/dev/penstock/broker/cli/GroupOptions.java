@@ -20,7 +20,7 @@ final class GroupOptions {
 
     /** The settings that were given. */
     GroupUpdate update() {
-        GroupUpdate update = delivery.update();
-        return visibilityTimeout == null ? update : update.visibleAfter(visibilityTimeout);
+        GroupUpdate update = GroupUpdate.none();
+        return delivery.addTo(visibilityTimeout == null ? update : update.visibleAfter(visibilityTimeout));
     }
 }

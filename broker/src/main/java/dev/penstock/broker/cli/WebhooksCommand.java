@@ -2,6 +2,7 @@ package dev.penstock.broker.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.penstock.client.GroupSpec;
+import dev.penstock.client.GroupUpdate;
 import dev.penstock.client.WebhookInfo;
 import dev.penstock.client.Webhooks;
 import java.util.ArrayList;
@@ -119,7 +120,7 @@ final class WebhooksCommand extends ParentCommand {
 
         @Override
         public void run() {
-            GroupSpec group = newGroup.of(webhook).with(settings.update());
+            GroupSpec group = newGroup.of(webhook).with(settings.addTo(GroupUpdate.none()));
             group = ordering == Ordering.key ? group.inOrder() : group;
             group = backfill ? group.withExistingRows() : group;
             show(session, session.client().webhooks().create(group, endpoint.settings(url)));
