@@ -10,19 +10,15 @@ import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.groups.RedriveAllowPolicy;
 import dev.penstock.broker.http.route.Exchange;
 import dev.penstock.broker.http.route.RouteHandler;
-import dev.penstock.broker.plan.GroupFilter;
-import dev.penstock.broker.plan.filter.EventShape;
 import dev.penstock.broker.ports.ErrorCode;
 import dev.penstock.broker.ports.Refused;
 import dev.penstock.broker.sources.BackfillService;
-import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.KeyColumns;
 import dev.penstock.storage.model.StartPosition;
-import dev.penstock.storage.model.TableFilter;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TablePattern;
 import java.util.List;
@@ -70,12 +66,7 @@ final class CreateGroup implements RouteHandler {
         if (!backfill) {
             return create(name, stream, start, config).thenApply(created -> respond(created, stream, null));
         }
-        List<String> actions = config.filter().actions();
-        if (!actions.isEmpty() && !actions.contains(Action.READ.word())) {
-            throw HttpFailure.invalid("expected \"read\" in 'filter.actions', by which existing rows come: without it"
-                    + " 'backfill' gives the group nothing");
-        }
-        List<String> tables = backfilled(stream, config.filter());
+        List<String> tables = GroupBackfill.tables(backfills, stream, config.filter(), "group");
         // Asked again, it begins what an earlier request did not come to, and nothing twice.
         return create(name, stream, start, config)
                 .thenCompose(created -> backfills
@@ -84,14 +75,6 @@ final class CreateGroup implements RouteHandler {
                                 tables,
                                 created.existed() ? created.group().createdWallMillis() : Long.MAX_VALUE)
                         .thenApply(ids -> respond(created, stream, ids)));
-    }
-
-    /** Leaves out the tables that the expression excludes by their names. */
-    private List<String> backfilled(String stream, EventFilter filter) {
-        GroupFilter compiled = FilterMembers.compiled(filter);
-        return backfills.tables(stream, new TableFilter(filter.tables())).stream()
-                .filter(table -> compiled.mayMatch(EventShape.of(Optional.of(TableName.parse(table)), Action.READ)))
-                .toList();
     }
 
     private CompletableFuture<GroupService.Created> create(

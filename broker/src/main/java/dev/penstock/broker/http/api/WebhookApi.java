@@ -15,12 +15,9 @@ import dev.penstock.broker.webhooks.Attempt;
 import dev.penstock.broker.webhooks.WebhookChange;
 import dev.penstock.broker.webhooks.WebhookService;
 import dev.penstock.broker.webhooks.WebhookTask;
-import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.ApiKeyState;
-import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.StartPosition;
-import dev.penstock.storage.model.TableFilter;
 import dev.penstock.storage.model.Webhook;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -80,18 +77,11 @@ final class WebhookApi {
         boolean backfill = members.flag("backfill", false);
         members.end();
         CreateGroup.checkDeadLetterGroup(groups, name, config.deadLetterGroup());
-        List<String> tables = backfill ? tablesToBackfill(stream, config.filter()) : List.of();
+        List<String> tables =
+                backfill ? GroupBackfill.tables(backfills, stream, config.filter(), "webhook") : List.of();
         return webhooks.create(name, stream, start, config, settings)
                 .thenCompose(issued -> backfill ? withBackfill(issued, stream, tables) : shown(201, issued))
                 .thenApply(response -> response.with("Location", "/v1/webhooks/" + name));
-    }
-
-    private List<String> tablesToBackfill(String stream, EventFilter filter) {
-        if (!filter.actions().isEmpty() && !filter.actions().contains(Action.READ.word())) {
-            throw HttpFailure.invalid("expected \"read\" in 'filter.actions', by which existing rows come: without it"
-                    + " 'backfill' gives the webhook nothing");
-        }
-        return backfills.tables(stream, new TableFilter(filter.tables()));
     }
 
     /** A backfill that does not start is a warning, because an error would lose the signing secret. */
