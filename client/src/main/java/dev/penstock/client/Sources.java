@@ -1,5 +1,8 @@
 package dev.penstock.client;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -171,6 +174,17 @@ public final class Sources {
      * @param rowsPerSecond limit; null = none
      */
     public Backfill backfill(String source, String table, @Nullable String where, @Nullable Integer rowsPerSecond) {
+        return backfillAll(source, table, where, rowsPerSecond).get(0);
+    }
+
+    /**
+     * Starts a backfill of each published table that a pattern matches, as {@link #backfill(String, String, String,
+     * Integer)} does for one table.
+     *
+     * @param table a name, or a pattern such as {@code tenant_*.orders}
+     */
+    public List<Backfill> backfillAll(
+            String source, String table, @Nullable String where, @Nullable Integer rowsPerSecond) {
         Map<String, Object> body = new LinkedHashMap<>();
         body.put("table", table);
         if (where != null) {
@@ -179,7 +193,30 @@ public final class Sources {
         if (rowsPerSecond != null) {
             body.put("rows_per_second", rowsPerSecond);
         }
-        return client.call("POST", path(source) + "/backfills", Json.write(body), true, Backfill.class);
+        JsonNode started = client.call("POST", path(source) + "/backfills", Json.write(body), true, JsonNode.class);
+        try {
+            return started.has("backfills")
+                    ? Json.convert(started, Backfills.class).backfills()
+                    : List.of(Json.convert(started, Backfill.class));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Returns what a backfill of this table or pattern would do, and starts nothing. */
+    public BackfillPreview previewBackfill(String source, String table) {
+        return preview(Map.of("stream", source, "table", table));
+    }
+
+    /** Returns what the backfill of this new group or webhook would do. The recipients are the others. */
+    public BackfillPreview previewBackfill(GroupSpec group) {
+        Map<String, Object> body = new LinkedHashMap<>(group.toJson());
+        body.keySet().retainAll(List.of("name", "stream", "filter"));
+        return preview(body);
+    }
+
+    private BackfillPreview preview(Map<String, Object> body) {
+        return client.call("POST", "/v1/backfills/preview", Json.write(body), true, BackfillPreview.class);
     }
 
     public List<Backfill> backfills(String source) {

@@ -9,6 +9,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -80,16 +81,21 @@ final class BackfillCommand extends ParentCommand {
 
     @Command(
             name = "start",
-            description = "Starts a backfill, and returns at once unless --wait is given.",
+            description = {
+                "Starts a backfill, and returns at once unless --wait is given.",
+                "It first names the groups and webhooks that will get the rows, and asks at a terminal."
+            },
             footer = {
                 "",
-                "Exit code 8 with --wait: the backfill failed, or was canceled.",
+                "Exit code 8 with --wait: a backfill failed, or was canceled.",
                 "",
                 "Example: ./penstock backfill start public.orders --where \"status = 'open'\" --wait"
             })
     static final class Start extends OfSource implements Callable<Integer> {
 
-        @Parameters(paramLabel = "SCHEMA.TABLE", description = "Table in the publication, with a primary key.")
+        @Parameters(
+                paramLabel = "SCHEMA.TABLE",
+                description = "Table in the publication, with a primary key, or a pattern such as 'tenant_*.orders'.")
         private String table = "";
 
         @Option(
@@ -109,29 +115,40 @@ final class BackfillCommand extends ParentCommand {
         @Option(names = "--wait", description = "Show the progress, and return when the backfill has ended.")
         private boolean waits;
 
+        @Mixin
+        private final ConfirmOption consent = new ConfirmOption();
+
         @Override
         public Integer call() {
-            Sources sources = client();
             String name = source();
-            Backfill started = sources.backfill(name, table, where, rate);
+            BackfillNotice.ofTable(session, consent, name, table);
+            List<Backfill> started = client().backfillAll(name, table, where, rate);
             if (!waits) {
-                print(session, List.of(started));
+                print(session, started);
                 session.err().println("next: ./penstock backfill ls");
                 return ExitCode.OK;
             }
+            List<Backfill> ended = started.stream().map(one -> await(name, one)).toList();
+            print(session, ended);
+            return ended.stream().allMatch(one -> one.state().equals("done")) ? ExitCode.OK : ExitCode.BACKFILL_FAILED;
+        }
+
+        private Backfill await(String source, Backfill started) {
             Backfill now = started;
             String shown = "";
             while (!now.isOver()) {
                 String progress = progress(now);
                 if (!progress.equals(shown) && !session.isJson()) {
                     session.err().println(progress);
-                    shown = progress;
                 }
-                LockSupport.parkNanos(this, POLL_NANOS);
-                now = sources.backfill(name, started.id());
+                // The first request does not wait, because the backfill may have ended while another was awaited.
+                if (!shown.isEmpty()) {
+                    LockSupport.parkNanos(this, POLL_NANOS);
+                }
+                shown = progress;
+                now = client().backfill(source, started.id());
             }
-            print(session, List.of(now));
-            return now.state().equals("done") ? ExitCode.OK : ExitCode.BACKFILL_FAILED;
+            return now;
         }
 
         private static String progress(Backfill now) {
@@ -196,8 +213,18 @@ final class BackfillCommand extends ParentCommand {
     @Command(name = "cancel", description = "Cancels a backfill. The rows that it has copied stay in the stream.")
     static final class Cancel extends Change {
 
+        @Mixin
+        private final ConfirmOption consent = new ConfirmOption();
+
         @Override
         Backfill change(String source, long id) {
+            if (consent.willAsk()) {
+                Backfill backfill = client().backfill(source, id);
+                if (!backfill.isOver()) {
+                    consent.ask("backfill " + id + " of " + backfill.table() + " would end after " + backfill.rows()
+                            + " rows. It cannot be resumed, and a new one starts at the first row");
+                }
+            }
             return client().cancel(source, id);
         }
     }

@@ -136,9 +136,15 @@ final class GroupsCommand extends ParentCommand {
                                 + " groups of the stream get them too. To see the progress: penstock backfill ls.")
         private boolean backfill;
 
+        @Mixin
+        private final ConfirmOption consent = new ConfirmOption();
+
         @Override
         public void run() {
             PenstockClient client = session.client();
+            if (backfill) {
+                BackfillNotice.ofGroup(session, consent, spec());
+            }
             GroupInfo created = client.createGroup(spec());
             if (session.isJson()) {
                 session.out().println(created);

@@ -116,6 +116,9 @@ final class WebhooksCommand extends ParentCommand {
         private boolean backfill;
 
         @Mixin
+        private final ConfirmOption consent = new ConfirmOption();
+
+        @Mixin
         private final EndpointOptions endpoint = new EndpointOptions();
 
         @Override
@@ -123,6 +126,9 @@ final class WebhooksCommand extends ParentCommand {
             GroupSpec group = newGroup.of(webhook).with(settings.addTo(GroupUpdate.none()));
             group = ordering == Ordering.key ? group.inOrder() : group;
             group = backfill ? group.withExistingRows() : group;
+            if (backfill) {
+                BackfillNotice.ofGroup(session, consent, group);
+            }
             show(session, session.client().webhooks().create(group, endpoint.settings(url)));
             session.err().println("next: ./penstock webhooks test " + webhook);
         }

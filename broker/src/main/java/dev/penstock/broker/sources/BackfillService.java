@@ -19,15 +19,20 @@ import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.SourceState;
 import dev.penstock.storage.model.TableFilter;
 import dev.penstock.storage.model.TableName;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
 
 /**
  * Starts, lists and cancels backfills. The leader's replicator does the work, by the state in the log. Thread-safe;
- * {@link #list} blocks on the store, the rest never; futures complete exceptionally with {@link Refused} only.
+ * {@link #list}, {@link #recipients} and {@link #checkSource} block on the store, the rest never; futures complete
+ * exceptionally with {@link Refused} only.
  */
 public final class BackfillService {
 
@@ -38,6 +43,9 @@ public final class BackfillService {
     public record Started(long logIndex, BackfillState backfill, boolean existed) {}
 
     public record Changed(long logIndex, BackfillState backfill) {}
+
+    /** The machine's limit on unfinished backfills that are started one by one. */
+    private static final int MAX_SINGLE = 64;
 
     private final CommandExecutor commands;
     private final LeaderView leader;
@@ -65,6 +73,86 @@ public final class BackfillService {
                 return new Started(index, known(source, started.id()), started.existed());
             });
         });
+    }
+
+    /**
+     * Starts a backfill of each table as {@link #start} does, so that one which runs goes on. Starts none, and throws
+     * {@link Refused}, if one of them would be refused.
+     *
+     * @param tables not empty
+     * @param known result of {@link #list}
+     * @return in the order of the tables
+     */
+    public CompletableFuture<List<Started>> startEach(
+            String source, List<String> tables, String where, int rate, List<BackfillState> known) {
+        List<BackfillState> active =
+                known.stream().filter(one -> !one.phase().isOver()).toList();
+        Set<String> fresh = withoutBackfill(tables, active, where);
+        boolean together = where.isEmpty() && rate == 0;
+        if (!together && !fresh.isEmpty() && active.size() + fresh.size() > MAX_SINGLE) {
+            throw new Refused(
+                    ErrorCode.BACKFILL_EXISTS,
+                    "expected at most " + MAX_SINGLE + " backfills that are not over if they have a condition or a"
+                            + " rate, but there would be " + (active.size() + fresh.size())
+                            + ": use a narrower pattern");
+        }
+        CompletableFuture<List<Started>> queued = together && !fresh.isEmpty()
+                ? queue(
+                        source,
+                        List.copyOf(fresh),
+                        Long.MAX_VALUE,
+                        (index, ids) -> list(source).stream()
+                                .filter(one -> ids.contains(one.id()))
+                                .map(one -> new Started(index, one, false))
+                                .toList())
+                : CompletableFuture.completedFuture(List.of());
+        return queued.thenCompose(all -> {
+            Map<String, Started> started = new ConcurrentHashMap<>();
+            all.forEach(one -> started.put(tableOf(one.backfill()), one));
+            return CompletableFuture.allOf(tables.stream()
+                            .filter(table -> !started.containsKey(table))
+                            .map(table -> start(new BackfillRequest(source, TableName.parse(table), where, rate))
+                                    .thenAccept(one -> started.put(table, one)))
+                            .toArray(CompletableFuture<?>[]::new))
+                    .thenApply(done -> tables.stream().map(started::get).toList());
+        });
+    }
+
+    private static Set<String> withoutBackfill(List<String> tables, List<BackfillState> active, String where) {
+        Set<String> fresh = new LinkedHashSet<>(tables);
+        for (BackfillState one : active) {
+            if (fresh.remove(tableOf(one)) && !one.where().equals(where)) {
+                throw new Refused(
+                        ErrorCode.BACKFILL_EXISTS,
+                        "expected no backfill of table " + tableOf(one) + ", but number " + one.id()
+                                + " of it, with another condition, is not over");
+            }
+        }
+        return fresh;
+    }
+
+    private static String tableOf(BackfillState backfill) {
+        return TableName.text(backfill.schema(), backfill.table());
+    }
+
+    /**
+     * Returns who would get the rows of these tables. Nobody does if the source is unknown.
+     *
+     * @param except name of a group to leave out; empty = none
+     */
+    public BackfillRecipients recipients(String source, List<String> tables, String except) {
+        try (MachineView view = state.openView()) {
+            return view.source(source)
+                    .map(known -> BackfillRecipients.of(view, known.streamId(), tables, except))
+                    .orElse(BackfillRecipients.NONE);
+        }
+    }
+
+    /** Throws {@link Refused} if there is no such source. */
+    public void checkSource(String source) {
+        try (MachineView view = state.openView()) {
+            named(source, view);
+        }
     }
 
     /** Tables of a source that a group's filter selects. */
@@ -112,12 +200,20 @@ public final class BackfillService {
      * @return numbers of the backfills
      */
     public CompletableFuture<List<Long>> startAll(String source, List<String> tables, long sinceWallMillis) {
+        return queue(source, tables, sinceWallMillis, (index, ids) -> ids);
+    }
+
+    /** @param result takes the log index and the numbers of the backfills */
+    private <T> CompletableFuture<T> queue(
+            String source, List<String> tables, long sinceWallMillis, BiFunction<Long, List<Long>, T> result) {
         return ofSource(
                 source,
                 known -> commands.execute(
                         new Command.BackfillTables(known.streamId(), tables, sinceWallMillis),
-                        (index, reply) -> CommandExecutor.expect(Reply.BackfillsStarted.class, reply)
-                                .ids()));
+                        (index, reply) -> result.apply(
+                                index,
+                                CommandExecutor.expect(Reply.BackfillsStarted.class, reply)
+                                        .ids())));
     }
 
     /** @param to running, paused or canceled */

@@ -86,7 +86,14 @@ public final class ApiRoutes {
                                 "/v1/groups",
                                 Access.admin(),
                                 form,
-                                fresh.before(new CreateGroup(groups, ports.backfills(), ports.defaultStream())))
+                                fresh.before(new CreateGroup(groups, ports.backfills(), readers, ports.defaultStream())))
+                        .onLeader(Repeat.SAFE),
+                route(
+                                "POST",
+                                "/v1/backfills/preview",
+                                Access.admin(),
+                                form,
+                                new PreviewBackfill(ports.backfills(), readers, ports.defaultStream()))
                         .onLeader(Repeat.SAFE),
                 route(
                                 "GET",

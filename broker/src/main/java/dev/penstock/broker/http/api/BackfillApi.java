@@ -7,13 +7,17 @@ import dev.penstock.broker.http.JsonMembers;
 import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.groups.ReaderPool;
 import dev.penstock.broker.http.route.Exchange;
+import dev.penstock.broker.sources.BackfillRecipients;
 import dev.penstock.broker.sources.BackfillService;
 import dev.penstock.storage.model.BackfillState;
 import dev.penstock.storage.model.BackfillState.Phase;
+import dev.penstock.storage.model.TableFilter;
 import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.model.TablePattern;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 
@@ -32,7 +36,7 @@ final class BackfillApi {
         this.readers = readers;
     }
 
-    /** {@code POST /v1/sources/{source}/backfills}: 201, or 200 if it is under way. */
+    /** {@code POST /v1/sources/{source}/backfills}: 201, or 200 if every backfill that it asks for runs already. */
     CompletableFuture<Response> start(Exchange exchange) {
         exchange.request().onlyQuery();
         String source = source(exchange);
@@ -44,10 +48,59 @@ final class BackfillApi {
         if (where.length() > MAX_WHERE_CHARACTERS) {
             throw HttpFailure.invalid("expected a 'where' of at most " + MAX_WHERE_CHARACTERS + " characters");
         }
-        return backfills
-                .start(new BackfillService.BackfillRequest(source, checkedTable(table), where, rate))
-                .thenApply(started -> respond(started.existed() ? 200 : 201, source, started.backfill())
-                        .withLogIndex(started.logIndex()));
+        return readers.read(() -> {
+                    List<String> tables = tables(backfills, source, table);
+                    return new Plan(tables, backfills.recipients(source, tables, ""), backfills.list(source));
+                })
+                .thenCompose(plan -> backfills
+                        .startEach(source, plan.tables(), where, rate, plan.known())
+                        .thenApply(started -> started(source, started, isPattern(table), plan.recipients())));
+    }
+
+    private record Plan(List<String> tables, BackfillRecipients recipients, List<BackfillState> known) {}
+
+    /** The response is the first backfill, so that it has one form for names and patterns. */
+    private Response started(
+            String source, List<BackfillService.Started> all, boolean ofPattern, BackfillRecipients recipients) {
+        int status = all.stream().allMatch(BackfillService.Started::existed) ? 200 : 201;
+        long logIndex =
+                all.stream().mapToLong(BackfillService.Started::logIndex).max().orElseThrow();
+        return GroupResponses.json(status, logIndex, out -> {
+            out.writeStartObject();
+            writeMembers(out, source, all.get(0).backfill());
+            out.writeObjectField("recipients", recipients);
+            if (ofPattern) {
+                out.writeArrayFieldStart("backfills");
+                for (BackfillService.Started one : all) {
+                    write(out, source, one.backfill());
+                }
+                out.writeEndArray();
+            }
+            out.writeEndObject();
+        });
+    }
+
+    /** Returns the table of this name, or the published tables that this pattern matches. Never empty. */
+    static List<String> tables(BackfillService backfills, String source, String text) {
+        if (!isPattern(text)) {
+            return List.of(checkedTable(text).text());
+        }
+        backfills.checkSource(source);
+        List<String> tables = backfills.tables(
+                source, new TableFilter(List.of(TablePattern.parseOrPublic(text).text())));
+        if (tables.isEmpty()) {
+            throw HttpFailure.invalid("expected a pattern that matches a table which source '" + source
+                    + "' publishes, but got '" + HttpFailure.shown(text) + "'");
+        }
+        return tables;
+    }
+
+    private static boolean isPattern(String text) {
+        try {
+            return TablePattern.parseOrPublic(text).name().isEmpty();
+        } catch (IllegalArgumentException neither) {
+            return false;
+        }
     }
 
     static TableName checkedTable(String text) {
@@ -118,6 +171,11 @@ final class BackfillApi {
 
     private void write(JsonGenerator out, String source, BackfillState backfill) throws IOException {
         out.writeStartObject();
+        writeMembers(out, source, backfill);
+        out.writeEndObject();
+    }
+
+    private void writeMembers(JsonGenerator out, String source, BackfillState backfill) throws IOException {
         out.writeNumberField("id", backfill.id());
         out.writeStringField("source", source);
         out.writeStringField("table", TableName.text(backfill.schema(), backfill.table()));
@@ -140,6 +198,5 @@ final class BackfillApi {
         out.writeStringField(
                 "reason",
                 backfill.reason().isEmpty() ? backfills.wait(source, backfill).orElse(null) : backfill.reason());
-        out.writeEndObject();
     }
 }

@@ -7,11 +7,13 @@ import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.JsonMembers;
 import dev.penstock.broker.http.Response;
+import dev.penstock.broker.http.groups.ReaderPool;
 import dev.penstock.broker.http.groups.RedriveAllowPolicy;
 import dev.penstock.broker.http.route.Exchange;
 import dev.penstock.broker.http.route.RouteHandler;
 import dev.penstock.broker.ports.ErrorCode;
 import dev.penstock.broker.ports.Refused;
+import dev.penstock.broker.sources.BackfillRecipients;
 import dev.penstock.broker.sources.BackfillService;
 import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupChange;
@@ -40,11 +42,13 @@ final class CreateGroup implements RouteHandler {
 
     private final GroupService groups;
     private final BackfillService backfills;
+    private final ReaderPool readers;
     private final String defaultStream;
 
-    CreateGroup(GroupService groups, BackfillService backfills, String defaultStream) {
+    CreateGroup(GroupService groups, BackfillService backfills, ReaderPool readers, String defaultStream) {
         this.groups = groups;
         this.backfills = backfills;
+        this.readers = readers;
         this.defaultStream = defaultStream;
     }
 
@@ -64,17 +68,19 @@ final class CreateGroup implements RouteHandler {
             checkDeadLetterGroup(groups, name, config.deadLetterGroup());
         }
         if (!backfill) {
-            return create(name, stream, start, config).thenApply(created -> respond(created, stream, null));
+            return create(name, stream, start, config)
+                    .thenApply(created -> respond(created, stream, null, BackfillRecipients.NONE));
         }
         List<String> tables = GroupBackfill.tables(backfills, stream, config.filter(), "group");
         // Asked again, it begins what an earlier request did not come to, and nothing twice.
-        return create(name, stream, start, config)
-                .thenCompose(created -> backfills
-                        .startAll(
-                                stream,
-                                tables,
-                                created.existed() ? created.group().createdWallMillis() : Long.MAX_VALUE)
-                        .thenApply(ids -> respond(created, stream, ids)));
+        return readers.read(() -> backfills.recipients(stream, tables, name))
+                .thenCompose(others -> create(name, stream, start, config)
+                        .thenCompose(created -> backfills
+                                .startAll(
+                                        stream,
+                                        tables,
+                                        created.existed() ? created.group().createdWallMillis() : Long.MAX_VALUE)
+                                .thenApply(ids -> respond(created, stream, ids, others))));
     }
 
     private CompletableFuture<GroupService.Created> create(
@@ -146,7 +152,8 @@ final class CreateGroup implements RouteHandler {
         }));
     }
 
-    private Response respond(GroupService.Created created, String stream, @Nullable List<Long> begun) {
+    private Response respond(
+            GroupService.Created created, String stream, @Nullable List<Long> begun, BackfillRecipients others) {
         GroupNeeds missing = backfills.missing(created.group(), stream);
         return GroupResponses.json(created.existed() ? 200 : 201, created.logIndex(), out -> {
             out.writeStartObject();
@@ -156,6 +163,7 @@ final class CreateGroup implements RouteHandler {
             GroupResponses.writeWarnings(out, backfills.filterCheck(), created.group(), stream);
             if (begun != null) {
                 out.writeObjectField("backfills", begun);
+                out.writeObjectField("backfill_recipients", others);
             }
             out.writeEndObject();
         });

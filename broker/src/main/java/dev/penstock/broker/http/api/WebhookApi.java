@@ -10,6 +10,7 @@ import dev.penstock.broker.http.JsonMembers;
 import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.groups.ReaderPool;
 import dev.penstock.broker.http.route.Exchange;
+import dev.penstock.broker.sources.BackfillRecipients;
 import dev.penstock.broker.sources.BackfillService;
 import dev.penstock.broker.webhooks.Attempt;
 import dev.penstock.broker.webhooks.WebhookChange;
@@ -79,19 +80,26 @@ final class WebhookApi {
         CreateGroup.checkDeadLetterGroup(groups, name, config.deadLetterGroup());
         List<String> tables =
                 backfill ? GroupBackfill.tables(backfills, stream, config.filter(), "webhook") : List.of();
-        return webhooks.create(name, stream, start, config, settings)
-                .thenCompose(issued -> backfill ? withBackfill(issued, stream, tables) : shown(201, issued))
+        CompletableFuture<BackfillRecipients> recipients = backfill
+                ? readers.read(() -> backfills.recipients(stream, tables, name))
+                : CompletableFuture.completedFuture(BackfillRecipients.NONE);
+        return recipients
+                .thenCompose(others -> webhooks.create(name, stream, start, config, settings)
+                        .thenCompose(
+                                issued -> backfill ? withBackfill(issued, stream, tables, others) : shown(201, issued)))
                 .thenApply(response -> response.with("Location", "/v1/webhooks/" + name));
     }
 
     /** A backfill that does not start is a warning, because an error would lose the signing secret. */
-    private CompletableFuture<Response> withBackfill(WebhookService.Issued issued, String stream, List<String> tables) {
+    private CompletableFuture<Response> withBackfill(
+            WebhookService.Issued issued, String stream, List<String> tables, BackfillRecipients others) {
         return backfills
                 .startAll(stream, tables, Long.MAX_VALUE)
                 .handle(WebhookApi::backfillMembers)
                 .thenCompose(members -> shown(201, issued).thenApply(response -> {
                     ObjectNode body = Json.trustedObject(response.body().get(0));
                     members.accept(body);
+                    body.putPOJO("backfill_recipients", others);
                     return GroupResponses.json(201, issued.logIndex(), out -> out.writeTree(body))
                             .with("Cache-Control", "no-store");
                 }));

@@ -2190,6 +2190,59 @@ paths:
                       code: SOURCE_CONFLICT, detail: 'the source is not stopped: there is no gap to accept', request_id: 9f0c }
         '503': { $ref: '#/components/responses/Unavailable' }
 
+  /v1/backfills/preview:
+    post:
+      operationId: previewBackfill
+      tags: [sources]
+      summary: Show which tables a backfill would copy and who would get their rows, and start nothing.
+      security: [{ bearer: [admin] }]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties:
+                stream: { $ref: '#/components/schemas/Name' }
+                table: { type: string, minLength: 1, description: 'A table or pattern, as for starting a backfill. Not together with `filter`.' }
+                filter: { $ref: '#/components/schemas/Filter' }
+                name: { type: string, description: 'The new group or webhook that has this `filter`. It is left out of the recipients.' }
+            examples:
+              previewed:
+                value: { stream: main, table: public.orders }
+              both:
+                value: { table: public.orders, filter: { tables: [public.orders] } }
+              unknown_stream:
+                value: { stream: no-such-stream, table: public.orders }
+      responses:
+        '200':
+          description: The tables and the recipients.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [tables, recipients]
+                properties:
+                  tables: { type: array, items: { type: string } }
+                  recipients: { $ref: '#/components/schemas/BackfillRecipients' }
+              examples:
+                previewed:
+                  value: { tables: [public.orders], recipients: { groups: [orders], webhooks: [] } }
+        '400':
+          description: The table or the filter is not valid, or a pattern matches no published table.
+          content:
+            application/problem+json:
+              schema: { $ref: '#/components/schemas/Problem' }
+              examples:
+                both:
+                  value: { type: 'urn:penstock:problem:invalid-request', title: The request is not valid, status: 400, code: INVALID_REQUEST,
+                      detail: "expected either 'table' or 'filter', but got both", request_id: 9f0c }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '404': { $ref: '#/components/responses/UnknownStream' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+
   /v1/sources/{source}/backfills:
     parameters: [{ $ref: '#/components/parameters/Source' }]
     post:
@@ -2206,7 +2259,7 @@ paths:
               additionalProperties: false
               required: [table]
               properties:
-                table: { type: string, minLength: 1, description: '`schema.table`; without a schema, public. A name with a dot in double quotes.' }
+                table: { type: string, minLength: 1, description: '`schema.table`, or a pattern such as `tenant_*.orders`; without a schema, public. A name with a dot or a `*` in double quotes.' }
                 where: { type: string, maxLength: 4096, description: 'SQL condition on the rows. Default: all rows.' }
                 rows_per_second: { type: integer, minimum: 1, maximum: 1000000, description: 'Maximum number of rows a second. Default: no limit.' }
             examples:
@@ -3212,6 +3265,16 @@ components:
         changed_at: { $ref: '#/components/schemas/Time' }
         average_rows_per_second: { type: integer, minimum: 0 }
         reason: { type: [string, 'null'], description: 'Why the backfill failed, or what it waits for.' }
+        recipients: { $ref: '#/components/schemas/BackfillRecipients' }
+        backfills: { type: array, items: { type: object }, description: 'Only when a pattern is started: the backfill of each table, in this same form. The other members describe the first.' }
+
+    BackfillRecipients:
+      type: object
+      description: The groups and webhooks whose filters can select the rows, without the one that is created. Only in responses that start or preview a backfill.
+      required: [groups, webhooks]
+      properties:
+        groups: { type: array, items: { type: string } }
+        webhooks: { type: array, items: { type: string } }
 
     Trace:
       type: object
@@ -3359,6 +3422,7 @@ components:
             content_based_deduplication: { type: boolean }
         created_at: { $ref: '#/components/schemas/Time' }
         backfills: { type: array, items: { type: integer }, description: 'Numbers of the backfills, if `backfill` was requested.' }
+        backfill_recipients: { $ref: '#/components/schemas/BackfillRecipients' }
         unpublished_tables: { type: array, items: { type: string }, description: 'Tables of the filter that the source does not publish, because they are misspelt, renamed, not created yet, or published by partition. Missing if there are none.' }
         warnings: { $ref: '#/components/schemas/FilterWarnings' }
         missing_columns: { type: array, items: { type: string }, description: 'Columns of the expression or of `key_columns` that the source does not publish, for example after they were renamed, and `changes.…` for old values that need REPLICA IDENTITY FULL. Missing if there are none.' }
@@ -3427,6 +3491,7 @@ components:
           required: [subject, expires_at]
           properties: { subject: { type: string }, expires_at: { $ref: '#/components/schemas/Time' } }
         backfills: { type: array, items: { type: integer }, description: 'Numbers of the backfills, if `backfill` was requested.' }
+        backfill_recipients: { $ref: '#/components/schemas/BackfillRecipients' }
         state: { enum: [active, paused, disabled] }
         warnings: { $ref: '#/components/schemas/FilterWarnings' }
         reason: { type: [string, 'null'], description: 'Why it is disabled, or why nothing can be sent.' }
