@@ -85,6 +85,11 @@ public final class GroupSpec {
         return with("backfill", true);
     }
 
+    /** Like {@link #withExistingRows}, but no other group, webhook or live stream gets the rows. */
+    public GroupSpec withExistingRowsExclusively() {
+        return with("exclusive_backfill", true);
+    }
+
     /** @param names {@code schema.table} or a pattern such as {@code tenant_*.orders}; empty = all */
     public GroupSpec ofTables(List<String> names) {
         return withFilter("tables", List.copyOf(names));

@@ -185,7 +185,22 @@ public final class Sources {
      */
     public List<Backfill> backfillAll(
             String source, String table, @Nullable String where, @Nullable Integer rowsPerSecond) {
-        Map<String, Object> body = new LinkedHashMap<>();
+        return start(source, Map.of(), table, where, rowsPerSecond);
+    }
+
+    /** Like {@link #backfillAll}, but only this group or webhook gets the rows. */
+    public List<Backfill> backfillForGroup(
+            String source, String group, String table, @Nullable String where, @Nullable Integer rowsPerSecond) {
+        return start(source, Map.of("group", group), table, where, rowsPerSecond);
+    }
+
+    private List<Backfill> start(
+            String source,
+            Map<String, Object> members,
+            String table,
+            @Nullable String where,
+            @Nullable Integer rowsPerSecond) {
+        Map<String, Object> body = new LinkedHashMap<>(members);
         body.put("table", table);
         if (where != null) {
             body.put("where", where);

@@ -112,6 +112,12 @@ final class BackfillCommand extends ParentCommand {
                                 + " changed.")
         private @Nullable Integer rate;
 
+        @Option(
+                names = "--group",
+                paramLabel = "NAME",
+                description = "Deliver the rows to this group or webhook only. Default: to all that select the table.")
+        private @Nullable String group;
+
         @Option(names = "--wait", description = "Show the progress, and return when the backfill has ended.")
         private boolean waits;
 
@@ -121,8 +127,7 @@ final class BackfillCommand extends ParentCommand {
         @Override
         public Integer call() {
             String name = source();
-            BackfillNotice.ofTable(session, consent, name, table);
-            List<Backfill> started = client().backfillAll(name, table, where, rate);
+            List<Backfill> started = start(name);
             if (!waits) {
                 print(session, started);
                 session.err().println("next: ./penstock backfill ls");
@@ -131,6 +136,14 @@ final class BackfillCommand extends ParentCommand {
             List<Backfill> ended = started.stream().map(one -> await(name, one)).toList();
             print(session, ended);
             return ended.stream().allMatch(one -> one.state().equals("done")) ? ExitCode.OK : ExitCode.BACKFILL_FAILED;
+        }
+
+        private List<Backfill> start(String source) {
+            if (group != null) {
+                return client().backfillForGroup(source, group, table, where, rate);
+            }
+            BackfillNotice.ofTable(session, consent, source, table);
+            return client().backfillAll(source, table, where, rate);
         }
 
         private Backfill await(String source, Backfill started) {

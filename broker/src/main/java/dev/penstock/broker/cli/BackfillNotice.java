@@ -16,15 +16,16 @@ final class BackfillNotice {
     private BackfillNotice() {}
 
     static void ofTable(Session session, ConfirmOption consent, String source, String table) {
-        give(session, consent, "", () -> session.client().sources().previewBackfill(source, table));
+        give(session, consent, false, () -> session.client().sources().previewBackfill(source, table));
     }
 
     static void ofGroup(Session session, ConfirmOption consent, GroupSpec group) {
-        give(session, consent, "also ", () -> session.client().sources().previewBackfill(group));
+        give(session, consent, true, () -> session.client().sources().previewBackfill(group));
     }
 
-    private static void give(Session session, ConfirmOption consent, String also, Supplier<BackfillPreview> request) {
-        Optional<String> warning = preview(request).flatMap(preview -> warning(preview, also));
+    private static void give(
+            Session session, ConfirmOption consent, boolean ofNewGroup, Supplier<BackfillPreview> request) {
+        Optional<String> warning = preview(request).flatMap(preview -> warning(preview, ofNewGroup));
         if (consent.willAsk()) {
             warning.ifPresent(consent::ask);
         } else {
@@ -44,7 +45,7 @@ final class BackfillNotice {
         }
     }
 
-    private static Optional<String> warning(BackfillPreview preview, String also) {
+    private static Optional<String> warning(BackfillPreview preview, boolean ofNewGroup) {
         List<String> recipients = new ArrayList<>();
         name("webhook", preview.recipients().webhooks()).ifPresent(recipients::add);
         name("group", preview.recipients().groups()).ifPresent(recipients::add);
@@ -54,8 +55,9 @@ final class BackfillNotice {
         List<String> tables = preview.tables();
         return Optional.of("the existing rows of "
                 + (tables.size() > MAX_NAMED_TABLES ? tables.size() + " tables" : String.join(", ", tables))
-                + " will " + also + "be delivered, as events with the action read, to "
-                + String.join(" and to ", recipients));
+                + " will " + (ofNewGroup ? "also " : "") + "be delivered, as events with the action read, to "
+                + String.join(" and to ", recipients) + ". To deliver them to one group only, use "
+                + (ofNewGroup ? "--exclusive-backfill" : "--group"));
     }
 
     private static Optional<String> name(String kind, List<String> names) {

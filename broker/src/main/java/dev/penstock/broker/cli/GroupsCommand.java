@@ -129,12 +129,8 @@ final class GroupsCommand extends ParentCommand {
         @Mixin
         private final GroupOptions settings = new GroupOptions();
 
-        @Option(
-                names = "--backfill",
-                description =
-                        "Also deliver the existing rows of the selected tables, as events with the action read. Other"
-                                + " groups of the stream get them too. To see the progress: penstock backfill ls.")
-        private boolean backfill;
+        @Mixin
+        private final NewBackfillOptions backfill = new NewBackfillOptions();
 
         @Mixin
         private final ConfirmOption consent = new ConfirmOption();
@@ -142,9 +138,6 @@ final class GroupsCommand extends ParentCommand {
         @Override
         public void run() {
             PenstockClient client = session.client();
-            if (backfill) {
-                BackfillNotice.ofGroup(session, consent, spec());
-            }
             GroupInfo created = client.createGroup(spec());
             if (session.isJson()) {
                 session.out().println(created);
@@ -168,7 +161,7 @@ final class GroupsCommand extends ParentCommand {
             for (Map.Entry<String, String> column : keyColumns.entrySet()) {
                 spec = spec.inOrderOf(column.getKey(), List.of(column.getValue().split(",")));
             }
-            return backfill ? spec.withExistingRows() : spec;
+            return backfill.applyTo(spec, session, consent);
         }
     }
 

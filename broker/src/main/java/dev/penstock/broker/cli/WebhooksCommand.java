@@ -108,12 +108,8 @@ final class WebhooksCommand extends ParentCommand {
         @Mixin
         private final DeliveryOptions settings = new DeliveryOptions();
 
-        @Option(
-                names = "--backfill",
-                description =
-                        "Also send the existing rows of the selected tables, as events with the action read. To see"
-                                + " the progress: penstock backfill ls.")
-        private boolean backfill;
+        @Mixin
+        private final NewBackfillOptions backfill = new NewBackfillOptions();
 
         @Mixin
         private final ConfirmOption consent = new ConfirmOption();
@@ -125,10 +121,7 @@ final class WebhooksCommand extends ParentCommand {
         public void run() {
             GroupSpec group = newGroup.of(webhook).with(settings.addTo(GroupUpdate.none()));
             group = ordering == Ordering.key ? group.inOrder() : group;
-            group = backfill ? group.withExistingRows() : group;
-            if (backfill) {
-                BackfillNotice.ofGroup(session, consent, group);
-            }
+            group = backfill.applyTo(group, session, consent);
             show(session, session.client().webhooks().create(group, endpoint.settings(url)));
             session.err().println("next: ./penstock webhooks test " + webhook);
         }

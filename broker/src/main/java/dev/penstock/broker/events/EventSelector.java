@@ -19,21 +19,23 @@ import java.util.function.Predicate;
  * @param asked empty = all
  * @param granted empty = all
  * @param queues whether the messages to the queue of this name may be seen
+ * @param exclusiveRows whether the rows of backfills for one group are selected
  */
-public record EventSelector(Optional<GroupFilter> asked, Optional<GroupFilter> granted, Predicate<String> queues) {
+public record EventSelector(
+        Optional<GroupFilter> asked, Optional<GroupFilter> granted, Predicate<String> queues, boolean exclusiveRows) {
 
     /** The log as it is, with the messages to all queues. */
     public static final EventSelector ALL = withQueues(queue -> true);
 
     /** The log without a filter, but with the messages to these queues only. */
     public static EventSelector withQueues(Predicate<String> queues) {
-        return new EventSelector(Optional.empty(), Optional.empty(), queues);
+        return new EventSelector(Optional.empty(), Optional.empty(), queues, true);
     }
 
     /** For a reader that may see the whole stream. Throws {@link IllegalArgumentException} saying what is wrong with the filter. */
     public static EventSelector of(EventFilter asked) {
         boolean named = namesMessages(asked);
-        return new EventSelector(compile(asked), Optional.empty(), queue -> named);
+        return new EventSelector(compile(asked), Optional.empty(), queue -> named, false);
     }
 
     /**
@@ -42,7 +44,7 @@ public record EventSelector(Optional<GroupFilter> asked, Optional<GroupFilter> g
      */
     public static EventSelector of(EventFilter asked, EventFilter granted) {
         boolean named = namesMessages(granted);
-        return new EventSelector(compile(asked), compile(granted), queue -> named);
+        return new EventSelector(compile(asked), compile(granted), queue -> named, false);
     }
 
     private static boolean namesMessages(EventFilter filter) {
@@ -70,8 +72,10 @@ public record EventSelector(Optional<GroupFilter> asked, Optional<GroupFilter> g
             this.batch = batch;
             this.askedSubjects = subjects(asked);
             this.visibleSubjects = subjects(granted);
+            boolean isVisible = exclusiveRows || batch.header().groupId() == 0;
             for (int i = 0; i < visibleSubjects.length; i++) {
-                visibleSubjects[i] &= !isHiddenQueue(batch.header().subjects().get(i));
+                visibleSubjects[i] &=
+                        isVisible && !isHiddenQueue(batch.header().subjects().get(i));
             }
         }
 

@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  * group only if it has no tables filter or names the action; a gap passes every filter. Of what is left the expression
  * decides; an event on which it fails matches. In
  * mode rows no deletion and no truncate is wanted. Messages to queues are their queues' own: a group over changes gets them only
- * if it names the action. A queue that is sent to gets the messages of its own name, and gaps.
+ * if it names the action. A queue that is sent to gets the messages of its own name, and gaps. The rows of
+ * a backfill for one group match only the filter {@linkplain #of of} that group.
  */
 public final class GroupFilter {
 
@@ -51,13 +52,18 @@ public final class GroupFilter {
 
     private final @Nullable GroupState queue;
 
+    /** 0 if the filter belongs to no group. */
+    private final int groupId;
+
     private GroupFilter(
             TableFilter tables,
             Set<Action> actions,
             boolean namesMessages,
             @Nullable Where where,
             String expression,
-            @Nullable GroupState queue) {
+            @Nullable GroupState queue,
+            int groupId) {
+        this.groupId = groupId;
         this.tables = tables;
         this.actions = actions;
         this.namesMessages = namesMessages;
@@ -69,8 +75,9 @@ public final class GroupFilter {
     /** The filter of a group as it is. Throws as {@link #compile} does. */
     public static GroupFilter of(GroupState group) {
         return group.config().queue().isPresent()
-                ? new GroupFilter(new TableFilter(List.of()), EnumSet.of(Action.MESSAGE), true, null, "", group)
-                : compile(group.config());
+                ? new GroupFilter(
+                        new TableFilter(List.of()), EnumSet.of(Action.MESSAGE), true, null, "", group, group.id())
+                : compile(group.config().filter(), group.config().mode(), group.id());
     }
 
     /** Empty if a newer version made the filter and this node cannot read it. */
@@ -84,15 +91,15 @@ public final class GroupFilter {
 
     /** Throws {@link IllegalArgumentException} saying which part cannot be understood; of an expression, where in it. */
     public static GroupFilter compile(GroupConfig config) {
-        return compile(config.filter(), config.mode());
+        return compile(config.filter(), config.mode(), 0);
     }
 
     /** Compiles a filter for the mode changes. */
     public static GroupFilter compile(EventFilter filter) {
-        return compile(filter, GroupConfig.Mode.CHANGES);
+        return compile(filter, GroupConfig.Mode.CHANGES, 0);
     }
 
-    private static GroupFilter compile(EventFilter filter, GroupConfig.Mode mode) {
+    private static GroupFilter compile(EventFilter filter, GroupConfig.Mode mode, int groupId) {
         TableFilter tables = new TableFilter(filter.tables());
         Set<Action> actions = EnumSet.noneOf(Action.class);
         for (String word : filter.actions()) {
@@ -111,7 +118,7 @@ public final class GroupFilter {
             }
         }
         Where where = filter.where().isEmpty() ? null : Where.compile(filter.where());
-        return new GroupFilter(tables, actions, namesMessages, where, filter.where(), null);
+        return new GroupFilter(tables, actions, namesMessages, where, filter.where(), null, groupId);
     }
 
     private static Action actionOf(String word) {
@@ -128,8 +135,9 @@ public final class GroupFilter {
     public boolean[] subjects(BatchHeader header) {
         List<EventSubject> subjects = header.subjects();
         boolean[] wanted = new boolean[subjects.size()];
+        boolean isForOther = header.groupId() != 0 && header.groupId() != groupId;
         for (int i = 0; i < wanted.length; i++) {
-            wanted[i] = wants(subjects.get(i));
+            wanted[i] = !isForOther && wants(subjects.get(i));
         }
         return wanted;
     }

@@ -51,6 +51,7 @@ public final class BackfillService {
     private final LeaderView leader;
     private final AppliedState state;
     private final SourceView sources;
+    private final ExclusiveBackfills exclusive;
     private final CompiledFilters filters = new CompiledFilters();
 
     public BackfillService(CommandSubmitter submitter, LeaderView leader, AppliedState state, SourceView sources) {
@@ -58,6 +59,11 @@ public final class BackfillService {
         this.leader = leader;
         this.state = state;
         this.sources = sources;
+        this.exclusive = new ExclusiveBackfills(commands, state);
+    }
+
+    public ExclusiveBackfills exclusive() {
+        return exclusive;
     }
 
     public CompletableFuture<Started> start(BackfillRequest wanted) {
@@ -121,7 +127,7 @@ public final class BackfillService {
     private static Set<String> withoutBackfill(List<String> tables, List<BackfillState> active, String where) {
         Set<String> fresh = new LinkedHashSet<>(tables);
         for (BackfillState one : active) {
-            if (fresh.remove(tableOf(one)) && !one.where().equals(where)) {
+            if (!one.isExclusive() && fresh.remove(tableOf(one)) && !one.where().equals(where)) {
                 throw new Refused(
                         ErrorCode.BACKFILL_EXISTS,
                         "expected no backfill of table " + tableOf(one) + ", but number " + one.id()

@@ -81,6 +81,20 @@ class BackfillNoticeTest extends OnFakeApi {
     }
 
     @Test
+    void shouldNotAskAboutABackfillForOneGroup() {
+        answering("n", "backfill start t1.orders --source main --group g");
+        answering("n", "groups create g --exclusive-backfill");
+        answering("n", "webhooks add g http://127.0.0.1:1/ --exclusive-backfill");
+
+        assertThat(questions).isEmpty();
+        assertThat(api.asked())
+                .satisfiesExactly(
+                        start -> assertThat(start).startsWith(START).contains("\"group\":\"g\""),
+                        group -> assertThat(group).contains("\"exclusive_backfill\":true"),
+                        webhook -> assertThat(webhook).contains("\"exclusive_backfill\":true"));
+    }
+
+    @Test
     void shouldWaitForEveryTableOfAPattern() {
         api.responses(START, "{\"backfills\":[" + backfill(1, "running") + "," + backfill(2, "running") + "]}")
                 .responses("GET /v1/sources/main/backfills/1", backfill(1, "done"))

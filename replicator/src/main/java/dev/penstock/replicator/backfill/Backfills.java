@@ -193,6 +193,7 @@ public final class Backfills implements AutoCloseable {
                 batch.add(fresh.get(i).at(new SourcePosition(at.epoch(), at.commitLsn(), i), commitMicros, xid));
             }
             batch.endTransaction(end);
+            batch.forGroup(now.of.groupId());
             EventBatch built = batch.build();
             CompletableFuture<ReplicatedLog.AppendOutcome> outcome = log.append(chunk, built);
             batches.continueAfter(built.header().last());

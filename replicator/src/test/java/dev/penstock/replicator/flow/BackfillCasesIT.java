@@ -8,7 +8,9 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -54,6 +56,26 @@ class BackfillCasesIT extends PostgresTestBase {
 
         // then
         assertThat(EventText.lines(source.log.events())).hasSize(1800).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void shouldMarkTheRowsOfEachBackfillOfATableWithItsGroup() throws SQLException {
+        // given
+        source.sql("create table t(id int primary key)", "insert into t select n from generate_series(1, 500) n");
+        source.stream("x.t");
+
+        // when
+        source.log.backfillForGroup("x", "t", 7);
+        source.log.backfillForGroup("x", "t", 8);
+        source.log.backfill("x", "t", "", 0);
+        ended(Phase.DONE);
+        source.sql("insert into t values (501)");
+
+        // then
+        assertThat(source.events(1501)).hasSize(1501);
+        Map<Integer, Integer> events = new HashMap<>();
+        source.log.batches().forEach(batch -> events.merge(batch.header().groupId(), batch.size(), Integer::sum));
+        assertThat(events).isEqualTo(Map.of(0, 501, 7, 500, 8, 500));
     }
 
     @Test

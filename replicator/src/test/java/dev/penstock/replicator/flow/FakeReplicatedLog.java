@@ -182,6 +182,10 @@ class FakeReplicatedLog implements ReplicatedLog {
         return new Outcome.Accepted();
     }
 
+    synchronized void backfillForGroup(String schema, String table, int groupId) {
+        backfills.computeIfPresent(backfill(schema, table, "", 0), (id, begun) -> begun.forGroup(groupId));
+    }
+
     /** Starts a backfill, as an operator does. */
     synchronized long backfill(String schema, String table, String where, int rowsPerSecond) {
         long id = backfills.size() + 1L;
@@ -272,7 +276,8 @@ class FakeReplicatedLog implements ReplicatedLog {
                         chunk.estimate(),
                         0,
                         0,
-                        ""));
+                        "",
+                        was.groupId()));
     }
 
     @Override

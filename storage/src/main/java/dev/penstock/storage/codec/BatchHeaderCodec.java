@@ -30,6 +30,7 @@ final class BatchHeaderCodec {
                 out.text(column);
             }
         }
+        ModelCodec.writeOnlyGroup(out, header.groupId());
     }
 
     static BatchHeader read(ByteReader in, boolean endsTransaction, int eventCount) {
@@ -54,7 +55,8 @@ final class BatchHeaderCodec {
                 endsTransaction,
                 eventCount,
                 maxCommitMicros,
-                subjects);
+                subjects,
+                ModelCodec.readOnlyGroup(in));
     }
 
     private static List<EventSubject> subjects(ByteReader in) {

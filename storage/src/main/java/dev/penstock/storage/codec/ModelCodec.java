@@ -304,4 +304,22 @@ public final class ModelCodec {
     public static List<String> readTexts(ByteReader in) {
         return in.list("texts", 1, in::text);
     }
+
+    /** Writes the only group that gets the rows of a backfill, as the last field. Writes nothing for 0, all groups. */
+    public static void writeOnlyGroup(ByteWriter out, int groupId) {
+        if (groupId != 0) {
+            out.i32(groupId);
+        }
+    }
+
+    public static int readOnlyGroup(ByteReader in) {
+        if (in.remaining() == 0) {
+            return 0;
+        }
+        int groupId = in.i32();
+        if (groupId <= 0) {
+            throw in.failure("expected the id of a group, but got " + groupId);
+        }
+        return groupId;
+    }
 }

@@ -135,6 +135,20 @@ public sealed interface Command {
     }
 
     /**
+     * Starts backfills whose rows only this group gets. They are independent of all other backfills of their tables.
+     * Repeated: returns the group's unfinished backfills of these tables, at the new rate.
+     *
+     * @param tables {@code schema.table} each
+     * @param once true to return the group's unfinished or done backfill of a table as it is, whatever its condition
+     */
+    record BackfillForGroup(int groupId, List<String> tables, String where, int rowsPerSecond, boolean once)
+            implements Command {
+        public BackfillForGroup {
+            tables = List.copyOf(tables);
+        }
+    }
+
+    /**
      * Pauses, resumes, cancels or fails an unfinished backfill.
      * Repeated: changes nothing.
      *

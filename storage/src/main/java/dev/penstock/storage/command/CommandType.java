@@ -162,6 +162,16 @@ public enum CommandType {
             (out, c) ->
                     ModelCodec.writeTexts(out.zigzag(c.streamId()), c.tables()).zigzag(c.sinceWallMillis()),
             in -> new Command.BackfillTables(in.integer(), ModelCodec.readTexts(in), in.zigzag())),
+    BACKFILL_FOR_GROUP(
+            65,
+            5,
+            Command.BackfillForGroup.class,
+            (out, c) -> ModelCodec.writeTexts(out.zigzag(c.groupId()), c.tables())
+                    .text(c.where())
+                    .zigzag(c.rowsPerSecond())
+                    .flag(c.once()),
+            in -> new Command.BackfillForGroup(
+                    in.integer(), ModelCodec.readTexts(in), in.text(), in.integer(), in.flag("once"))),
     CREATE_QUEUE(
             23,
             3,
@@ -364,7 +374,7 @@ public enum CommandType {
             in -> new Command.UpdateWebhookWithTransport(
                     (Command.UpdateWebhook) UPDATE_WEBHOOK.read(in), ModelCodec.readTransport(in)));
 
-    private static final int LARGEST = 64;
+    private static final int LARGEST = 128;
     private static final @Nullable CommandType[] BY_TAG = new CommandType[LARGEST];
     private static final ClassValue<CommandType> BY_COMMAND = new ClassValue<>() {
         @Override

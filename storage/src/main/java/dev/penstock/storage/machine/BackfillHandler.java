@@ -49,6 +49,7 @@ final class BackfillHandler {
         List<BackfillState> all = BackfillTable.all(entry.tx, c.streamId());
         Optional<BackfillState> other = all.stream()
                 .filter(one -> !one.phase().isOver()
+                        && !one.isExclusive()
                         && one.schema().equals(c.schema())
                         && one.table().equals(c.table()))
                 .findFirst();
@@ -101,17 +102,17 @@ final class BackfillHandler {
         fresh.removeAll(ids.keySet());
         List<BackfillState> active =
                 all.stream().filter(one -> !one.phase().isOver()).toList();
-        if (active.stream().filter(one -> !fresh.contains(name(one))).count() + fresh.size() > MAX_QUEUED) {
-            return new Rejected(
-                    Rejection.BACKFILL_EXISTS, "expected at most " + MAX_QUEUED + " backfills that are not over");
+        if (active.stream()
+                                .filter(one -> one.isExclusive() || !fresh.contains(name(one)))
+                                .count()
+                        + fresh.size()
+                > MAX_QUEUED) {
+            return tooManyQueued();
         }
         active.stream()
-                .filter(one -> fresh.contains(name(one)))
+                .filter(one -> !one.isExclusive() && fresh.contains(name(one)))
                 .forEach(one -> BackfillTable.update(entry.tx, one.with(Phase.CANCELED, "", entry.wallMillis)));
-        all.stream()
-                .filter(one -> one.phase().isOver())
-                .limit(Math.max(0, all.size() + fresh.size() - MAX_QUEUED - MAX_KEPT))
-                .forEach(oldest -> BackfillTable.delete(entry.tx, oldest));
+        forgetOldest(entry, all, fresh.size());
         long id = all.isEmpty() ? 0 : all.get(all.size() - 1).id();
         for (String table : fresh) {
             id++;
@@ -119,6 +120,19 @@ final class BackfillHandler {
             BackfillTable.insert(entry.tx, ofAllRows(c.streamId(), id, table, entry.wallMillis));
         }
         return new Reply.BackfillsStarted(c.tables().stream().map(ids::get).toList());
+    }
+
+    static Rejected tooManyQueued() {
+        return new Rejected(
+                Rejection.BACKFILL_EXISTS, "expected at most " + MAX_QUEUED + " backfills that are not over");
+    }
+
+    /** Deletes finished backfills to make room for those that are started together. */
+    static void forgetOldest(ApplyContext entry, List<BackfillState> all, int added) {
+        all.stream()
+                .filter(one -> one.phase().isOver())
+                .limit(Math.max(0, all.size() + added - MAX_QUEUED - MAX_KEPT))
+                .forEach(oldest -> BackfillTable.delete(entry.tx, oldest));
     }
 
     private static BackfillState ofAllRows(int streamId, long id, String table, long wallMillis) {
@@ -130,7 +144,9 @@ final class BackfillHandler {
     private static boolean willDo(BackfillState one, long sinceWallMillis) {
         boolean untouched = one.phase() == Phase.RUNNING && one.chunks() == 0;
         boolean good = one.phase() == Phase.RUNNING || one.phase() == Phase.DONE;
-        return one.where().isEmpty() && (untouched || (good && one.startedWallMillis() >= sinceWallMillis));
+        return !one.isExclusive()
+                && one.where().isEmpty()
+                && (untouched || (good && one.startedWallMillis() >= sinceWallMillis));
     }
 
     private static String name(BackfillState one) {
@@ -159,7 +175,7 @@ final class BackfillHandler {
 
     /**
      * Stores a chunk also if the backfill was paused or canceled while the chunk was on its way: the source's next
-     * batches follow it, and would be refused with it.
+     * batches follow it, and would be refused with it. Cancels a backfill whose only group was deleted.
      */
     Reply chunk(ApplyContext entry, Command.BackfillChunk c) {
         SourceState source = state.source(c.streamId());
@@ -185,7 +201,9 @@ final class BackfillHandler {
         }
         Reply reply = c.batch().length == 0 ? new Reply.Done() : appends.compareAndStore(entry, source, c.batch());
         if (reply instanceof Reply.Done || reply instanceof Reply.Appended) {
-            BackfillTable.update(entry.tx, moved(backfill, c, entry.wallMillis));
+            BackfillState moved = moved(backfill, c, entry.wallMillis);
+            boolean orphaned = moved.isExclusive() && !moved.phase().isOver() && state.group(moved.groupId()) == null;
+            BackfillTable.update(entry.tx, orphaned ? moved.with(Phase.CANCELED, "", entry.wallMillis) : moved);
         }
         return reply;
     }
@@ -205,7 +223,8 @@ final class BackfillHandler {
                 c.estimate(),
                 backfill.startedWallMillis(),
                 wallMillis,
-                backfill.reason());
+                backfill.reason(),
+                backfill.groupId());
     }
 
     private static Rejected unknown(int streamId, long id) {

@@ -40,6 +40,7 @@ public final class Machine {
     private final StreamHandler streams;
     private final AppendHandler appends;
     private final BackfillHandler backfills;
+    private final ExclusiveBackfillHandler exclusiveBackfills;
     private final GroupHandler groups;
     private final UpdateHandler updates;
     private final WebhookHandler webhooks;
@@ -80,6 +81,7 @@ public final class Machine {
         DeduplicationWindow recent = new DeduplicationWindow(store);
         appends = new AppendHandler(state, new Deduplication(state, recent));
         backfills = new BackfillHandler(state, appends);
+        exclusiveBackfills = new ExclusiveBackfillHandler(state);
         groups = new GroupHandler(state);
         updates = new UpdateHandler(state);
         webhooks = new WebhookHandler(groups, updates);
@@ -221,6 +223,7 @@ public final class Machine {
             case PAUSE_SOURCE -> addedSources.pause(entry, (Command.PauseSource) command);
             case REMOVE_SOURCE -> addedSources.remove(entry, (Command.RemoveSource) command);
             case DELETE_STREAM -> streams.delete(entry, (Command.DeleteStream) command);
+            case BACKFILL_FOR_GROUP -> exclusiveBackfills.start(entry, (Command.BackfillForGroup) command);
             case BACKFILL_TABLES -> backfills.startAll(entry, (Command.BackfillTables) command);
             case SOURCE_TABLES -> sources.tables(entry, (Command.SourceTables) command);
             case CREATE_GROUP -> groups.create(entry, (Command.CreateGroup) command);

@@ -16,6 +16,7 @@ import java.util.Arrays;
  * @param startedWallMillis wall-clock time, for people
  * @param changedWallMillis wall-clock time of the last chunk or change, for people
  * @param reason cause of the failure; empty unless {@code phase} is FAILED
+ * @param groupId the only group that gets the rows; 0 = all groups
  */
 public record BackfillState(
         int streamId,
@@ -31,7 +32,42 @@ public record BackfillState(
         long estimate,
         long startedWallMillis,
         long changedWallMillis,
-        String reason) {
+        String reason,
+        int groupId) {
+
+    /** Backfill for all groups. */
+    public BackfillState(
+            int streamId,
+            long id,
+            String schema,
+            String table,
+            String where,
+            int rowsPerSecond,
+            Phase phase,
+            long chunks,
+            byte[] cursor,
+            long rows,
+            long estimate,
+            long startedWallMillis,
+            long changedWallMillis,
+            String reason) {
+        this(
+                streamId,
+                id,
+                schema,
+                table,
+                where,
+                rowsPerSecond,
+                phase,
+                chunks,
+                cursor,
+                rows,
+                estimate,
+                startedWallMillis,
+                changedWallMillis,
+                reason,
+                0);
+    }
 
     public enum Phase implements Coded {
         RUNNING(1),
@@ -75,6 +111,29 @@ public record BackfillState(
                 "");
     }
 
+    public boolean isExclusive() {
+        return groupId != 0;
+    }
+
+    public BackfillState forGroup(int group) {
+        return new BackfillState(
+                streamId,
+                id,
+                schema,
+                table,
+                where,
+                rowsPerSecond,
+                phase,
+                chunks,
+                cursor,
+                rows,
+                estimate,
+                startedWallMillis,
+                changedWallMillis,
+                reason,
+                group);
+    }
+
     public BackfillState atRate(int rate) {
         return new BackfillState(
                 streamId,
@@ -90,7 +149,8 @@ public record BackfillState(
                 estimate,
                 startedWallMillis,
                 changedWallMillis,
-                reason);
+                reason,
+                groupId);
     }
 
     public BackfillState with(Phase next, String why, long wallMillis) {
@@ -108,7 +168,8 @@ public record BackfillState(
                 estimate,
                 startedWallMillis,
                 wallMillis,
-                why);
+                why,
+                groupId);
     }
 
     @Override
@@ -127,7 +188,8 @@ public record BackfillState(
                 && estimate == that.estimate
                 && startedWallMillis == that.startedWallMillis
                 && changedWallMillis == that.changedWallMillis
-                && reason.equals(that.reason);
+                && reason.equals(that.reason)
+                && groupId == that.groupId;
     }
 
     @Override

@@ -10,6 +10,7 @@ import java.util.List;
  * @param endsTransaction true if the last event ends its transaction
  * @param maxCommitMicros largest commit time of its events, microseconds since 1970 UTC
  * @param subjects subjects of its events, numbered by their place in this list
+ * @param groupId the only group that gets these events, which are rows of a backfill; 0 = all groups
  */
 public record BatchHeader(
         String source,
@@ -21,8 +22,35 @@ public record BatchHeader(
         boolean endsTransaction,
         int eventCount,
         long maxCommitMicros,
-        List<EventSubject> subjects) {
+        List<EventSubject> subjects,
+        int groupId) {
     public BatchHeader {
         subjects = List.copyOf(subjects);
+    }
+
+    /** Header of events for all groups. */
+    public BatchHeader(
+            String source,
+            String database,
+            SourcePosition previous,
+            SourcePosition first,
+            SourcePosition last,
+            Lsn endLsn,
+            boolean endsTransaction,
+            int eventCount,
+            long maxCommitMicros,
+            List<EventSubject> subjects) {
+        this(
+                source,
+                database,
+                previous,
+                first,
+                last,
+                endLsn,
+                endsTransaction,
+                eventCount,
+                maxCommitMicros,
+                subjects,
+                0);
     }
 }

@@ -197,6 +197,7 @@ public final class EventBatch {
         private SourcePosition last;
         private Lsn endLsn = Lsn.ZERO;
         private boolean endsTransaction;
+        private int groupId;
         private long maxCommitMicros = Long.MIN_VALUE;
 
         /** @param previous position of the event before this batch, for compare-and-append */
@@ -272,6 +273,11 @@ public final class EventBatch {
             endsTransaction = true;
         }
 
+        /** @param id the only group that gets the events; 0 = all groups */
+        public void forGroup(int id) {
+            groupId = id;
+        }
+
         public EventBatch build() {
             if (count == 0) {
                 throw new IllegalStateException("expected at least one event in a batch of " + source);
@@ -299,7 +305,8 @@ public final class EventBatch {
                     endsTransaction,
                     count,
                     maxCommitMicros,
-                    subjects);
+                    subjects,
+                    groupId);
             return new EventBatch(header, columns, Arrays.copyOf(bodies, bodyStarts[count]));
         }
 

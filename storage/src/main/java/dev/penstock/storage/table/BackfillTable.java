@@ -2,6 +2,7 @@ package dev.penstock.storage.table;
 
 import dev.penstock.storage.codec.ByteReader;
 import dev.penstock.storage.codec.ByteWriter;
+import dev.penstock.storage.codec.ModelCodec;
 import dev.penstock.storage.kv.ColumnFamily;
 import dev.penstock.storage.kv.Cursor;
 import dev.penstock.storage.kv.KeyRange;
@@ -63,6 +64,7 @@ public final class BackfillTable {
                 .i64(backfill.startedWallMillis())
                 .i64(backfill.changedWallMillis())
                 .text(backfill.reason());
+        ModelCodec.writeOnlyGroup(out, backfill.groupId());
         return out.toBytes();
     }
 
@@ -80,6 +82,7 @@ public final class BackfillTable {
         long started = in.i64();
         long changed = in.i64();
         String reason = in.text();
+        int groupId = ModelCodec.readOnlyGroup(in);
         in.finish();
         return new BackfillState(
                 streamId,
@@ -95,6 +98,7 @@ public final class BackfillTable {
                 estimate,
                 started,
                 changed,
-                reason);
+                reason,
+                groupId);
     }
 }

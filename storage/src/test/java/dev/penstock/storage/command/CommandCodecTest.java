@@ -24,6 +24,7 @@ class CommandCodecTest {
                     GoldenCommands.all(),
                     GoldenCommands.added(),
                     GoldenCommands.ofRetries(),
+                    GoldenCommands.ofExclusiveBackfills(),
                     GoldenCommands.ofQueues(),
                     GoldenCommands.ofWebhookTransports(),
                     GoldenCommands.ofWebhooks())

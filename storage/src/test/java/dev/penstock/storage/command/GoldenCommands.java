@@ -307,6 +307,13 @@ public final class GoldenCommands {
                 new Command.RetryNow(-1, Long.MIN_VALUE, new long[0]));
     }
 
+    /** Commands of feature level 5 that start backfills. */
+    public static List<Command> ofExclusiveBackfills() {
+        return List.of(
+                new Command.BackfillForGroup(1, List.of("public.orders", "ä.日本"), "id > 5", 100, false),
+                new Command.BackfillForGroup(-1, List.of(), "", Integer.MIN_VALUE, true));
+    }
+
     /** Commands of feature level 4. */
     public static List<Command> ofWebhooks() {
         return List.of(

@@ -28,6 +28,16 @@ final class BackfillCommands {
                 : all.lastEntry().getValue();
         int dice = random.nextInt(20);
         if (one == null || (one.phase().isOver() && random.nextInt(3) > 0) || dice == 0) {
+            if (dice % 4 == 0) {
+                List<Integer> groups = model.groups.keySet().stream().sorted().toList();
+                int pick = random.nextInt(groups.size() + 1);
+                return new Command.BackfillForGroup(
+                        pick < groups.size() ? groups.get(pick) : 0,
+                        List.of("public.t" + random.nextInt(2)),
+                        random.nextInt(4) == 0 ? "a > 1" : "",
+                        random.nextInt(2) * 100,
+                        random.nextBoolean());
+            }
             if (random.nextInt(3) == 0) {
                 long since =
                         random.nextBoolean() ? Long.MAX_VALUE : model.envelope.wallMillis() - random.nextInt(2_000);

@@ -142,8 +142,11 @@ final class Model {
             case RESUME_SOURCE -> sources.resume((Command.ResumeSource) command);
             case SOURCE_TABLES -> sources.tables((Command.SourceTables) command);
             case SOURCE_TIMELINE -> sources.timeline((Command.SourceTimeline) command);
-            case START_BACKFILL, BACKFILL_TABLES, CHANGE_BACKFILL, BACKFILL_CHUNK ->
-                sources.backfill(command, clock, envelope.wallMillis());
+            case START_BACKFILL, BACKFILL_TABLES, CHANGE_BACKFILL -> sources.backfill(command, envelope.wallMillis());
+            case BACKFILL_CHUNK ->
+                sources.chunk((Command.BackfillChunk) command, groups.keySet(), clock, envelope.wallMillis());
+            case BACKFILL_FOR_GROUP ->
+                sources.backfillForGroup((Command.BackfillForGroup) command, groups, envelope.wallMillis());
             case PUT_SOURCE -> sources.put((Command.PutSource) command, index);
             case PAUSE_SOURCE -> sources.pause((Command.PauseSource) command);
             case REMOVE_SOURCE -> sources.remove((Command.RemoveSource) command);

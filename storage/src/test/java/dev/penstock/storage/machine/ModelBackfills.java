@@ -10,6 +10,7 @@ import dev.penstock.storage.model.SourceState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Part of the {@link Model}: backfills of one source. */
@@ -23,7 +24,7 @@ final class ModelBackfills {
         }
         for (BackfillState one : all.values()) {
             boolean ofTable = one.schema().equals(c.schema()) && one.table().equals(c.table());
-            if (ofTable && !one.phase().isOver()) {
+            if (ofTable && one.groupId() == 0 && !one.phase().isOver()) {
                 if (!one.where().equals(c.where())) {
                     return Model.no(Rejection.BACKFILL_EXISTS);
                 }
@@ -56,7 +57,7 @@ final class ModelBackfills {
         List<Long> ids = new ArrayList<>();
         for (String name : c.tables()) {
             List<BackfillState> ofTable = all.values().stream()
-                    .filter(one -> name.equals(one.schema() + "." + one.table()))
+                    .filter(one -> one.groupId() == 0 && name.equals(one.schema() + "." + one.table()))
                     .toList();
             Optional<BackfillState> good = ofTable.stream()
                     .filter(one -> one.where().isEmpty())
@@ -73,6 +74,39 @@ final class ModelBackfills {
                     .orElseGet(() -> begin(c.streamId(), "public", name.substring(7), "", 0, wall)));
         }
         return new Reply.BackfillsStarted(ids);
+    }
+
+    /** The simulation names one table at a time, and stays below both limits. */
+    Reply startForGroup(int streamId, Command.BackfillForGroup c, long wall) {
+        String table = c.tables().get(0).substring("public.".length());
+        for (BackfillState one : all.values()) {
+            if (one.groupId() != c.groupId() || !one.table().equals(table)) {
+                continue;
+            }
+            if (c.once() && (one.phase() == Phase.DONE || !one.phase().isOver())) {
+                return new Reply.BackfillsStarted(List.of(one.id()));
+            }
+            if (!one.phase().isOver()) {
+                if (!one.where().equals(c.where())) {
+                    return Model.no(Rejection.BACKFILL_EXISTS);
+                }
+                all.put(one.id(), one.atRate(c.rowsPerSecond()));
+                return new Reply.BackfillsStarted(List.of(one.id()));
+            }
+        }
+        long id = begin(streamId, "public", table, c.where(), c.rowsPerSecond(), wall);
+        all.computeIfPresent(id, (key, begun) -> begun.forGroup(c.groupId()));
+        return new Reply.BackfillsStarted(List.of(id));
+    }
+
+    void cancelIfOrphaned(long id, Set<Integer> groups, long wall) {
+        all.computeIfPresent(
+                id,
+                (key, one) -> one.groupId() == 0
+                                || groups.contains(one.groupId())
+                                || one.phase().isOver()
+                        ? one
+                        : one.with(Phase.CANCELED, "", wall));
     }
 
     Reply change(Command.ChangeBackfill c, long wall) {
@@ -127,7 +161,8 @@ final class ModelBackfills {
                             c.estimate(),
                             one.startedWallMillis(),
                             wall,
-                            one.reason()));
+                            one.reason(),
+                            one.groupId()));
         }
         return reply;
     }

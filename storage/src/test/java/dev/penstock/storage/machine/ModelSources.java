@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -195,7 +196,7 @@ final class ModelSources {
         return header.last().compareTo(s.last) <= 0 ? new Reply.Duplicate(s.last) : new Reply.Mismatch(s.last);
     }
 
-    Reply backfill(Command command, long clock, long wall) {
+    Reply backfill(Command command, long wall) {
         if (command instanceof Command.ChangeBackfill c) {
             Source s = all.get(c.streamId());
             return s == null ? Model.no(Rejection.UNKNOWN_BACKFILL) : s.backfills.change(c, wall);
@@ -204,13 +205,30 @@ final class ModelSources {
             Source s = all.get(c.streamId());
             return s == null ? Model.no(Rejection.UNKNOWN_SOURCE) : s.backfills.start(c, wall);
         }
-        if (command instanceof Command.BackfillTables c) {
-            Source s = all.get(c.streamId());
-            return s == null ? Model.no(Rejection.UNKNOWN_SOURCE) : s.backfills.startAll(c, wall);
-        }
-        Command.BackfillChunk c = (Command.BackfillChunk) command;
+        Command.BackfillTables c = (Command.BackfillTables) command;
         Source s = all.get(c.streamId());
-        return s == null ? Model.no(Rejection.UNKNOWN_SOURCE) : s.backfills.chunk(this, s, c, clock, wall);
+        return s == null ? Model.no(Rejection.UNKNOWN_SOURCE) : s.backfills.startAll(c, wall);
+    }
+
+    Reply backfillForGroup(Command.BackfillForGroup c, Map<Integer, Model.GroupModel> groups, long wall) {
+        Model.GroupModel group = groups.get(c.groupId());
+        if (group == null) {
+            return Model.no(Rejection.UNKNOWN_GROUP);
+        }
+        Source s = all.get(group.stream);
+        return s == null ? Model.no(Rejection.UNKNOWN_SOURCE) : s.backfills.startForGroup(group.stream, c, wall);
+    }
+
+    Reply chunk(Command.BackfillChunk c, Set<Integer> groups, long clock, long wall) {
+        Source s = all.get(c.streamId());
+        if (s == null) {
+            return Model.no(Rejection.UNKNOWN_SOURCE);
+        }
+        Reply reply = s.backfills.chunk(this, s, c, clock, wall);
+        if (reply instanceof Reply.Done || reply instanceof Reply.Appended) {
+            s.backfills.cancelIfOrphaned(c.id(), groups, wall);
+        }
+        return reply;
     }
 
     Reply tables(Command.SourceTables c) {

@@ -19,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Copies of tables' existing rows into the stream of their source. Thread-safe. */
@@ -44,9 +45,13 @@ final class BackfillApi {
         String table = members.requiredText("table");
         String where = members.text("where").orElse("");
         int rate = (int) members.integer("rows_per_second", 1, MAX_RATE).orElse(0);
+        Optional<String> group = members.text("group").map(GroupNames::checkedGroup);
         members.end();
         if (where.length() > MAX_WHERE_CHARACTERS) {
             throw HttpFailure.invalid("expected a 'where' of at most " + MAX_WHERE_CHARACTERS + " characters");
+        }
+        if (group.isPresent()) {
+            return startForGroup(source, group.get(), table, where, rate);
         }
         return readers.read(() -> {
                     List<String> tables = tables(backfills, source, table);
@@ -55,6 +60,18 @@ final class BackfillApi {
                 .thenCompose(plan -> backfills
                         .startEach(source, plan.tables(), where, rate, plan.known())
                         .thenApply(started -> started(source, started, isPattern(table), plan.recipients())));
+    }
+
+    private CompletableFuture<Response> startForGroup(
+            String source, String group, String table, String where, int rate) {
+        return readers.read(() -> backfills.list(source))
+                .thenCompose(known -> readers.read(
+                                () -> backfills.exclusive().target(source, group, tables(backfills, source, table)))
+                        .thenCompose(target -> backfills
+                                .exclusive()
+                                .start(target, where, rate, known)
+                                .thenApply(
+                                        started -> started(source, started, isPattern(table), target.recipients()))));
     }
 
     private record Plan(List<String> tables, BackfillRecipients recipients, List<BackfillState> known) {}
@@ -179,6 +196,10 @@ final class BackfillApi {
         out.writeNumberField("id", backfill.id());
         out.writeStringField("source", source);
         out.writeStringField("table", TableName.text(backfill.schema(), backfill.table()));
+        if (backfill.isExclusive()) {
+            out.writeStringField(
+                    "group", backfills.exclusive().groupOf(backfill).orElse(null));
+        }
         out.writeStringField("where", backfill.where().isEmpty() ? null : backfill.where());
         if (backfill.rowsPerSecond() == 0) {
             out.writeNullField("rows_per_second");

@@ -62,23 +62,22 @@ final class CreateGroup implements RouteHandler {
                 .map(node -> StartPositions.parse(node, "start"))
                 .orElseGet(StartPosition.Latest::new);
         GroupConfig config = inOrderOf(groups.state(name), config(name, members));
-        boolean backfill = members.flag("backfill", false);
+        GroupBackfill.Wanted wanted = GroupBackfill.Wanted.read(members);
         members.end();
         if (groups.state(name).isEmpty()) {
             checkDeadLetterGroup(groups, name, config.deadLetterGroup());
         }
-        if (!backfill) {
+        if (wanted == GroupBackfill.Wanted.NONE) {
             return create(name, stream, start, config)
                     .thenApply(created -> respond(created, stream, null, BackfillRecipients.NONE));
         }
         List<String> tables = GroupBackfill.tables(backfills, stream, config.filter(), "group");
+        GroupBackfill backfill =
+                new GroupBackfill(backfills, name, stream, tables, wanted == GroupBackfill.Wanted.EXCLUSIVE);
         // Asked again, it begins what an earlier request did not come to, and nothing twice.
-        return readers.read(() -> backfills.recipients(stream, tables, name))
+        return backfill.others(readers)
                 .thenCompose(others -> create(name, stream, start, config)
-                        .thenCompose(created -> backfills
-                                .startAll(
-                                        stream,
-                                        tables,
+                        .thenCompose(created -> backfill.start(
                                         created.existed() ? created.group().createdWallMillis() : Long.MAX_VALUE)
                                 .thenApply(ids -> respond(created, stream, ids, others))));
     }

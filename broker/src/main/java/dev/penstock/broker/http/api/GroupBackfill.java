@@ -1,8 +1,11 @@
 package dev.penstock.broker.http.api;
 
 import dev.penstock.broker.http.HttpFailure;
+import dev.penstock.broker.http.JsonMembers;
+import dev.penstock.broker.http.groups.ReaderPool;
 import dev.penstock.broker.plan.GroupFilter;
 import dev.penstock.broker.plan.filter.EventShape;
+import dev.penstock.broker.sources.BackfillRecipients;
 import dev.penstock.broker.sources.BackfillService;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.EventFilter;
@@ -10,11 +13,45 @@ import dev.penstock.storage.model.TableFilter;
 import dev.penstock.storage.model.TableName;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
-/** Decides what the member {@code backfill} of a new group or webhook copies. Stateless. */
-final class GroupBackfill {
+/**
+ * The backfills that a request asks for with a new group or webhook.
+ *
+ * @param exclusive true if no other group gets the rows
+ */
+record GroupBackfill(BackfillService backfills, String name, String stream, List<String> tables, boolean exclusive) {
 
-    private GroupBackfill() {}
+    /** What the members {@code backfill} and {@code exclusive_backfill} ask for. */
+    enum Wanted {
+        NONE,
+        SHARED,
+        EXCLUSIVE;
+
+        static Wanted read(JsonMembers members) {
+            boolean shared = members.flag("backfill", false);
+            if (members.flag("exclusive_backfill", false)) {
+                return EXCLUSIVE;
+            }
+            return shared ? SHARED : NONE;
+        }
+    }
+
+    /** Returns the other groups and webhooks that get the rows. Refuses a backfill that the cluster cannot make. */
+    CompletableFuture<BackfillRecipients> others(ReaderPool readers) {
+        if (exclusive) {
+            backfills.exclusive().checkAvailable();
+            return CompletableFuture.completedFuture(BackfillRecipients.NONE);
+        }
+        return readers.read(() -> backfills.recipients(stream, tables, name));
+    }
+
+    /** @param sinceWallMillis as for {@link BackfillService#startAll} */
+    CompletableFuture<List<Long>> start(long sinceWallMillis) {
+        return exclusive
+                ? backfills.exclusive().startOnce(name, tables)
+                : backfills.startAll(stream, tables, sinceWallMillis);
+    }
 
     /**
      * Returns the tables that the filter selects, without those that its expression excludes by their names.

@@ -31,6 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Webhooks: groups whose messages Penstock sends to an HTTP endpoint. Thread-safe. */
@@ -75,26 +76,28 @@ final class WebhookApi {
             throw HttpFailure.invalid("expected 'timeout', the time for a request, instead of 'visibility_timeout'");
         }
         GroupConfig config = CreateGroup.config(members, false);
-        boolean backfill = members.flag("backfill", false);
+        GroupBackfill.Wanted wanted = GroupBackfill.Wanted.read(members);
         members.end();
         CreateGroup.checkDeadLetterGroup(groups, name, config.deadLetterGroup());
-        List<String> tables =
-                backfill ? GroupBackfill.tables(backfills, stream, config.filter(), "webhook") : List.of();
-        CompletableFuture<BackfillRecipients> recipients = backfill
-                ? readers.read(() -> backfills.recipients(stream, tables, name))
-                : CompletableFuture.completedFuture(BackfillRecipients.NONE);
-        return recipients
-                .thenCompose(others -> webhooks.create(name, stream, start, config, settings)
-                        .thenCompose(
-                                issued -> backfill ? withBackfill(issued, stream, tables, others) : shown(201, issued)))
-                .thenApply(response -> response.with("Location", "/v1/webhooks/" + name));
+        Supplier<CompletableFuture<WebhookService.Issued>> create =
+                () -> webhooks.create(name, stream, start, config, settings);
+        CompletableFuture<Response> created;
+        if (wanted == GroupBackfill.Wanted.NONE) {
+            created = create.get().thenCompose(issued -> shown(201, issued));
+        } else {
+            List<String> tables = GroupBackfill.tables(backfills, stream, config.filter(), "webhook");
+            GroupBackfill backfill =
+                    new GroupBackfill(backfills, name, stream, tables, wanted == GroupBackfill.Wanted.EXCLUSIVE);
+            created = backfill.others(readers)
+                    .thenCompose(others -> create.get().thenCompose(issued -> withBackfill(issued, backfill, others)));
+        }
+        return created.thenApply(response -> response.with("Location", "/v1/webhooks/" + name));
     }
 
     /** A backfill that does not start is a warning, because an error would lose the signing secret. */
     private CompletableFuture<Response> withBackfill(
-            WebhookService.Issued issued, String stream, List<String> tables, BackfillRecipients others) {
-        return backfills
-                .startAll(stream, tables, Long.MAX_VALUE)
+            WebhookService.Issued issued, GroupBackfill backfill, BackfillRecipients others) {
+        return backfill.start(Long.MAX_VALUE)
                 .handle(WebhookApi::backfillMembers)
                 .thenCompose(members -> shown(201, issued).thenApply(response -> {
                     ObjectNode body = Json.trustedObject(response.body().get(0));

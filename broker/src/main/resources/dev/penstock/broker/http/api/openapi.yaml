@@ -890,6 +890,7 @@ paths:
                 retention: { enum: [trim, hold], default: trim }
                 filter: { $ref: '#/components/schemas/Filter' }
                 backfill: { type: boolean, default: false, description: 'Also send the existing rows of its tables, as `backfill` of a group does.' }
+                exclusive_backfill: { type: boolean, default: false, description: 'Like `backfill`, but no other group, webhook or live stream gets the rows.' }
             examples:
               created:
                 value: { name: new-hook, url: 'https://example.com/hook', headers: { authorization: Bearer token }, ordering: key,
@@ -2260,6 +2261,7 @@ paths:
               required: [table]
               properties:
                 table: { type: string, minLength: 1, description: '`schema.table`, or a pattern such as `tenant_*.orders`; without a schema, public. A name with a dot or a `*` in double quotes.' }
+                group: { type: string, description: 'The only group or webhook that gets the rows. Default: all that select the table.' }
                 where: { type: string, maxLength: 4096, description: 'SQL condition on the rows. Default: all rows.' }
                 rows_per_second: { type: integer, minimum: 1, maximum: 1000000, description: 'Maximum number of rows a second. Default: no limit.' }
             examples:
@@ -3265,6 +3267,7 @@ components:
         changed_at: { $ref: '#/components/schemas/Time' }
         average_rows_per_second: { type: integer, minimum: 0 }
         reason: { type: [string, 'null'], description: 'Why the backfill failed, or what it waits for.' }
+        group: { type: [string, 'null'], description: 'Present if only one group or webhook gets the rows: its name, or null if it was deleted.' }
         recipients: { $ref: '#/components/schemas/BackfillRecipients' }
         backfills: { type: array, items: { type: object }, description: 'Only when a pattern is started: the backfill of each table, in this same form. The other members describe the first.' }
 
@@ -3389,6 +3392,7 @@ components:
         filter: { $ref: '#/components/schemas/Filter' }
         backfill: { type: boolean, default: false,
             description: 'Also copy the existing rows of its tables into the stream, as events with the action `read`. Every group that wants these receives them.' }
+        exclusive_backfill: { type: boolean, default: false, description: 'Like `backfill`, but no other group, webhook or live stream gets the rows.' }
 
     Group:
       type: object
