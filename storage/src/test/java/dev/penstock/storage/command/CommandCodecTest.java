@@ -26,6 +26,7 @@ class CommandCodecTest {
                     GoldenCommands.ofRetries(),
                     GoldenCommands.ofExclusiveBackfills(),
                     GoldenCommands.ofQueues(),
+                    GoldenCommands.ofTaggedGroups(),
                     GoldenCommands.ofWebhookTransports(),
                     GoldenCommands.ofWebhooks())
             .flatMap(List::stream)

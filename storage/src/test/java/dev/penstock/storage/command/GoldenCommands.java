@@ -367,6 +367,12 @@ public final class GoldenCommands {
                 disabled);
     }
 
+    static List<Command> ofTaggedGroups() {
+        return List.of(new Command.CreateTaggedGroup(
+                new Command.CreateGroup("mailer", 1, new StartPosition.Latest(), GroupConfig.defaults()),
+                new TreeMap<>(Map.of("pulse", "named stream", "ä", "日本"))));
+    }
+
     private static GroupConfig byColumns() {
         return new GroupConfig.Builder()
                 .ordering(GroupConfig.Ordering.KEY)

@@ -86,7 +86,8 @@ public final class ApiRoutes {
                                 "/v1/groups",
                                 Access.admin(),
                                 form,
-                                fresh.before(new CreateGroup(groups, ports.backfills(), readers, ports.defaultStream())))
+                                fresh.before(
+                                        new CreateGroup(groups, ports.backfills(), readers, ports.defaultStream())))
                         .onLeader(Repeat.SAFE),
                 route(
                                 "POST",
