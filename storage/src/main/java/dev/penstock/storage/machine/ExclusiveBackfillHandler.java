@@ -8,7 +8,7 @@ import dev.penstock.storage.model.BackfillState;
 import dev.penstock.storage.model.BackfillState.Phase;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.table.BackfillTable;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +49,7 @@ final class ExclusiveBackfillHandler {
         List<BackfillState> known = all.stream()
                 .filter(one -> one.groupId() == c.groupId() && fresh.contains(name(one)) && counts(one, c))
                 .toList();
-        Map<TableName, Long> ids = new HashMap<>();
+        Map<TableName, Long> ids = new LinkedHashMap<>();
         for (BackfillState one : known) {
             if (!c.once() && !one.where().equals(c.where())) {
                 return new Rejected(
