@@ -484,6 +484,7 @@
               </configurationParameters>
             </properties>
             <trimStackTrace>false</trimStackTrace>
+            <excludedGroups>${test.excluded-tags}</excludedGroups>
             <includes>
               <include>**/*Test.java</include>
             </includes>

@@ -22,11 +22,13 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Damage to the Raft log on disk, met by real Ratis. */
 @Order(2)
+@Tag("slow")
 class LogDamageIT {
     private static final int MIB = 1 << 20;
 

@@ -25,11 +25,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A damaged state is replaced by a peer's before Raft starts; the real machine and store under real Raft. */
 @Order(2)
+@Tag("slow")
 class RepairIT {
     private static final int KIB = 1 << 10;
     private static final SnapshotLimits SMALL = new SnapshotLimits(4L * KIB * KIB, 60_000, 8L * KIB * KIB);

@@ -23,11 +23,13 @@ import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.util.CodeInjectionForTesting;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The real machine on the real store under real Raft. */
 @Order(2)
+@Tag("slow")
 class RocksMachineIT {
     private static final int KIB = 1 << 10;
     private static final SnapshotLimits SMALL = new SnapshotLimits(4L * KIB * KIB, 60_000, 8L * KIB * KIB);

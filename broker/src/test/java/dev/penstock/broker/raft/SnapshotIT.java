@@ -13,11 +13,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Snapshots, purge, install and restart, with limits small enough to meet them in seconds. */
 @Order(1)
+@Tag("slow")
 class SnapshotIT {
     private static final int MIB = 1 << 20;
     private static final SnapshotLimits SMALL = new SnapshotLimits(8 * MIB, 60_000, 20 * MIB);

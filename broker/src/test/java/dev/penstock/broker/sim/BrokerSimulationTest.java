@@ -14,6 +14,7 @@ import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -32,6 +33,7 @@ import org.slf4j.LoggerFactory;
  * so many rough steps each, {@code -Dpenstock.sim.sabotage=NAME} with a fault built in.
  */
 @Order(1)
+@Tag("slow")
 class BrokerSimulationTest {
 
     private static final long DEFAULT_SEEDS = 50;
@@ -81,7 +83,7 @@ class BrokerSimulationTest {
     }
 
     private static String command(long seed, Sabotage sabotage) {
-        return "mvn -pl broker -am package -Dtest='BrokerSimulationTest#shouldKeepEveryPromiseWhateverBreaks'"
+        return "mvn -pl broker -am package -Pslow -Dtest='BrokerSimulationTest#shouldKeepEveryPromiseWhateverBreaks'"
                 + " -Dsurefire.failIfNoSpecifiedTests=false -Dpenstock.seed=" + seed
                 + (STEPS == DEFAULT_STEPS ? "" : " -Dpenstock.sim.steps=" + STEPS)
                 + (sabotage == Sabotage.NONE ? "" : " -Dpenstock.sim.sabotage=" + sabotage);

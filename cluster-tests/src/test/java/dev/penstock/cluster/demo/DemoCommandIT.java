@@ -24,11 +24,13 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The demo as a process: what it starts, says, and leaves behind. */
 @Order(4)
+@Tag("slow")
 class DemoCommandIT {
     private static final Pattern PID = Pattern.compile("\"pid\" : ([0-9]+)");
     /** Beside other tests on a busy machine; the demo itself gives up and says so, before. */

@@ -16,11 +16,13 @@ import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Prisma Pulse's unmodified client reads {@code orders}, with a generated Prisma client. */
 @OnOwnCluster
+@Tag("slow")
 class PulseClusterIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final Pattern REMARK = Pattern.compile("\"remark\":\"(row \\d+)\"");

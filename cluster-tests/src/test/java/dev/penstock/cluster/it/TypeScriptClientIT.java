@@ -2,9 +2,11 @@ package dev.penstock.cluster.it;
 
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The checks of the client for TypeScript itself: its types, its style and its tests. */
+@Tag("slow")
 class TypeScriptClientIT {
 
     /** Also compiles it, with all checks on. */

@@ -32,12 +32,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Existing rows in the stream of changes. */
 @Order(1)
+@Tag("slow")
 class BackfillIT extends PostgresTestBase {
 
     private static final Pattern ID = Pattern.compile("\"id\":(-?\\d+)");

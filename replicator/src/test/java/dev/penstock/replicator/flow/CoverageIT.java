@@ -9,10 +9,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the publication covers, while it and its tables change. */
 @Order(1)
+@Tag("slow")
 class CoverageIT extends PostgresTestBase {
 
     @BeforeEach
