@@ -8,11 +8,12 @@ import dev.penstock.storage.model.BackfillState;
 import dev.penstock.storage.model.BackfillState.Phase;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.table.BackfillTable;
-import java.util.LinkedHashMap;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** Starts backfills whose rows are for one group only. {@link BackfillHandler} advances and ends them. */
 final class ExclusiveBackfillHandler {
@@ -49,7 +50,7 @@ final class ExclusiveBackfillHandler {
         List<BackfillState> known = all.stream()
                 .filter(one -> one.groupId() == c.groupId() && fresh.contains(name(one)) && counts(one, c))
                 .toList();
-        Map<TableName, Long> ids = new LinkedHashMap<>();
+        Map<TableName, Long> ids = new TreeMap<>(Comparator.comparing(TableName::text));
         for (BackfillState one : known) {
             if (!c.once() && !one.where().equals(c.where())) {
                 return new Rejected(

@@ -13,9 +13,9 @@ import dev.penstock.storage.table.UnsettledTable;
 import dev.penstock.storage.table.UnsettledTable.Stored;
 import dev.penstock.storage.table.WebhookTable;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.IntPredicate;
 
 /**
@@ -42,7 +42,7 @@ final class ExpiryHandler {
     }
 
     Reply expire(ApplyContext entry, Command.ExpireOrRelease c) {
-        Map<Integer, Boolean> hasWebhook = new LinkedHashMap<>();
+        Map<Integer, Boolean> hasWebhook = new TreeMap<>();
         return expire(
                 entry,
                 c.max(),
