@@ -320,9 +320,13 @@ class TypesIT {
                     "alter type pair drop attribute c, add attribute e text",
                     "commit",
                     "insert into t values (5, '(5,z,v)')");
-            assertThat(source.lines(5).subList(3, 5))
-                    .containsExactly(
+            // Postgres can send a transaction before other sessions see its commit. The catalog then has the old type.
+            assertThat(source.lines(5).get(3))
+                    .isIn(
                             "insert x.t key={\"id\":4} {\"id\":4,\"p\":\"(4,f,z)\",\"ps\":null} unparsed=[\"p\"]",
+                            "insert x.t key={\"id\":4} {\"id\":4,\"p\":{\"a\":4,\"c\":false,\"d\":\"z\"},\"ps\":null}");
+            assertThat(source.lines(5).get(4))
+                    .isEqualTo(
                             "insert x.t key={\"id\":5} {\"id\":5,\"p\":{\"a\":5,\"d\":\"z\",\"e\":\"v\"},\"ps\":null}");
         }
     }
