@@ -33,8 +33,6 @@ public record ResponseEffect(Set<String> failed, Pace pace, String doubt) {
         Pace pace = switch (status) {
             case 410 -> Pace.STOP;
             case 429, 502, 504 -> Pace.SLOWER;
-            // RFC 9110, 10.2.3: with Retry-After it says how long the whole service is unavailable.
-            case 503 -> response.retryAfterMillis().isPresent() ? Pace.SLOWER : Pace.UNCHANGED;
             default -> Pace.UNCHANGED;
         };
         return new ResponseEffect(new LinkedHashSet<>(sent), pace, "");

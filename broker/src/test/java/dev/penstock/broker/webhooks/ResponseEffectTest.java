@@ -120,10 +120,10 @@ class ResponseEffectTest {
     }
 
     @Test
-    void shouldSlowDownForAnEndpointThatSaysHowLongItIsUnavailable() {
+    void shouldKeepThePaceAtA503WithRetryAfter() {
         EndpointResponse unavailable = new EndpointResponse(503, "", OptionalLong.of(9_000), new byte[0], 1);
 
-        assertThat(ResponseEffect.of(unavailable, SENT, true).pace()).isEqualTo(Pace.SLOWER);
+        assertThat(ResponseEffect.of(unavailable, SENT, true).pace()).isEqualTo(Pace.UNCHANGED);
         assertThat(effect(503, "").pace()).isEqualTo(Pace.UNCHANGED);
     }
 

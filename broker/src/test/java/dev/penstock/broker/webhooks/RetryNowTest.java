@@ -59,7 +59,7 @@ class RetryNowTest {
 
     /** Each request in flight is told to come back in an hour. */
     private void refuseAll() {
-        respondToAll(503, OptionalLong.of(3_600_000));
+        respondToAll(429, OptionalLong.of(3_600_000));
     }
 
     private void respondToAll(int status, OptionalLong retryAfterMillis) {
