@@ -101,7 +101,7 @@
     <test.jvm.args>-Xmx2g -XX:+UseParallelGC -XX:TieredStopAtLevel=1 -Dfile.encoding=UTF-8 --enable-native-access=ALL-UNNAMED</test.jvm.args>
     <test.jvm.args.jdk/>
     <!-- Tests that only the profile of their tag runs. -->
-    <test.excluded-tags>benchmarks, browser, slow</test.excluded-tags>
+    <test.excluded-tags>benchmarks, browser, faults, slow</test.excluded-tags>
     <test.parallel>
       junit.jupiter.execution.parallel.enabled = true
       junit.jupiter.execution.parallel.mode.default = same_thread
@@ -437,35 +437,14 @@
           <version>3.16.0</version>
           <configuration>
             <parameters>true</parameters>
-            <!-- No annotation processors: the processor path below carries compiler plug-ins only. -->
+            <!-- No annotation processors: the processor path of the profile lint carries compiler plug-ins only. -->
             <proc>none</proc>
             <compilerArgs>
               <arg>-Xlint:all,-processing</arg>
               <arg>-Werror</arg>
               <!-- Joined by StringBuilder: method handles are linked at each start, and slow without the optimizing compiler. -->
               <arg>-XDstringConcat=inline</arg>
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <!--
-                All checks that Error Prone has on by default stay on, but for these:
-                MissingSummary: the house lets a doc comment be its tags only, where the name already says the rest.
-                ArrayRecordComponent: replies and batches carry primitive arrays on the hot path, without boxing; such
-                records are compared field by field, never with equals.
-              -->
-              <arg>-Xplugin:ErrorProne -Xep:MissingSummary:OFF -Xep:ArrayRecordComponent:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:HandleTestAssertionLibraries=true -XepOpt:NullAway:JSpecifyMode=${nullaway.jspecify-mode}</arg>
             </compilerArgs>
-            <annotationProcessorPaths>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${error-prone.version}</version>
-              </path>
-              <path>
-                <groupId>com.uber.nullaway</groupId>
-                <artifactId>nullaway</artifactId>
-                <version>${nullaway.version}</version>
-              </path>
-            </annotationProcessorPaths>
           </configuration>
         </plugin>
 
@@ -725,7 +704,6 @@
               <compilerArgs combine.self="override">
                 <arg>-XDstringConcat=inline</arg>
               </compilerArgs>
-              <annotationProcessorPaths combine.self="override"/>
             </configuration>
             <executions>
               <execution>
@@ -787,11 +765,72 @@
         </plugins>
       </build>
     </profile>
+    <!--
+      Error Prone on all code, and NullAway on all but the tests: mvn -Plint test-compile. It takes several times as long as
+      the compiler alone, and writes to a directory of its own, so that it can run beside the tests.
+    -->
+    <profile>
+      <id>lint</id>
+      <properties>
+        <!--
+          All checks that Error Prone has on by default stay on, but for these:
+          MissingSummary: the house lets a doc comment be its tags only, where the name already says the rest.
+          ArrayRecordComponent: replies and batches carry primitive arrays on the hot path, without boxing; such
+          records are compared field by field, never with equals.
+        -->
+        <error-prone.arg>-Xplugin:ErrorProne -Xep:MissingSummary:OFF -Xep:ArrayRecordComponent:OFF</error-prone.arg>
+      </properties>
+      <build>
+        <directory>${project.basedir}/target/lint</directory>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerArgs combine.children="append">
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${error-prone.version}</version>
+                </path>
+                <path>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>${nullaway.version}</version>
+                </path>
+              </annotationProcessorPaths>
+            </configuration>
+            <executions>
+              <execution>
+                <id>default-compile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>${error-prone.arg} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=${nullaway.jspecify-mode}</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+              <execution>
+                <id>default-testCompile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>${error-prone.arg} -Xep:NullAway:OFF</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- Small runs of the long benchmarks too. -->
     <profile>
       <id>benchmarks</id>
       <properties>
-        <test.excluded-tags>browser, slow</test.excluded-tags>
+        <test.excluded-tags>browser, faults, slow</test.excluded-tags>
       </properties>
     </profile>
     <!-- Only the longest tests, and those that need more than a JDK, Maven and Node.js. -->
@@ -800,6 +839,14 @@
       <properties>
         <test.excluded-tags/>
         <groups>slow</groups>
+      </properties>
+    </profile>
+    <!-- Only the tests that inject faults for a long time or as root. -->
+    <profile>
+      <id>faults</id>
+      <properties>
+        <test.excluded-tags/>
+        <groups>faults</groups>
       </properties>
     </profile>
     <!-- Only the tests that need a browser. -->
