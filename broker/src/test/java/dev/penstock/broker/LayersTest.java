@@ -87,6 +87,7 @@ class LayersTest {
                         "dev.penstock.broker.raft..",
                         "dev.penstock.broker.leader..",
                         "dev.penstock.broker.boot..",
+                        "dev.penstock.broker.cluster..",
                         "dev.penstock.broker.cli..",
                         "dev.penstock.broker.config..",
                         "dev.penstock.broker.metrics..",

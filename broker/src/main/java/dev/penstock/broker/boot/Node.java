@@ -1,10 +1,16 @@
 package dev.penstock.broker.boot;
 
+import dev.penstock.broker.cluster.ClusterPeers;
+import dev.penstock.broker.cluster.ClusterWatch;
+import dev.penstock.broker.cluster.Handover;
+import dev.penstock.broker.cluster.RepairPeers;
+import dev.penstock.broker.cluster.SkipPeers;
 import dev.penstock.broker.config.NodeConfig;
 import dev.penstock.broker.config.TlsSettings;
 import dev.penstock.broker.http.HttpCounters;
 import dev.penstock.broker.http.server.ServerTls;
 import dev.penstock.broker.keys.KeyRing;
+import dev.penstock.broker.ports.DaemonThreads;
 import dev.penstock.broker.raft.RaftConfig;
 import dev.penstock.broker.raft.RaftNode;
 import dev.penstock.broker.raft.disk.DataDirectory;
@@ -217,7 +223,7 @@ public final class Node implements AutoCloseable {
         watch.watchDigests();
         watch.watchRoom();
         watch.watchUpgrade(services.ports, services.upgrade);
-        watch.watchSources(services.sources, services.readers, network);
+        watch.watchSources(services.sources, services.readers, network.client(), network.handlers());
     }
 
     /**

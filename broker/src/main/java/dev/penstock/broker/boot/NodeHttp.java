@@ -1,5 +1,6 @@
 package dev.penstock.broker.boot;
 
+import dev.penstock.broker.cluster.MemberAddresses;
 import dev.penstock.broker.config.NodeConfig;
 import dev.penstock.broker.groups.GroupService;
 import dev.penstock.broker.http.HttpLimits;
@@ -31,6 +32,7 @@ import dev.penstock.broker.http.sqs.SqsForm;
 import dev.penstock.broker.http.sqs.operations.SqsRoutes;
 import dev.penstock.broker.http.sqs.query.QueryProtocol;
 import dev.penstock.broker.keys.KeyCatchUp;
+import dev.penstock.broker.ports.DaemonThreads;
 import dev.penstock.broker.sources.SourceTables;
 import dev.penstock.replicator.flow.Replicator;
 import java.io.IOException;

@@ -1,5 +1,6 @@
 package dev.penstock.broker.boot;
 
+import dev.penstock.broker.cluster.ClusterPeers;
 import dev.penstock.broker.config.NodeConfig;
 import dev.penstock.broker.http.HttpCounters;
 import dev.penstock.broker.http.peer.EventLoops;

@@ -1,5 +1,6 @@
 package dev.penstock.broker.boot;
 
+import dev.penstock.broker.cluster.UpgradeTask;
 import dev.penstock.broker.groups.GroupDescription;
 import dev.penstock.broker.groups.GroupService;
 import dev.penstock.broker.http.HttpCounters;

@@ -1,6 +1,8 @@
 package dev.penstock.broker.boot;
 
 import dev.penstock.broker.Build;
+import dev.penstock.broker.cluster.NodeReport;
+import dev.penstock.broker.cluster.UpgradeTask;
 import dev.penstock.broker.config.NodeConfig;
 import dev.penstock.broker.deliver.ReceiptHandles;
 import dev.penstock.broker.events.EventReader;
@@ -21,6 +23,7 @@ import dev.penstock.broker.metrics.NodeMetrics;
 import dev.penstock.broker.plan.BatchCache;
 import dev.penstock.broker.ports.CommandExecutor;
 import dev.penstock.broker.ports.CommandSubmitter;
+import dev.penstock.broker.ports.DaemonThreads;
 import dev.penstock.broker.raft.RaftNode;
 import dev.penstock.broker.raft.disk.DataDirectory;
 import dev.penstock.broker.raft.disk.DiskGuard;
@@ -95,7 +98,8 @@ final class NodeServices {
 
         report = open.add(
                 "status",
-                new NodeReport(config, ports, network.peers(), sources, readers, backfills, disk, keyRing::problem));
+                new NodeReport(
+                        config, ports, ports, network.peers(), sources, readers, backfills, disk, keyRing::problem));
         upgrade = new UpgradeTask(
                 submitter,
                 ports,

@@ -1,10 +1,12 @@
-package dev.penstock.broker.boot;
+package dev.penstock.broker.cluster;
 
 import dev.penstock.broker.Build;
 import dev.penstock.broker.config.NodeConfig;
 import dev.penstock.broker.http.api.ClusterReport;
 import dev.penstock.broker.http.api.NodeHealth;
 import dev.penstock.broker.leader.SourceReaders;
+import dev.penstock.broker.ports.AppliedState;
+import dev.penstock.broker.ports.LeaderView;
 import dev.penstock.broker.ports.LeaderView.Leadership;
 import dev.penstock.broker.ports.Refused;
 import dev.penstock.broker.raft.RaftNode;
@@ -41,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * lines ({@link KeyValueLines}); what the leader's replicators do is known on the leader only, so the others ask it. The store is
  * read on a thread of its own: answers of peers come on event loops, which must not wait for it.
  */
-final class NodeReport implements ClusterReport, NodeHealth, AutoCloseable {
+public final class NodeReport implements ClusterReport, NodeHealth, AutoCloseable {
 
     /** Maximum of waiting requests for the status. More than nodes and probes send at a time. */
     private static final int MAX_WAITING = 256;
@@ -60,7 +62,8 @@ final class NodeReport implements ClusterReport, NodeHealth, AutoCloseable {
     private static final String PAUSED = "paused";
 
     private final NodeConfig config;
-    private final RaftPorts ports;
+    private final LeaderView leaderView;
+    private final AppliedState state;
     private final ClusterPeers peers;
     private final ClusterSources clusterSources;
     private final SourceReaders readers;
@@ -89,9 +92,10 @@ final class NodeReport implements ClusterReport, NodeHealth, AutoCloseable {
     private record LogFacts(long end, Optional<String> chain, Map<String, String> sources) {}
 
     /** @param keyProblem why this node cannot use the cluster's keys, if so; may read the store */
-    NodeReport(
+    public NodeReport(
             NodeConfig config,
-            RaftPorts ports,
+            LeaderView leaderView,
+            AppliedState state,
             ClusterPeers peers,
             ClusterSources clusterSources,
             SourceReaders readers,
@@ -99,7 +103,8 @@ final class NodeReport implements ClusterReport, NodeHealth, AutoCloseable {
             DiskGuard disk,
             Supplier<Optional<String>> keyProblem) {
         this.config = config;
-        this.ports = ports;
+        this.leaderView = leaderView;
+        this.state = state;
         this.peers = peers;
         this.clusterSources = clusterSources;
         this.readers = readers;
@@ -110,13 +115,13 @@ final class NodeReport implements ClusterReport, NodeHealth, AutoCloseable {
     }
 
     /** @param formedAt feature level of the program that formed the cluster with this node's directory */
-    void attach(RaftNode node, int formedAt) {
+    public void attach(RaftNode node, int formedAt) {
         formedAtLevel = formedAt;
         raft = node;
     }
 
     /** Node ids of the members, as Raft knows them; empty before this node takes part. */
-    Set<String> members() {
+    public Set<String> members() {
         RaftNode node = raft;
         return node == null
                 ? Set.of()
@@ -128,7 +133,7 @@ final class NodeReport implements ClusterReport, NodeHealth, AutoCloseable {
     // ---- this node ----
 
     /** This node's own facts, for the others. Never blocks. */
-    CompletableFuture<Map<String, String>> status() {
+    public CompletableFuture<Map<String, String>> status() {
         try {
             return CompletableFuture.supplyAsync(this::statusLines, thread);
         } catch (RejectedExecutionException e) {
@@ -165,7 +170,7 @@ final class NodeReport implements ClusterReport, NodeHealth, AutoCloseable {
     }
 
     private LogFacts readLogFacts() {
-        try (MachineView view = ports.openView()) {
+        try (MachineView view = state.openView()) {
             Optional<StreamState> stream = view.streams().stream().findFirst();
             Map<String, String> sources = new LinkedHashMap<>();
             for (ClusterSources.ConfiguredSource source : clusterSources.all()) {
@@ -189,7 +194,7 @@ final class NodeReport implements ClusterReport, NodeHealth, AutoCloseable {
     // ---- the cluster ----
 
     /** Status lines of all nodes, this one too; none of those that do not answer within two seconds. */
-    CompletableFuture<Map<String, Map<String, String>>> statusOfAll() {
+    public CompletableFuture<Map<String, Map<String, String>>> statusOfAll() {
         return peers.status().thenCombine(status(), (others, own) -> {
             Map<String, Map<String, String>> all = new LinkedHashMap<>(others);
             all.put(config.node().id(), own);
@@ -200,15 +205,14 @@ final class NodeReport implements ClusterReport, NodeHealth, AutoCloseable {
     @Override
     public CompletableFuture<Cluster> report() {
         return statusOfAll().thenApply(all -> {
-            Leadership leadership = ports.leadership();
+            Leadership leadership = leaderView.leadership();
             List<Node> nodes = new ArrayList<>();
-            NodeSettings.httpAddresses(config)
-                    .forEach((id, address) -> nodes.add(node(id, address, all.getOrDefault(id, Map.of()))));
+            peers.nodes().forEach((id, address) -> nodes.add(node(id, address, all.getOrDefault(id, Map.of()))));
             return new Cluster(
                     config.cluster().id(),
                     leadership.leader(),
                     leadership.term(),
-                    ports.featureLevel(),
+                    state.featureLevel(),
                     nodes,
                     sources(leadership, all),
                     skippedEntries(all.getOrDefault(config.node().id(), Map.of())));
@@ -311,10 +315,10 @@ final class NodeReport implements ClusterReport, NodeHealth, AutoCloseable {
         List<Check> checks = new ArrayList<>();
         boolean member = raft != null;
         checks.add(new Check("member", member, member ? "ok" : "starting", member ? "" : whyNotMember()));
-        Leadership leadership = ports.leadership();
+        Leadership leadership = leaderView.leadership();
         boolean led = leadership.leads() || leadership.leader().isPresent();
         checks.add(new Check("leader", led, led ? "ok" : NOT_LED, led ? "" : "no leader is known"));
-        boolean caughtUp = ports.isCaughtUp();
+        boolean caughtUp = state.isCaughtUp();
         checks.add(new Check(
                 "log",
                 caughtUp,
@@ -345,7 +349,7 @@ final class NodeReport implements ClusterReport, NodeHealth, AutoCloseable {
 
     @Override
     public CompletableFuture<Health> sources() {
-        Leadership leadership = ports.leadership();
+        Leadership leadership = leaderView.leadership();
         CompletableFuture<Map<String, String>> lines = leadership.leads()
                 ? status()
                 : leadership.leader().map(leaderLines::of).orElseGet(() -> CompletableFuture.completedFuture(Map.of()));

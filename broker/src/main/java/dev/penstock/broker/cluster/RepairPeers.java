@@ -1,4 +1,4 @@
-package dev.penstock.broker.boot;
+package dev.penstock.broker.cluster;
 
 import dev.penstock.broker.http.peer.PeerClient;
 import dev.penstock.broker.http.peer.PeerHandlers;
@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
  * The state of this node for those that lack something of theirs, and theirs for this one, over the authenticated channel
  * between peers: row by row, or by whole files for nodes of the first version. Whoever asks waits for the answer.
  */
-final class RepairPeers implements Repair.Peers {
+public final class RepairPeers implements Repair.Peers {
 
     private static final Logger LOG = LoggerFactory.getLogger(RepairPeers.class);
     private static final String STATE = "/internal/state";
@@ -62,7 +62,7 @@ final class RepairPeers implements Repair.Peers {
     private final PeerClient client;
     private final ClusterPeers peers;
 
-    RepairPeers(PeerClient client, ClusterPeers peers) {
+    public RepairPeers(PeerClient client, ClusterPeers peers) {
         this.client = client;
         this.peers = peers;
     }
@@ -119,7 +119,7 @@ final class RepairPeers implements Repair.Peers {
         }
     }
 
-    static void serve(PeerHandlers handlers, RaftNode raft, ScheduledExecutorService executor) {
+    public static void serve(PeerHandlers handlers, RaftNode raft, ScheduledExecutorService executor) {
         SnapshotRows rows = raft.snapshotRows();
         serveRows(handlers, rows, executor);
         ScheduledFuture<?> unused = executor.scheduleWithFixedDelay(rows::closeForgotten, 1, 1, TimeUnit.MINUTES);
@@ -138,7 +138,7 @@ final class RepairPeers implements Repair.Peers {
     }
 
     /** @param executor one call at a time */
-    static void serve(PeerHandlers handlers, Giving raft, Executor executor) {
+    public static void serve(PeerHandlers handlers, Giving raft, Executor executor) {
         handlers.add(
                 SNAPSHOT,
                 call -> CompletableFuture.supplyAsync(() -> offer(raft, KeyValueLines.decode(call.body())), executor));

@@ -1,6 +1,10 @@
-package dev.penstock.broker.boot;
+package dev.penstock.broker.cluster;
 
+import dev.penstock.broker.http.peer.PeerClient;
+import dev.penstock.broker.http.peer.PeerHandlers;
 import dev.penstock.broker.leader.SourceReaders;
+import dev.penstock.broker.ports.DaemonThreads;
+import dev.penstock.broker.ports.LeaderView;
 import dev.penstock.broker.ports.RepeatedTask;
 import dev.penstock.broker.raft.RaftNode;
 import dev.penstock.broker.raft.disk.DiskGuard;
@@ -15,7 +19,7 @@ import java.util.concurrent.TimeUnit;
  * Periodic checks of the whole cluster, on a thread of their own: digests are compared, and a leader looks for a node that can
  * lead better, and for an upgrade that it can finish. Opened and closed by the node.
  */
-final class ClusterWatch implements AutoCloseable {
+public final class ClusterWatch implements AutoCloseable {
 
     /** How often a leader without disk space or sources looks for a better node. Longer than a change of the leader takes. */
     private static final long BETTER_LEADER_SECONDS = 5;
@@ -28,35 +32,34 @@ final class ClusterWatch implements AutoCloseable {
     private final DiskGuard disk;
     private final Handover handover;
 
-    ClusterWatch(RaftNode raft, ClusterPeers peers, DiskGuard disk, Handover handover) {
+    public ClusterWatch(RaftNode raft, ClusterPeers peers, DiskGuard disk, Handover handover) {
         this.raft = raft;
         this.peers = peers;
         this.disk = disk;
         this.handover = handover;
     }
 
-    void watchDigests() {
+    public void watchDigests() {
         peers.watchDigests(raft, scheduler);
     }
 
-    void watchRoom() {
+    public void watchRoom() {
         DiskPressureTransfer roomy = new DiskPressureTransfer(
                 () -> disk.isFull() && raft.leaderView().leadership().leads(), peers::status, handover::to);
         every(BETTER_LEADER_SECONDS, roomy::look);
     }
 
-    void watchSources(ClusterSources sources, SourceReaders readers, NodeNetwork network) {
-        SourceReach reach =
-                new SourceReach(sources::toRead, () -> !disk.isFull(), connecting, network.client(), peers.others());
-        reach.serve(network.handlers());
+    public void watchSources(ClusterSources sources, SourceReaders readers, PeerClient client, PeerHandlers handlers) {
+        SourceReach reach = new SourceReach(sources::toRead, () -> !disk.isFull(), connecting, client, peers.others());
+        reach.serve(handlers);
         SourceReachTransfer reaching =
                 new SourceReachTransfer(readers::status, reach::own, reach::others, handover::to, System::nanoTime);
         every(BETTER_LEADER_SECONDS, reaching::look);
     }
 
     /** Also as soon as this node leads: a new cluster has nothing to wait for. */
-    void watchUpgrade(RaftPorts ports, UpgradeTask upgrade) {
-        ports.onChange(upgrade::look);
+    public void watchUpgrade(LeaderView leaderView, UpgradeTask upgrade) {
+        leaderView.onChange(upgrade::look);
         every(1, upgrade::look);
     }
 

@@ -1,4 +1,4 @@
-package dev.penstock.broker.boot;
+package dev.penstock.broker.cluster;
 
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -16,12 +16,12 @@ import java.util.function.Supplier;
  * Addresses of the other machines of the cluster; on one machine they cannot be distinguished from clients. Looked up again
  * while it is asked, because a pod comes back with another address. Thread-safe, never blocks.
  */
-final class MemberAddresses implements Supplier<Set<InetAddress>> {
+public final class MemberAddresses implements Supplier<Set<InetAddress>> {
 
     private static final long KEPT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /** Asks the name server, and blocks meanwhile. */
-    interface Resolver {
+    public interface Resolver {
         InetAddress[] resolve(String host) throws UnknownHostException;
     }
 
@@ -33,7 +33,7 @@ final class MemberAddresses implements Supplier<Set<InetAddress>> {
     private volatile Set<InetAddress> known = Set.of();
 
     /** @param executor may block */
-    MemberAddresses(Collection<String> hosts, Resolver resolver, Executor executor, LongSupplier nanoTime) {
+    public MemberAddresses(Collection<String> hosts, Resolver resolver, Executor executor, LongSupplier nanoTime) {
         this.hosts = List.copyOf(hosts);
         this.resolver = resolver;
         this.executor = executor;

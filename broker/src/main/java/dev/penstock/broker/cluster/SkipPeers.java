@@ -1,4 +1,4 @@
-package dev.penstock.broker.boot;
+package dev.penstock.broker.cluster;
 
 import dev.penstock.broker.http.peer.PeerClient;
 import dev.penstock.broker.http.peer.PeerFailure;
@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * Exchanges reports on entries that apply fails on, over the authenticated channel between peers. Responds before Raft starts:
  * a node that ends at such an entry at every start is reached in no other way.
  */
-final class SkipPeers implements SkipDecisions.Peers {
+public final class SkipPeers implements SkipDecisions.Peers {
 
     private static final Logger LOG = LoggerFactory.getLogger(SkipPeers.class);
     private static final String SKIPS = "/internal/skips";
@@ -41,7 +41,7 @@ final class SkipPeers implements SkipDecisions.Peers {
     private final PeerClient client;
     private final Map<String, URI> others;
 
-    SkipPeers(PeerClient client, Map<String, URI> others) {
+    public SkipPeers(PeerClient client, Map<String, URI> others) {
         this.client = client;
         this.others = Map.copyOf(others);
     }
@@ -49,7 +49,7 @@ final class SkipPeers implements SkipDecisions.Peers {
     // ---- answering ----
 
     /** @param status lines of this node, with {@link #lines} in them; none before it takes part */
-    static void serve(
+    public static void serve(
             PeerHandlers handlers, FailedEntries failed, Supplier<CompletableFuture<Map<String, String>>> status) {
         handlers.add(SKIPS, call -> status.get().thenApply(lines -> KeyValueLines.encode(respond(failed, lines))));
     }

@@ -1,4 +1,4 @@
-package dev.penstock.broker.boot;
+package dev.penstock.broker.cluster;
 
 import dev.penstock.broker.http.peer.PeerClient;
 import dev.penstock.broker.http.peer.PeerHandlers;
@@ -11,6 +11,7 @@ import dev.penstock.broker.raft.start.Startup;
 import dev.penstock.storage.command.CommandCodec;
 import java.net.URI;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * What nodes tell each other beside Raft, over the authenticated channel between peers: who they are (formation), that one
  * wants to join, their digests, their status. Thread-safe.
  */
-final class ClusterPeers {
+public final class ClusterPeers {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterPeers.class);
 
@@ -54,10 +55,10 @@ final class ClusterPeers {
     private final Map<String, URI> others;
 
     /** @param nodes HTTP addresses of all nodes by node id */
-    ClusterPeers(String nodeId, PeerClient client, Map<String, URI> nodes) {
+    public ClusterPeers(String nodeId, PeerClient client, Map<String, URI> nodes) {
         this.nodeId = nodeId;
         this.client = client;
-        this.nodes = Map.copyOf(nodes);
+        this.nodes = Collections.unmodifiableMap(new LinkedHashMap<>(nodes));
         Map<String, URI> allButThis = new HashMap<>(nodes);
         allButThis.remove(nodeId);
         this.others = Map.copyOf(allButThis);
@@ -65,12 +66,12 @@ final class ClusterPeers {
 
     // ---- answering ----
 
-    static void serveIdentity(PeerHandlers handlers, Startup startup) {
+    public static void serveIdentity(PeerHandlers handlers, Startup startup) {
         handlers.add(IDENTITY, call -> CompletableFuture.completedFuture(KeyValueLines.encode(startup.report())));
     }
 
     /** @param status of this node; may wait for the disk, so not on the caller's thread */
-    static void serve(
+    public static void serve(
             PeerHandlers handlers,
             RaftNode raft,
             Supplier<CompletableFuture<Map<String, String>>> status,
@@ -116,7 +117,7 @@ final class ClusterPeers {
 
     // ---- asking ----
 
-    PeerProbe probe() {
+    public PeerProbe probe() {
         return peer -> Optional.ofNullable(nodes.get(peer))
                 .map(address -> client.call(address, IDENTITY, new byte[0], CALL_TIMEOUT)
                         .thenApply(KeyValueLines::report))
@@ -136,8 +137,13 @@ final class ClusterPeers {
                 });
     }
 
+    /** HTTP addresses of all nodes by node id, in the order of the configuration. */
+    Map<String, URI> nodes() {
+        return nodes;
+    }
+
     /** HTTP addresses of the other nodes by node id. */
-    Map<String, URI> others() {
+    public Map<String, URI> others() {
         return others;
     }
 
@@ -152,12 +158,12 @@ final class ClusterPeers {
     }
 
     /** The index up to which one node has applied the log; fails if it does not answer within two seconds. */
-    CompletableFuture<Long> applied(String peer) {
+    public CompletableFuture<Long> applied(String peer) {
         return status(peer).thenApply(lines -> Long.parseLong(KeyValueLines.required(lines, "applied")));
     }
 
     /** Asks the leader to take this node in, until it has; false if stopped before. The calling thread waits. */
-    boolean joinCluster(NodeIdentity identity, String raftAddress, Supplier<Boolean> stopped)
+    public boolean joinCluster(NodeIdentity identity, String raftAddress, Supplier<Boolean> stopped)
             throws InterruptedException {
         Map<String, String> lines = new LinkedHashMap<>();
         lines.put("node", identity.nodeId());

@@ -1,6 +1,6 @@
-package dev.penstock.broker.boot;
+package dev.penstock.broker.cluster;
 
-import dev.penstock.broker.boot.SourceReachTransfer.Reach;
+import dev.penstock.broker.cluster.SourceReachTransfer.Reach;
 import dev.penstock.broker.http.peer.PeerClient;
 import dev.penstock.broker.http.peer.PeerHandlers;
 import dev.penstock.replicator.SourceConfig;

@@ -1,4 +1,4 @@
-package dev.penstock.broker.boot;
+package dev.penstock.broker.cluster;
 
 import java.util.Map;
 import java.util.Set;

@@ -1,4 +1,4 @@
-package dev.penstock.broker.boot;
+package dev.penstock.broker.cluster;
 
 import dev.penstock.broker.groups.GroupService;
 import dev.penstock.broker.raft.RaftNode;
@@ -13,10 +13,10 @@ import java.util.concurrent.TimeUnit;
  *
  * @param patienceMillis longest wait for that
  */
-record Handover(RaftNode raft, GroupService groups, WebhookTask webhooks, long patienceMillis) {
+public record Handover(RaftNode raft, GroupService groups, WebhookTask webhooks, long patienceMillis) {
 
     /** Never fails. */
-    CompletableFuture<Void> prepare() {
+    public CompletableFuture<Void> prepare() {
         return CompletableFuture.allOf(webhooks.drain(), groups.prepareHandOver())
                 .completeOnTimeout(null, patienceMillis, TimeUnit.MILLISECONDS);
     }

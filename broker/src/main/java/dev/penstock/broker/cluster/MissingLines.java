@@ -1,4 +1,4 @@
-package dev.penstock.broker.boot;
+package dev.penstock.broker.cluster;
 
 import dev.penstock.broker.sources.BackfillService;
 import dev.penstock.storage.machine.MachineView;

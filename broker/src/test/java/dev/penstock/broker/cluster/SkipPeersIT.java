@@ -1,9 +1,9 @@
-package dev.penstock.broker.boot;
+package dev.penstock.broker.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.broker.FreePorts;
-import dev.penstock.broker.boot.SourceReachTransfer.Reach;
+import dev.penstock.broker.cluster.SourceReachTransfer.Reach;
 import dev.penstock.broker.http.TestNode;
 import dev.penstock.broker.raft.disk.DataDirectory;
 import dev.penstock.broker.raft.skip.EntryId;

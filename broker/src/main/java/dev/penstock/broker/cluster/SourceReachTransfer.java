@@ -1,4 +1,4 @@
-package dev.penstock.broker.boot;
+package dev.penstock.broker.cluster;
 
 import dev.penstock.replicator.flow.SourceStatus;
 import dev.penstock.replicator.flow.SourceStatus.State;

@@ -1,4 +1,4 @@
-package dev.penstock.broker.boot;
+package dev.penstock.broker.cluster;
 
 import dev.penstock.broker.http.api.ClusterUpgrade;
 import dev.penstock.broker.ports.AppliedState;
@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * a time in which it proved itself, or at once in a new cluster. Until then every node can go back to the program before.
  * {@link #look} is called every second by one thread, the rest by any; nothing waits.
  */
-final class UpgradeTask implements ClusterUpgrade {
+public final class UpgradeTask implements ClusterUpgrade {
 
     private static final Logger LOG = LoggerFactory.getLogger(UpgradeTask.class);
     private static final MemberLevels NOT_ASKED = new MemberLevels(0, List.of(), List.of(), 0, 0);
@@ -53,7 +53,7 @@ final class UpgradeTask implements ClusterUpgrade {
      * @param status lines of all nodes that answer, this one too
      * @param afterMillis how long all members run before the level rises by itself
      */
-    UpgradeTask(
+    public UpgradeTask(
             CommandSubmitter submitter,
             LeaderView leader,
             AppliedState state,
@@ -163,12 +163,12 @@ final class UpgradeTask implements ClusterUpgrade {
     // ---- status ----
 
     /** On the leader: members that prevent this version's feature level. Empty on other nodes. */
-    List<String> behind() {
+    public List<String> behind() {
         MemberLevels levels = seen;
         return Stream.concat(levels.older().stream(), levels.silent().stream()).toList();
     }
 
-    String remedy() {
+    public String remedy() {
         return seen.remedy();
     }
 }

@@ -1,4 +1,4 @@
-package dev.penstock.broker.boot;
+package dev.penstock.broker.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,8 +1,8 @@
-package dev.penstock.broker.boot;
+package dev.penstock.broker.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.penstock.broker.boot.SourceReachTransfer.Reach;
+import dev.penstock.broker.cluster.SourceReachTransfer.Reach;
 import dev.penstock.replicator.feed.SourceSession.Coverage;
 import dev.penstock.replicator.flow.SourceStatus;
 import dev.penstock.replicator.flow.SourceStatus.State;
