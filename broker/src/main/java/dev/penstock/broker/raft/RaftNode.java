@@ -3,7 +3,6 @@ package dev.penstock.broker.raft;
 import dev.penstock.broker.ports.AppliedState;
 import dev.penstock.broker.ports.CommandSubmitter;
 import dev.penstock.broker.ports.LeaderView;
-import dev.penstock.broker.ports.RepeatedTask;
 import dev.penstock.broker.raft.disk.DataDirectory;
 import dev.penstock.broker.raft.disk.DiskGuard;
 import dev.penstock.broker.raft.disk.FailStop;
@@ -24,23 +23,14 @@ import dev.penstock.broker.raft.state.SnapshotProvider;
 import dev.penstock.broker.raft.state.SnapshotRows;
 import dev.penstock.broker.raft.state.StatePeers;
 import dev.penstock.broker.raft.tls.RaftTls;
-import dev.penstock.storage.machine.ApplyResult;
 import dev.penstock.storage.machine.MachineView;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -53,11 +43,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class RaftNode implements AutoCloseable, AppliedState {
     private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
-    /** Ratis is asked this often while it is open who leads or whether this node is ready, else it is enough to be sure. */
-    private static final long UNSETTLED_MILLIS = 50;
-
-    private static final long SETTLED_MILLIS = 500;
-    private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final RaftConfig config;
     private final NodeIdentity identity;
@@ -66,13 +51,12 @@ public final class RaftNode implements AutoCloseable, AppliedState {
     private final StatePeers peers;
     private final DiskGuard disk;
     private final FailStop failStop;
-    private final ScheduledThreadPoolExecutor events;
-    private final ExecutorService checkpoints;
+    private final RaftThreads threads = new RaftThreads();
     private final LeaderWatch leaderWatch;
     private final FeatureGate features = new FeatureGate(this::featureLevel);
     private final Proposer proposer;
     private final StateDigests marks;
-    private final List<Listener> listeners = new CopyOnWriteArrayList<>();
+    private final AdapterEvents adapterEvents;
 
     private @Nullable RaftServer server;
     private volatile @Nullable RaftTls tls;
@@ -80,8 +64,6 @@ public final class RaftNode implements AutoCloseable, AppliedState {
     private volatile @Nullable RatisStateMachine adapter;
     private volatile @Nullable RatisEntryLog entryLog;
     private volatile @Nullable RaftWatch watch;
-    /** Used by the events thread. */
-    private long lastSecondNanos = System.nanoTime();
 
     public RaftNode(
             RaftConfig config,
@@ -98,9 +80,7 @@ public final class RaftNode implements AutoCloseable, AppliedState {
         this.peers = peers;
         this.disk = disk;
         this.failStop = failStop;
-        this.events = new ScheduledThreadPoolExecutor(1, task -> thread(task, "penstock-raft-events"));
-        this.checkpoints = Executors.newSingleThreadExecutor(task -> thread(task, "penstock-checkpoint"));
-        this.leaderWatch = new LeaderWatch(this::onEvents);
+        this.leaderWatch = new LeaderWatch(threads::onEvents);
         this.marks = new StateDigests(this::openView);
         this.proposer = new Proposer(
                 config.proposer(),
@@ -109,22 +89,11 @@ public final class RaftNode implements AutoCloseable, AppliedState {
                 this::propose,
                 System::nanoTime,
                 System::currentTimeMillis,
-                this::onEvents,
+                threads::onEvents,
                 disk,
                 failStop);
-    }
-
-    private static Thread thread(Runnable task, String name) {
-        Thread thread = new Thread(task, name);
-        thread.setDaemon(true);
-        return thread;
-    }
-
-    /** Runs the task on the events thread, unless this node has stopped. */
-    private void onEvents(Runnable task) {
-        if (!events.isShutdown()) {
-            events.execute(() -> guarded(task));
-        }
+        this.adapterEvents =
+                new AdapterEvents(identity.nodeId(), proposer, leaderWatch, marks, () -> threads.onEvents(this::look));
     }
 
     // ---- start ----
@@ -144,7 +113,7 @@ public final class RaftNode implements AutoCloseable, AppliedState {
                             this::isCaughtUp,
                             peers,
                             () -> status().lastLogIndex(),
-                            task -> thread(task, "penstock-rejoin").start(),
+                            task -> RaftThreads.daemon(task, "penstock-rejoin").start(),
                             failStop),
                     opened);
             RaftAdmin newAdmin = new RaftAdmin(built, launch.groupId());
@@ -153,13 +122,14 @@ public final class RaftNode implements AutoCloseable, AppliedState {
             launch.start(built);
             server = built;
             directory.markRaftBorn();
-            watch = new RaftWatch(
+            RaftWatch newWatch = new RaftWatch(
                     newAdmin, newAdapter, leaderWatch, proposer, LogWatermark.open(directory.watermark()), failStop);
+            watch = newWatch;
+            proposer.start();
+            new RaftRounds(threads, newWatch, proposer, directory, disk, failStop).start();
         } catch (IOException e) {
             throw new StartRefused(Reason.DAMAGED, "Raft could not start: " + RaftLaunch.rootMessage(e), e);
         }
-        proposer.start();
-        watchAfter(UNSETTLED_MILLIS);
     }
 
     private Optional<RaftTls> openTls() throws StartRefused {
@@ -170,40 +140,6 @@ public final class RaftNode implements AutoCloseable, AppliedState {
             return Optional.of(RaftTls.open(config.tls().get(), config.peers()));
         } catch (IOException e) {
             throw new StartRefused(Reason.TLS, "The files of raft.tls are of no use: " + e.getMessage() + ".", e);
-        }
-    }
-
-    private void watchAfter(long millis) {
-        if (events.isShutdown()) {
-            return;
-        }
-        var unused = events.schedule(
-                () -> {
-                    RepeatedTask.run(this::look);
-                    RepeatedTask.run(proposer::expire);
-                    long nowNanos = System.nanoTime();
-                    if (nowNanos - lastSecondNanos >= SECOND_NANOS) {
-                        lastSecondNanos = nowNanos;
-                        everySecond();
-                    }
-                    RaftWatch present = watch;
-                    watchAfter(present != null && present.isSettled() ? SETTLED_MILLIS : UNSETTLED_MILLIS);
-                },
-                millis,
-                TimeUnit.MILLISECONDS);
-    }
-
-    private void everySecond() {
-        RepeatedTask.run(disk::look);
-        RepeatedTask.run(this::requireDirectory);
-        RepeatedTask.run(() -> watching(RaftWatch::everySecond));
-    }
-
-    private void requireDirectory() {
-        if (!directory.isInPlace()) {
-            failStop.halt(
-                    "the data directory " + directory.root() + " was removed or replaced while this process used it",
-                    null);
         }
     }
 
@@ -218,19 +154,10 @@ public final class RaftNode implements AutoCloseable, AppliedState {
         }
     }
 
-    /** An error of the JVM passes, and so ends this node while it applies an entry: what a listener missed would stay wrong. */
-    private static void guarded(Runnable listener) {
-        try {
-            listener.run();
-        } catch (RuntimeException e) {
-            LOG.error("A listener of the Raft adapter failed", e);
-        }
-    }
-
     private RatisStateMachine newAdapter() throws IOException {
         SnapshotParts parts = new SnapshotParts(
-                config.snapshots(), directory, opener, checkpoints, this::noteSnapshot, disk, failStop);
-        return new RatisStateMachine(parts, new AdapterEvents(), LogWatermark.read(directory.watermark()));
+                config.snapshots(), directory, opener, threads.checkpoints(), this::noteSnapshot, disk, failStop);
+        return new RatisStateMachine(parts, adapterEvents, LogWatermark.read(directory.watermark()));
     }
 
     private void noteSnapshot() {
@@ -241,47 +168,6 @@ public final class RaftNode implements AutoCloseable, AppliedState {
                     LOG.warn("Ratis did not take note of a snapshot; its log is purged after the next one", failure);
                 }
             });
-        }
-    }
-
-    // ---- reports of the adapter ----
-
-    private final class AdapterEvents implements RatisStateMachine.Events {
-        @Override
-        public void leaderReady(long term, long machineClockMillis) {
-            LOG.info("Node {} leads in term {}", identity.nodeId(), term);
-            proposer.lead(term, ClusterClock.startingAt(machineClockMillis, System::nanoTime));
-            leaderWatch.ready(term, identity.nodeId());
-        }
-
-        @Override
-        public void notLeader() {
-            proposer.follow();
-            leaderWatch.lost();
-        }
-
-        @Override
-        public void leaderChanged(RaftPeerId leader) {
-            onEvents(RaftNode.this::look);
-        }
-
-        @Override
-        public void applied(ApplyResult applied, @Nullable ProposedEntry own) {
-            // A listener's fault must not stop the log: apply would fail on every node alike.
-            guarded(() -> marks.applied(applied));
-            for (Listener listener : listeners) {
-                guarded(() -> listener.applied(applied));
-            }
-            if (own != null) {
-                proposer.applied(own, applied);
-            }
-        }
-
-        @Override
-        public void replaced() {
-            for (Listener listener : listeners) {
-                guarded(listener::replaced);
-            }
         }
     }
 
@@ -336,7 +222,7 @@ public final class RaftNode implements AutoCloseable, AppliedState {
 
     @Override
     public void onApplied(Listener listener) {
-        listeners.add(listener);
+        adapterEvents.add(listener);
         proposer.onAppending(listener);
     }
 
@@ -444,57 +330,25 @@ public final class RaftNode implements AutoCloseable, AppliedState {
 
     private void close(boolean inOrder) {
         if (inOrder && leaderWatch.leadership().leads() && status().members().size() > 1) {
-            boolean handedOver = await(
-                            transferLeadership(any -> true), config.timeouts().closeMillis() / 2)
-                    .orElse(false);
+            boolean handedOver = RaftStop.await(
+                    transferLeadership(any -> true), config.timeouts().closeMillis() / 2);
             LOG.info("Leadership was {}", handedOver ? "handed over" : "not handed over in time");
         }
         watching(RaftWatch::stop);
         proposer.close();
         RaftServer open = server;
-        boolean closed = open == null
-                || await(
-                                CompletableFuture.supplyAsync(
-                                        () -> closeServer(open),
-                                        task -> thread(task, "penstock-stop").start()),
-                                config.timeouts().closeMillis())
-                        .orElse(false);
+        boolean closed = open == null || RaftStop.close(open, config.timeouts().closeMillis());
         RaftTls certificates = tls;
         if (certificates != null) {
             certificates.close();
         }
-        // Also drops the next round of the watch, which would find the directory gone.
-        events.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
-        events.shutdown();
-        checkpoints.shutdown();
+        threads.close();
         try {
             if (inOrder && closed) {
                 directory.markStoppedInOrder();
             }
         } catch (IOException e) {
             LOG.warn("The stop could not be noted; the next start checks the log's tail", e);
-        }
-    }
-
-    private static boolean closeServer(RaftServer open) {
-        try {
-            open.close();
-            return true;
-        } catch (IOException e) {
-            LOG.warn("Raft did not close in order", e);
-            return false;
-        }
-    }
-
-    private static <T> Optional<T> await(CompletableFuture<T> future, long millis) {
-        try {
-            return Optional.ofNullable(future.get(millis, TimeUnit.MILLISECONDS));
-        } catch (ExecutionException | TimeoutException e) {
-            LOG.warn("Not done within {} ms", millis, e);
-            return Optional.empty();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return Optional.empty();
         }
     }
 }
