@@ -115,6 +115,12 @@ final class RaftPorts implements CommandSubmitter, LeaderView, AppliedState {
     }
 
     @Override
+    public boolean isFallingBehind() {
+        RaftNode node = raft;
+        return node != null && node.isFallingBehind();
+    }
+
+    @Override
     public long logTimeMillis() {
         return attached().logTimeMillis();
     }

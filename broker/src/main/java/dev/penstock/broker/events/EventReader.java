@@ -45,6 +45,11 @@ public final class EventReader {
      * end of this node: an empty page. So is one before the end if none was wanted of as many as a call looks at.
      */
     public Page read(String stream, long offset, EventSelector selector, int limit, long maxBytes) {
+        if (state.isFallingBehind()) {
+            throw new Refused(
+                    ErrorCode.NOT_READY,
+                    "the disk of this node is stalled, so it gets no new events; ask another node");
+        }
         try (MachineView view = state.openView()) {
             StreamState of = Streams.named(stream, state, view);
             if (offset < of.earliest()) {

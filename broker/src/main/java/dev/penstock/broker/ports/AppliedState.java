@@ -19,6 +19,11 @@ public interface AppliedState {
      */
     boolean isCaughtUp();
 
+    /** True while this node does not lead and its disk is stalled: the others go on, and it applies nothing. Cheap. */
+    default boolean isFallingBehind() {
+        return false;
+    }
+
     /** True for the stream of a source that is configured: before its first start is through, there is none yet. */
     default boolean isConfigured(String stream) {
         return false;
@@ -59,5 +64,8 @@ public interface AppliedState {
 
         /** The whole state has been replaced by the leader's snapshot, without its entries being applied one by one. */
         default void replaced() {}
+
+        /** {@link #isFallingBehind} has become true. Called on the events thread. */
+        default void fallsBehind() {}
     }
 }

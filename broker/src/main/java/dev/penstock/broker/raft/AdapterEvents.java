@@ -73,4 +73,10 @@ final class AdapterEvents implements RatisStateMachine.Events {
             RaftThreads.guarded(listener::replaced);
         }
     }
+
+    void fallsBehind() {
+        for (Listener listener : listeners) {
+            RaftThreads.guarded(listener::fallsBehind);
+        }
+    }
 }

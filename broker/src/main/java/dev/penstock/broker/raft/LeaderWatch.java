@@ -18,6 +18,7 @@ final class LeaderWatch implements LeaderView {
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private volatile Leadership now = new Leadership(Role.FOLLOWER, 0, false, Optional.empty());
     private long readyTerm = NEVER;
+    private long resignedTerm = NEVER;
 
     LeaderWatch(Executor executor) {
         this.executor = executor;
@@ -39,15 +40,26 @@ final class LeaderWatch implements LeaderView {
      * @param before what was known when Ratis was asked: if that changed meanwhile, Ratis' report may be older
      */
     synchronized void observe(Leadership before, Role role, long term, Optional<String> leader) {
-        if (isUnchanged(before)) {
+        if (isUnchanged(before) && !(role == Role.LEADER && term == resignedTerm)) {
             publish(new Leadership(role, term, role == Role.LEADER && term == readyTerm, leader));
         }
     }
 
     /** This node leads in that term and its start-up entry is applied. */
     synchronized void ready(long term, String self) {
-        readyTerm = term;
-        publish(new Leadership(Role.LEADER, term, true, Optional.of(self)));
+        if (term != resignedTerm) {
+            readyTerm = term;
+            publish(new Leadership(Role.LEADER, term, true, Optional.of(self)));
+        }
+    }
+
+    /** This node does not lead in that term any more, even if Ratis has yet to step down. */
+    synchronized void resign(long term) {
+        resignedTerm = term;
+        if (now.term() <= term) {
+            readyTerm = NEVER;
+            publish(new Leadership(Role.FOLLOWER, term, false, Optional.empty()));
+        }
     }
 
     /** This node has lost the leadership. Never blocks. */

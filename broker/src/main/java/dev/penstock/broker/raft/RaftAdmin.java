@@ -190,7 +190,6 @@ final class RaftAdmin {
                     known(silent, id)));
         }
         members.sort(Comparator.comparing(Member::nodeId));
-        TermIndex last = division.getRaftLog().getLastEntryTermIndex();
         return new RaftStatus(
                 NodeIdentity.nodeIdOf(server.getId().toString()),
                 Roles.of(info),
@@ -198,7 +197,8 @@ final class RaftAdmin {
                 Roles.leader(info),
                 info.getLastAppliedIndex(),
                 division.getRaftLog().getLastCommittedIndex(),
-                last == null ? -1 : last.getIndex(),
+                // Not the last entry in memory: that needs the log's lock, which a stalled disk can hold.
+                division.getRaftLog().getFlushIndex(),
                 List.copyOf(members));
     }
 

@@ -71,7 +71,8 @@ final class RaftLaunch {
     }
 
     /** Creates the server and does not start it: listeners must be registered before the machine reports. */
-    RaftServer build(RatisStateMachine machine, LargeSnapshotCheck snapshotCheck, Optional<RaftTls> tls)
+    RaftServer build(
+            RatisStateMachine machine, LargeSnapshotCheck snapshotCheck, LeaderRequests leaders, Optional<RaftTls> tls)
             throws IOException {
         RaftProperties properties = RatisSettings.properties(config, directory.raft());
         RatisSettings.assertSafe(properties);
@@ -81,14 +82,15 @@ final class RaftLaunch {
                 .setGroup(RaftGroup.valueOf(groupId, members()))
                 .setOption(RaftStorage.StartupOption.RECOVER)
                 .setProperties(properties)
-                .setParameters(parameters(snapshotCheck, loss, tls))
+                .setParameters(parameters(snapshotCheck, leaders, loss, tls))
                 .setStateMachine(machine)
                 .build();
         loss.watch(built);
         return built;
     }
 
-    private Parameters parameters(LargeSnapshotCheck snapshotCheck, LeaderLoss loss, Optional<RaftTls> tls) {
+    private Parameters parameters(
+            LargeSnapshotCheck snapshotCheck, LeaderRequests leaders, LeaderLoss loss, Optional<RaftTls> tls) {
         Parameters parameters = new Parameters();
         AddresseeCheck addressee = new AddresseeCheck(identity.peerId());
         GrpcConfigKeys.Server.setServicesCustomizer(parameters, (server, types) -> {
@@ -96,6 +98,7 @@ final class RaftLaunch {
             // The last one is asked first.
             return server.addTransportFilter(loss)
                     .intercept(snapshotCheck)
+                    .intercept(leaders)
                     .intercept(addressee)
                     .intercept(new SenderCheck())
                     .intercept(new ServersOnly());

@@ -37,8 +37,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One Raft group on this node: starts it, watches it, stops it in order. Threads: Ratis' own; the proposer; one for events,
- * timers and failed completions; one for checkpoints. {@link #start} and {@link #close} are called by one thread, the rest
+ * One Raft group on this node: starts it, watches it, stops it in order. Threads: Ratis' own; the proposer; those of
+ * {@link RaftThreads}. {@link #start} and {@link #close} are called by one thread, the rest
  * by any.
  */
 public final class RaftNode implements AutoCloseable, AppliedState {
@@ -57,6 +57,7 @@ public final class RaftNode implements AutoCloseable, AppliedState {
     private final Proposer proposer;
     private final StateDigests marks;
     private final AdapterEvents adapterEvents;
+    private final LeaderRequests leaderRequests = new LeaderRequests();
 
     private @Nullable RaftServer server;
     private volatile @Nullable RaftTls tls;
@@ -64,6 +65,7 @@ public final class RaftNode implements AutoCloseable, AppliedState {
     private volatile @Nullable RatisStateMachine adapter;
     private volatile @Nullable RatisEntryLog entryLog;
     private volatile @Nullable RaftWatch watch;
+    private volatile @Nullable WatchdogRounds watchdog;
 
     public RaftNode(
             RaftConfig config,
@@ -115,6 +117,7 @@ public final class RaftNode implements AutoCloseable, AppliedState {
                             () -> status().lastLogIndex(),
                             task -> RaftThreads.daemon(task, "penstock-rejoin").start(),
                             failStop),
+                    leaderRequests,
                     opened);
             RaftAdmin newAdmin = new RaftAdmin(built, launch.groupId());
             entryLog = new RatisEntryLog(built, launch.groupId());
@@ -122,14 +125,33 @@ public final class RaftNode implements AutoCloseable, AppliedState {
             launch.start(built);
             server = built;
             directory.markRaftBorn();
-            RaftWatch newWatch = new RaftWatch(
-                    newAdmin, newAdapter, leaderWatch, proposer, LogWatermark.open(directory.watermark()), failStop);
-            watch = newWatch;
-            proposer.start();
-            new RaftRounds(threads, newWatch, proposer, directory, disk, failStop).start();
+            startWatching(newAdmin, newAdapter);
         } catch (IOException e) {
             throw new StartRefused(Reason.DAMAGED, "Raft could not start: " + RaftLaunch.rootMessage(e), e);
         }
+    }
+
+    private void startWatching(RaftAdmin started, RatisStateMachine machine) throws IOException {
+        DiskProbe probe = new DiskProbe();
+        WatchdogRounds newWatchdog = new WatchdogRounds(
+                started.division(),
+                probe,
+                leaderWatch,
+                proposer,
+                () -> threads.onEvents(adapterEvents::fallsBehind),
+                config.timeouts().electionMaxMillis());
+        RaftWatch newWatch = new RaftWatch(
+                started,
+                machine,
+                leaderWatch,
+                proposer,
+                LogWatermark.open(directory.watermark()),
+                () -> condition().isStalled() ? leaderRequests.newest() : Optional.empty(),
+                failStop);
+        watchdog = newWatchdog;
+        watch = newWatch;
+        proposer.start();
+        new RaftRounds(newWatch, proposer, directory, disk).start(threads, probe, newWatchdog);
     }
 
     private Optional<RaftTls> openTls() throws StartRefused {
@@ -205,6 +227,12 @@ public final class RaftNode implements AutoCloseable, AppliedState {
     }
 
     @Override
+    public boolean isFallingBehind() {
+        WatchdogRounds present = watchdog;
+        return present != null && present.isFallingBehind();
+    }
+
+    @Override
     public int featureLevel() {
         return opened().featureLevel();
     }
@@ -251,6 +279,12 @@ public final class RaftNode implements AutoCloseable, AppliedState {
     /** The digests at the last marks that this node applied, oldest first. */
     public List<StateMark> marks() {
         return marks.last();
+    }
+
+    /** Never blocks, not even while the disk is stalled. */
+    public NodeCondition condition() {
+        WatchdogRounds present = watchdog;
+        return present == null ? NodeCondition.STARTING : present.condition();
     }
 
     /** Refused once this node stops. */

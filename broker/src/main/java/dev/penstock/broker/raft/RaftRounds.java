@@ -3,56 +3,44 @@ package dev.penstock.broker.raft;
 import dev.penstock.broker.ports.RepeatedTask;
 import dev.penstock.broker.raft.disk.DataDirectory;
 import dev.penstock.broker.raft.disk.DiskGuard;
-import dev.penstock.broker.raft.disk.FailStop;
 import dev.penstock.broker.raft.propose.Proposer;
-import java.util.concurrent.TimeUnit;
 
-/** Runs the periodic checks of a started {@link RaftNode} on the events thread, until the threads are closed. */
+/** Runs the periodic checks of a started {@link RaftNode}, until its threads are closed. */
 final class RaftRounds {
     /** Ratis is asked this often while it is open who leads or whether this node is ready, else it is enough to be sure. */
     private static final long UNSETTLED_MILLIS = 50;
 
     private static final long SETTLED_MILLIS = 500;
-    private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long PROBE_MILLIS = 1_000;
 
-    private final RaftThreads threads;
     private final RaftWatch watch;
     private final Proposer proposer;
     private final DataDirectory directory;
     private final DiskGuard disk;
-    private final FailStop failStop;
-    private long lastSecondNanos = System.nanoTime();
 
-    RaftRounds(
-            RaftThreads threads,
-            RaftWatch watch,
-            Proposer proposer,
-            DataDirectory directory,
-            DiskGuard disk,
-            FailStop failStop) {
-        this.threads = threads;
+    RaftRounds(RaftWatch watch, Proposer proposer, DataDirectory directory, DiskGuard disk) {
         this.watch = watch;
         this.proposer = proposer;
         this.directory = directory;
         this.disk = disk;
-        this.failStop = failStop;
     }
 
-    void start() {
-        threads.onEventsAfter(UNSETTLED_MILLIS, this::round);
+    void start(RaftThreads threads, DiskProbe probe, WatchdogRounds watchdog) {
+        threads.repeatOnEvents(this::look);
+        threads.repeatOnWatchdog(watchdog::round);
+        threads.repeatOnDisk(PROBE_MILLIS, () -> {
+            probe.run(this::everySecond);
+            return PROBE_MILLIS;
+        });
     }
 
-    private void round() {
+    private long look() {
         RepeatedTask.run(watch::look);
         RepeatedTask.run(proposer::expire);
-        long nowNanos = System.nanoTime();
-        if (nowNanos - lastSecondNanos >= SECOND_NANOS) {
-            lastSecondNanos = nowNanos;
-            everySecond();
-        }
-        threads.onEventsAfter(watch.isSettled() ? SETTLED_MILLIS : UNSETTLED_MILLIS, this::round);
+        return watch.isSettled() ? SETTLED_MILLIS : UNSETTLED_MILLIS;
     }
 
+    /** Everything that may wait for the disk. The watermark is written each time, so a stall shows on an idle node too. */
     private void everySecond() {
         RepeatedTask.run(disk::look);
         RepeatedTask.run(this::requireDirectory);
@@ -61,7 +49,7 @@ final class RaftRounds {
 
     private void requireDirectory() {
         if (!directory.isInPlace()) {
-            failStop.halt(
+            watch.haltUnlessStopped(
                     "the data directory " + directory.root() + " was removed or replaced while this process used it",
                     null);
         }

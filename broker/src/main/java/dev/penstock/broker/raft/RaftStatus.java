@@ -8,7 +8,7 @@ import java.util.OptionalLong;
 /**
  * Raft as this node sees it.
  *
- * @param lastLogIndex newest entry in this node's log
+ * @param lastLogIndex newest entry of the log on this node's disk
  */
 public record RaftStatus(
         String nodeId,

@@ -4,6 +4,7 @@ import dev.penstock.broker.ports.ErrorCode;
 import dev.penstock.broker.ports.LeaderView.Leadership;
 import dev.penstock.broker.ports.LeaderView.Role;
 import dev.penstock.broker.ports.Refused;
+import dev.penstock.broker.raft.LeaderRequests.Sender;
 import dev.penstock.broker.raft.disk.FailStop;
 import dev.penstock.broker.raft.disk.LogWatermark;
 import dev.penstock.broker.raft.propose.Proposer;
@@ -11,6 +12,8 @@ import dev.penstock.broker.raft.state.RatisStateMachine;
 import dev.penstock.storage.command.Command;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.impl.AppendChain;
 import org.apache.ratis.util.LifeCycle;
@@ -22,7 +25,8 @@ import org.slf4j.LoggerFactory;
  * Watches the Raft group from outside, since Ratis does not report everything: a group that closed itself ends the
  * process, a lost leadership ends the proposer's term. Once a second it ends the process if its appends fail for good,
  * forces the log's watermark, reconnects to peers while nobody leads and, on the leader, to followers that take nothing, and
- * marks the log where that is needed. Runs on the events thread; {@link #stop} is called by any.
+ * marks the log where that is needed. {@link #look} runs on the events thread and never waits for the disk;
+ * {@link #everySecond} runs on the disk's thread; the rest is called by any.
  */
 final class RaftWatch {
     private static final Logger LOG = LoggerFactory.getLogger(RaftWatch.class);
@@ -36,6 +40,7 @@ final class RaftWatch {
     private final LeaderWatch leaderWatch;
     private final Proposer proposer;
     private final LogWatermark watermark;
+    private final Supplier<Optional<Sender>> leaderWhileStalled;
     private final FailStop failStop;
     private final AppendChain appends;
     private final CatchUp catchUp = new CatchUp();
@@ -45,18 +50,21 @@ final class RaftWatch {
     private int secondsSinceMark;
     private int secondsWithoutLeader;
 
+    /** @param leaderWhileStalled the last leader that sent a request; empty while this node's disk works */
     RaftWatch(
             RaftAdmin admin,
             RatisStateMachine adapter,
             LeaderWatch leaderWatch,
             Proposer proposer,
             LogWatermark watermark,
+            Supplier<Optional<Sender>> leaderWhileStalled,
             FailStop failStop) {
         this.admin = admin;
         this.adapter = adapter;
         this.leaderWatch = leaderWatch;
         this.proposer = proposer;
         this.watermark = watermark;
+        this.leaderWhileStalled = leaderWhileStalled;
         this.failStop = failStop;
         this.appends = AppendChain.of(admin.division());
     }
@@ -101,12 +109,7 @@ final class RaftWatch {
                 haltUnlessStopped("the Raft group of this node is " + state + " by itself", null);
                 return;
             }
-            Role role = Roles.of(info);
-            long term = info.getCurrentTerm();
-            if (known.ready() && (role != Role.LEADER || term != known.term())) {
-                proposer.follow(known.term());
-            }
-            leaderWatch.observe(known, role, term, Roles.leader(info));
+            observeLeader(known, info);
             if (!catchUp.isReached()) {
                 catchUp.observe(leaderWatch.leadership().leads(), admin.status());
                 if (catchUp.isReached()) {
@@ -120,7 +123,23 @@ final class RaftWatch {
         }
     }
 
-    private void haltUnlessStopped(String reason, @Nullable Throwable cause) {
+    private void observeLeader(Leadership known, DivisionInfo info) {
+        Role role = Roles.of(info);
+        long term = info.getCurrentTerm();
+        Optional<String> leader = Roles.leader(info);
+        Optional<Sender> heard = leaderWhileStalled.get();
+        if (heard.isPresent() && heard.get().term() >= term) {
+            role = Role.FOLLOWER;
+            term = heard.get().term();
+            leader = Optional.of(heard.get().nodeId());
+        }
+        if (known.ready() && (role != Role.LEADER || term != known.term())) {
+            proposer.follow(known.term());
+        }
+        leaderWatch.observe(known, role, term, leader);
+    }
+
+    void haltUnlessStopped(String reason, @Nullable Throwable cause) {
         if (!stopped) {
             failStop.halt(reason, cause);
         }

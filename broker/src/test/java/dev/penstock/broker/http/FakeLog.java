@@ -34,6 +34,19 @@ public final class FakeLog implements AppliedState {
 
     public volatile int featureLevel = CommandCodec.FEATURE_LEVEL;
 
+    private volatile boolean fallingBehind;
+
+    /** As a follower whose disk has stalled. */
+    public void fallBehind() {
+        fallingBehind = true;
+        listeners.forEach(Listener::fallsBehind);
+    }
+
+    @Override
+    public boolean isFallingBehind() {
+        return fallingBehind;
+    }
+
     public synchronized void trimTo(long offset) {
         earliest = offset;
     }
@@ -54,6 +67,9 @@ public final class FakeLog implements AppliedState {
     }
 
     public synchronized Page read(String stream, long offset, EventSelector selector, int limit, long maxBytes) {
+        if (fallingBehind) {
+            throw new Refused(ErrorCode.NOT_READY, "stalled");
+        }
         if (!stream.equals("main")) {
             throw new Refused(ErrorCode.UNKNOWN_STREAM, "there is no stream '" + stream + "'");
         }

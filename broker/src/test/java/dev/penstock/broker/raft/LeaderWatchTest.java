@@ -58,4 +58,18 @@ class LeaderWatchTest {
         observe(Role.FOLLOWER, 3, "n2");
         assertThat(changes).hasValue(1);
     }
+
+    @Test
+    void shouldNotLeadAgainInATermThatItResigned() {
+        watch.ready(4, "n1");
+
+        watch.resign(4);
+        observe(Role.LEADER, 4, "n1");
+        watch.ready(4, "n1");
+
+        assertThat(watch.leadership()).isEqualTo(new Leadership(Role.FOLLOWER, 4, false, Optional.empty()));
+        watch.ready(6, "n1");
+        watch.resign(4);
+        assertThat(watch.leadership().leads()).isTrue();
+    }
 }

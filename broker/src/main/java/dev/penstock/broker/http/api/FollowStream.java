@@ -297,7 +297,7 @@ final class FollowStream {
         private CompletableFuture<List<byte[]>> afterFailure(Throwable failure) {
             boolean over = failure.getCause() instanceof Refused refused
                     && (refused.code() == ErrorCode.OFFSET_TRIMMED || refused.code() == ErrorCode.UNKNOWN_STREAM);
-            return over
+            return over || state.isFallingBehind()
                     ? CompletableFuture.failedFuture(failure)
                     : new CompletableFuture<List<byte[]>>()
                             .completeOnTimeout(reader.framing().beat(), PAUSE_MILLIS, TimeUnit.MILLISECONDS);

@@ -1,6 +1,7 @@
 package dev.penstock.broker.http.api;
 
 import dev.penstock.broker.ports.AppliedState;
+import dev.penstock.storage.machine.ApplyResult;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -17,12 +18,25 @@ public final class StreamGrowth {
     private final AtomicLong count = new AtomicLong();
 
     public StreamGrowth(AppliedState state) {
-        state.onApplied(applied -> {
-            if (!applied.grownStreams().isEmpty()) {
-                count.incrementAndGet();
-                waiting.forEach(StreamWaiter::wake);
+        state.onApplied(new AppliedState.Listener() {
+            @Override
+            public void applied(ApplyResult applied) {
+                if (!applied.grownStreams().isEmpty()) {
+                    wakeAll();
+                }
+            }
+
+            /** The readers are refused at their next read, and go to another node. */
+            @Override
+            public void fallsBehind() {
+                wakeAll();
             }
         });
+    }
+
+    private void wakeAll() {
+        count.incrementAndGet();
+        waiting.forEach(StreamWaiter::wake);
     }
 
     /** How often streams have grown: a read that begins after this sees all of that. */

@@ -174,6 +174,9 @@ final class PulseStream implements Response.Feed, Response.Listener {
             closeCode = REPLACED;
             return CompletableFuture.completedFuture(List.of());
         }
+        if (ports.state().isFallingBehind()) {
+            return CompletableFuture.completedFuture(List.of());
+        }
         if (next < 0) {
             return ports.readers()
                     .read(this::begin)

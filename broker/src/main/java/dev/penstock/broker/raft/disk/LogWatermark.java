@@ -50,11 +50,9 @@ public final class LogWatermark implements AutoCloseable {
         return new LogWatermark(FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE), before);
     }
 
-    /** Durable when it returns; does nothing unless the index rose. */
-    public void advance(long index) throws IOException {
-        if (index <= written) {
-            return;
-        }
+    /** Durable when it returns. It writes even if the index has not risen, because that tests the disk; it never goes back. */
+    public void advance(long committedIndex) throws IOException {
+        long index = Math.max(committedIndex, written);
         ByteBuffer record = ByteBuffer.allocate(RECORD_BYTES);
         record.putLong(index).putInt(checksum(index)).flip();
         long position = (long) slot * SLOT_BYTES;

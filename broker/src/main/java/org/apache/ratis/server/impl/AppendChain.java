@@ -77,6 +77,11 @@ public final class AppendChain extends ServerImplUtils.NavigableIndices {
         return false;
     }
 
+    /** Whether entries wait for the disk. Takes no lock. */
+    public boolean isWaiting() {
+        return !last.isDone();
+    }
+
     public boolean isBroken() {
         return last.isCompletedExceptionally();
     }

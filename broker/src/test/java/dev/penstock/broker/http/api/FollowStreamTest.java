@@ -204,6 +204,15 @@ class FollowStreamTest extends OnTestNode {
     }
 
     @Test
+    void shouldEndWhenTheDiskOfItsNodeStalls() throws IOException {
+        follow(STREAM + "?live=ndjson");
+
+        node.log.fallBehind();
+
+        assertThat(client.rest()).isBlank();
+    }
+
+    @Test
     void shouldEndWithItsKey() throws IOException {
         KeyService.Issued key =
                 node.keys.create(Optional.of("GOES"), List.of("read")).join();
