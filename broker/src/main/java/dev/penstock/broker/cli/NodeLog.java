@@ -5,6 +5,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
 import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.OutputStreamAppender;
 import ch.qos.logback.core.rolling.FixedWindowRollingPolicy;
 import ch.qos.logback.core.rolling.RollingFileAppender;
 import ch.qos.logback.core.rolling.SizeBasedTriggeringPolicy;
@@ -36,6 +37,17 @@ final class NodeLog {
         if (file.isPresent()) {
             addFile(context, file.get(), settings);
         }
+    }
+
+    /** From here on no thread waits long for the log. Standard error may be a file on a stalled disk too, or a full pipe. */
+    static void limitWaits() {
+        Logger root = ((LoggerContext) LoggerFactory.getILoggerFactory()).getLogger(Logger.ROOT_LOGGER_NAME);
+        root.iteratorForAppenders().forEachRemaining(appender -> {
+            if (appender instanceof OutputStreamAppender<ILoggingEvent>) {
+                root.detachAppender(appender);
+                root.addAppender(TimeLimitedAppender.around(appender));
+            }
+        });
     }
 
     private static void addFile(LoggerContext context, Path file, LogSettings settings) throws StartRefused {

@@ -62,6 +62,7 @@ final class StartCommand implements Callable<Integer> {
         loaded.warnings().forEach(warning -> err.println("penstock: warning: " + warning));
         try {
             NodeLog.begin(loaded.config().log());
+            NodeLog.limitWaits();
             Node.run(loaded.config(), join);
             return ExitCode.OK;
         } catch (StartRefused e) {
