@@ -24,6 +24,7 @@ import dev.penstock.broker.raft.skip.SkipDecisions;
 import dev.penstock.broker.raft.start.Startup;
 import dev.penstock.broker.raft.state.MachineFactory;
 import dev.penstock.broker.raft.state.Repair;
+import dev.penstock.broker.raft.state.SpareFiles;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.setup.SourcePreflight;
 import java.io.IOException;
@@ -160,7 +161,7 @@ public final class Node implements AutoCloseable {
         openHttp(network, services);
 
         // All that follows needs disk space. Until there is enough, probes find a live node that names the reason.
-        awaitRoom(disk);
+        awaitRoom(directory, disk);
         ScratchDirectory.loadLibraries(directory.root());
         NodeIdentity identity = startup.establish(network.peers().probe(), join, FORMATION_PATIENCE);
         RaftNode started = openRaft(directory, disk, identity, failedEntries, network);
@@ -243,9 +244,15 @@ public final class Node implements AutoCloseable {
         }
     }
 
-    private static void awaitRoom(DiskGuard disk) throws StartRefused {
+    private void awaitRoom(DataDirectory directory, DiskGuard disk) throws StartRefused {
         try {
+            if (!disk.hasSpaceToStart()) {
+                SpareFiles.delete(directory, config.cluster().id());
+                disk.look();
+            }
             disk.awaitRoomToStart();
+        } catch (IOException e) {
+            throw new StartRefused(Reason.UNWRITABLE, "The disk is full, and old snapshots cannot be deleted: " + e, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new StartRefused(Reason.UNWRITABLE, "Interrupted while waiting for room on the disk.", e);

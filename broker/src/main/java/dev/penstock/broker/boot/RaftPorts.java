@@ -60,6 +60,12 @@ final class RaftPorts implements CommandSubmitter, LeaderView, AppliedState {
     }
 
     @Override
+    public Optional<String> diskShortage() {
+        RaftNode node = raft;
+        return node == null ? Optional.empty() : node.submitter().diskShortage();
+    }
+
+    @Override
     public boolean areLeasesLate() {
         RaftNode node = raft;
         return node != null && node.submitter().areLeasesLate();

@@ -325,11 +325,7 @@ public final class NodeReport implements ClusterReport, NodeHealth, AutoCloseabl
                 caughtUp ? "ok" : "catching_up",
                 caughtUp ? "" : "the node has not applied yet what was committed before its start"));
         // The node can still serve consumers, so it stays ready.
-        checks.add(new Check(
-                "disk",
-                true,
-                disk.isFull() ? "disk_full" : "ok",
-                disk.isFull() ? "less than storage.min_free is free: no new events are taken" : ""));
+        checks.add(new Check("disk", true, disk.isFull() ? "disk_full" : "ok", disk.isFull() ? disk.shortage() : ""));
         boolean keys = keyProblem.get().isEmpty();
         // Anybody may read this, so it has no ids and fingerprints, which the log has.
         checks.add(new Check(

@@ -47,7 +47,7 @@ public record StorageSettings(
         @Setting(
                 key = "min_free",
                 doc = "With less free space a leader hands over to a node that has more; without one it stores no new"
-                        + " events. Below half of it a node takes no snapshot, below a quarter (256 MiB at most) a start waits."
+                        + " events. If less than a quarter is free (at most 256 MiB), a node waits for space before it starts."
                         + " Consumers are always served.",
                 fallback = "1GiB",
                 atLeast = "16MiB",

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class RaftReplicatedLog implements ReplicatedLog {
 
     private static final int UNKNOWN = -1;
+    private static final String DISK_FULL = "disk_full";
 
     private final String source;
     private final CommandSubmitter submitter;
@@ -167,6 +168,11 @@ final class RaftReplicatedLog implements ReplicatedLog {
         return submitter.areLeasesLate();
     }
 
+    @Override
+    public Optional<RetryLater> refusal() {
+        return submitter.diskShortage().map(shortage -> new RetryLater(DISK_FULL, shortage));
+    }
+
     /** A source keeps its stream. */
     private int streamId() {
         if (streamId == UNKNOWN) {
@@ -187,7 +193,7 @@ final class RaftReplicatedLog implements ReplicatedLog {
         }
         Throwable cause = failure instanceof CompletionException wrapped ? wrapped.getCause() : failure;
         if (cause instanceof SubmitFailed failed && failed.reason() == SubmitFailed.Reason.DISK_FULL) {
-            throw new RetryLater("disk_full", String.valueOf(failed.getMessage()));
+            throw new RetryLater(DISK_FULL, String.valueOf(failed.getMessage()));
         }
         throw new CompletionException(cause);
     }

@@ -5,6 +5,7 @@ import dev.penstock.broker.ports.CommandSubmitter;
 import dev.penstock.storage.command.Command;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Measures the time from the submission of commands to their replies. Thread-safe, never blocks. */
@@ -31,6 +32,11 @@ public final class MeasuredSubmitter implements CommandSubmitter {
     @Override
     public CompletableFuture<SubmitResult> append(Command command, long plannedTerm) {
         return measured(Lane.APPEND, System.nanoTime(), submitter.append(command, plannedTerm));
+    }
+
+    @Override
+    public Optional<String> diskShortage() {
+        return submitter.diskShortage();
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.penstock.broker.ports;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.Reply;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -34,6 +35,11 @@ public interface CommandSubmitter {
     /** True if an entry of {@link #submit} has just taken longer than it should. */
     default boolean areLeasesLate() {
         return false;
+    }
+
+    /** Present while events are refused with {@link SubmitFailed.Reason#DISK_FULL}: how much is free, and needed. */
+    default Optional<String> diskShortage() {
+        return Optional.empty();
     }
 
     /** @param index Raft index of the entry; the replies are from its application on this node */

@@ -18,12 +18,10 @@ import java.util.function.Predicate;
 import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 import org.apache.ratis.protocol.ClientId;
-import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SetConfigurationRequest;
-import org.apache.ratis.protocol.SnapshotManagementRequest;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
@@ -35,7 +33,6 @@ import org.slf4j.LoggerFactory;
 final class RaftAdmin {
 
     private static final Logger LOG = LoggerFactory.getLogger(RaftAdmin.class);
-    private static final long SNAPSHOT_TIMEOUT_MILLIS = 60_000;
 
     private final RaftServer server;
     private final RaftGroupId groupId;
@@ -55,12 +52,6 @@ final class RaftAdmin {
         } catch (IOException e) {
             throw new IllegalStateException("the Raft group " + groupId + " is not open", e);
         }
-    }
-
-    /** Reports a new snapshot to Ratis, which then asks how far to purge. */
-    CompletableFuture<RaftClientReply> noteSnapshot() {
-        return server.snapshotManagementAsync(SnapshotManagementRequest.newCreate(
-                clientId, server.getId(), groupId, callIds.incrementAndGet(), SNAPSHOT_TIMEOUT_MILLIS));
     }
 
     /**

@@ -177,20 +177,10 @@ public final class RaftNode implements AutoCloseable, AppliedState {
     }
 
     private RatisStateMachine newAdapter() throws IOException {
-        SnapshotParts parts = new SnapshotParts(
-                config.snapshots(), directory, opener, threads.checkpoints(), this::noteSnapshot, disk, failStop);
+        RatisLogControl log = new RatisLogControl(() -> admin, proposer);
+        SnapshotParts parts =
+                new SnapshotParts(config.snapshots(), directory, opener, threads.checkpoints(), log, disk, failStop);
         return new RatisStateMachine(parts, adapterEvents, LogWatermark.read(directory.watermark()));
-    }
-
-    private void noteSnapshot() {
-        RaftAdmin open = admin;
-        if (open != null) {
-            var unused = open.noteSnapshot().whenComplete((reply, failure) -> {
-                if (failure != null) {
-                    LOG.warn("Ratis did not take note of a snapshot; its log is purged after the next one", failure);
-                }
-            });
-        }
     }
 
     private CompletableFuture<?> propose(ProposedEntry entry, byte[] content) {

@@ -144,7 +144,8 @@ final class RatisSettings {
         keys.put("raft.server.log.queue.element-limit", "4096");
         keys.put("raft.server.log.queue.byte-limit", String.valueOf(64 * MIB));
         keys.put("raft.server.log.force.sync.num", "128");
-        // [false, 0, 1024] Purge exactly what takeSnapshot names: we count bytes, and no follower that is down can stop
+        // [false, 0, 1024] Purge exactly what SnapshotKeeper names: we count bytes, and no follower that is down can
+        // stop
         // it.
         keys.put("raft.server.log.purge.upto.snapshot.index", "true");
         keys.put("raft.server.log.purge.preservation.log.num", "0");

@@ -172,7 +172,7 @@ final class SourceLoop {
     private long advance(long nowNanos) {
         try {
             return switch (phase) {
-                case CONNECT -> connect();
+                case CONNECT -> connect(nowNanos);
                 case OPENING -> open(nowNanos);
                 case STREAMING -> stream(nowNanos);
                 case STOPPING -> awaitStop();
@@ -201,11 +201,19 @@ final class SourceLoop {
                 new SourceFault.Retry("internal_error", "unexpected failure, see the log: " + e, e), retries, nowNanos);
     }
 
-    private long connect() throws SourceFault {
+    private long connect(long nowNanos) throws SourceFault {
         Optional<SourceState> state = log.state();
         if (state.isPresent() && state.get().phase() == SourceState.Phase.STOPPED) {
             stopped(state.get().stopReason());
             return CHECK_NANOS;
+        }
+        // A connection would report that all is well, until its first event is refused. A slot is created all the same.
+        boolean hasSlot = state.isPresent() && state.get().phase() == SourceState.Phase.READY;
+        Optional<ReplicatedLog.RetryLater> refusal = hasSlot ? log.refusal() : Optional.empty();
+        if (refusal.isPresent()) {
+            String reason = "the log takes no events: " + refusal.get().getMessage();
+            refuse("no gap can be accepted now: " + reason);
+            return retry(new SourceFault.Retry(refusal.get().code(), reason), CHECK_NANOS, nowNanos);
         }
         if (board.status().state() == State.IDLE) {
             board.connecting();

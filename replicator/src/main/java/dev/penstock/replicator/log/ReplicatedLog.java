@@ -88,6 +88,9 @@ public interface ReplicatedLog {
     /** True while consumers wait unusually long for the log: the source should leave them more of the machine. Cheap. */
     boolean delaysConsumers();
 
+    /** Present while the log refuses all events, such as on a full disk. Cheap. */
+    Optional<RetryLater> refusal();
+
     /** Certain refusal: nothing was applied and nothing will be. A later attempt may succeed. */
     final class RetryLater extends RuntimeException {
         private static final long serialVersionUID = 1L;

@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  */
 class FakeReplicatedLog implements ReplicatedLog {
 
+    /** Set while the disk is full. */
+    volatile Optional<RetryLater> refusal = Optional.empty();
+
     /** Carries commands to the log, and replies back. */
     interface Transport {
         <T> CompletableFuture<T> carry(Supplier<T> command);
@@ -86,6 +89,11 @@ class FakeReplicatedLog implements ReplicatedLog {
     }
 
     volatile boolean leasesAreLate;
+
+    @Override
+    public Optional<RetryLater> refusal() {
+        return refusal;
+    }
 
     @Override
     public boolean delaysConsumers() {

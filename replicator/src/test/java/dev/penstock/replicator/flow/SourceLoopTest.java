@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.feed.SourceProbe.WalSender;
+import dev.penstock.replicator.log.ReplicatedLog;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.Lsn;
@@ -14,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
@@ -492,5 +494,32 @@ class SourceLoopTest {
         }
         assertThat(loop.status().state()).isEqualTo(SourceStatus.State.RETRYING);
         return wait;
+    }
+
+    @Test
+    void shouldSayThatTheDiskIsFullUntilItIsNotAndThenContinue() {
+        stream();
+        log.refusal = Optional.of(new ReplicatedLog.RetryLater("disk_full", "7 bytes are free"));
+        gate.failing = true;
+        for (int i = 0; i < 1_000 && !loop.status().code().equals("disk_full"); i++) {
+            walsender.commitSomething();
+            nowNanos += Math.max(MILLI, loop.step(nowNanos));
+        }
+        long stored = log.eventCount();
+
+        for (int i = 0; i < 200; i++) {
+            nowNanos += Math.max(MILLI, loop.step(nowNanos));
+            assertThat(loop.status().code()).isEqualTo("disk_full");
+            assertThat(loop.status().detail()).contains("7 bytes are free");
+        }
+        log.refusal = Optional.empty();
+        gate.failing = false;
+        for (int i = 0; i < 200; i++) {
+            walsender.commitSomething();
+            nowNanos += Math.max(MILLI, loop.step(nowNanos));
+        }
+
+        assertThat(loop.status().code()).isEqualTo("ok");
+        assertThat(log.eventCount()).isGreaterThan(stored);
     }
 }

@@ -101,6 +101,24 @@ public final class BufferedStore implements KeyValueStore {
     }
 
     @Override
+    public long bytesOnDisk(ColumnFamily family, KeyRange range) {
+        return store.bytesOnDisk(family, range);
+    }
+
+    @Override
+    public void discard(ColumnFamily family, KeyRange range) {
+        drain();
+        store.discard(family, range);
+    }
+
+    /** Gives the snapshot up first: the store would keep its rows. */
+    @Override
+    public void compact(ColumnFamily family, KeyRange range) {
+        drain();
+        store.compact(family, range);
+    }
+
+    @Override
     public void close() {
         synchronized (writing) {
             synchronized (this) {

@@ -29,6 +29,18 @@ public interface KeyValueStore extends KeyReader, AutoCloseable {
      */
     void reclaim(ColumnFamily family, KeyRange range);
 
+    /** Estimates the bytes that the range takes in files, deleted rows included. */
+    long bytesOnDisk(ColumnFamily family, KeyRange range);
+
+    /**
+     * Deletes the rows that {@link #reclaim} has left, beside the writing thread. The caller {@linkplain #compact compacts}
+     * the range next, because the marker of the deletion would have the store rewrite files at a time of its own choice.
+     */
+    void discard(ColumnFamily family, KeyRange range);
+
+    /** Rewrites the files of the range without deleted rows. Needs disk space for a copy of the rows that are left. */
+    void compact(ColumnFamily family, KeyRange range);
+
     /** Waits a limited time for open views: with views left open it fails and leaks rather than crashes. */
     @Override
     void close();

@@ -11,11 +11,8 @@ import dev.penstock.storage.kv.KeyRange;
 import dev.penstock.storage.kv.KeyValueStore;
 import dev.penstock.storage.kv.Transaction;
 import dev.penstock.storage.model.SkippedEntry;
-import dev.penstock.storage.model.StreamState;
-import dev.penstock.storage.table.LogTable;
 import dev.penstock.storage.table.MetaTable;
 import dev.penstock.storage.table.SkippedEntryTable;
-import dev.penstock.storage.table.StreamTable;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,6 +53,7 @@ public final class Machine {
     private volatile MetaTable.Progress progress;
     private volatile long clockMillis;
     private volatile int featureLevel;
+    private volatile long streamBytes;
     private boolean broken;
 
     /** Loads the small tables of the store; refuses rows of a newer format. */
@@ -72,6 +70,7 @@ public final class Machine {
         requireKnownLevel(state.counters().featureLevel());
         clockMillis = state.counters().clockMillis();
         featureLevel = state.counters().featureLevel();
+        streamBytes = state.streamBytes();
         dueTimes = DueTimes.load(store);
         DeadLetters stored = new DeadLetters(state);
         UnsettledMessages messages = new UnsettledMessages(state, dueTimes, stored);
@@ -116,6 +115,11 @@ public final class Machine {
         return featureLevel;
     }
 
+    /** Size of the batches of all streams as of the last applied entry, dead letters included. */
+    public long streamBytes() {
+        return streamBytes;
+    }
+
     /** Digest over all state rows as of the last applied entry. */
     public long stateDigest() {
         return progress.digest();
@@ -132,26 +136,9 @@ public final class Machine {
      * to that moment too.
      */
     public void checkpoint(Path directory) {
-        List<KeyRange> trimmed = trimmed();
+        List<KeyRange> trimmed = new LogSpace(store).trimmed();
         store.checkpoint(directory);
         trimmed.forEach(range -> store.reclaim(ColumnFamily.LOG, range));
-    }
-
-    /** One range per stream, however many existed: a stream's range includes those of deleted streams before it. */
-    private List<KeyRange> trimmed() {
-        List<KeyRange> ranges = new ArrayList<>();
-        int nextStreamId = MetaTable.counters(MetaTable.storedCounters(store)).nextStreamId();
-        int first = 1;
-        for (StreamState stream : StreamTable.all(store)) {
-            if (stream.id() > first || stream.earliest() > 0) {
-                ranges.add(LogTable.between(first, stream.id(), stream.earliest()));
-            }
-            first = stream.id() + 1;
-        }
-        if (first < nextStreamId) {
-            ranges.add(LogTable.between(first, nextStreamId, 0));
-        }
-        return ranges;
     }
 
     /**
@@ -203,6 +190,7 @@ public final class Machine {
         commit(entry.tx.changes(), new MetaTable.Progress(term, index, digest, dueTimes.next()));
         clockMillis = clock;
         featureLevel = state.counters().featureLevel();
+        streamBytes = state.streamBytes();
         return new ApplyResult(index, replies, entry.grownStreams, entry.freedGroups, entry.exhausted, entry.freedKeys);
     }
 

@@ -129,6 +129,14 @@ final class MachineState {
                 .toList();
     }
 
+    long streamBytes() {
+        long bytes = 0;
+        for (Kept<StreamState> kept : streams.values()) {
+            bytes += kept.now.bytes();
+        }
+        return bytes;
+    }
+
     boolean hasStream(String name) {
         return stream(name).isPresent();
     }

@@ -122,6 +122,21 @@ public final class InMemoryStore implements KeyValueStore {
 
     /** Removes the rows at once, which reveals any later read of them. */
     @Override
+    public long bytesOnDisk(ColumnFamily family, KeyRange range) {
+        return 0;
+    }
+
+    @Override
+    public void discard(ColumnFamily family, KeyRange range) {
+        reclaim(family, range);
+    }
+
+    @Override
+    public void compact(ColumnFamily family, KeyRange range) {
+        // There are no files.
+    }
+
+    @Override
     public synchronized void reclaim(ColumnFamily family, KeyRange range) {
         requireOpen();
         unshare();

@@ -50,6 +50,21 @@ record WriteObserver(KeyValueStore store, Consumer<Changes> onWrite) implements 
     }
 
     @Override
+    public long bytesOnDisk(ColumnFamily family, KeyRange range) {
+        return store.bytesOnDisk(family, range);
+    }
+
+    @Override
+    public void discard(ColumnFamily family, KeyRange range) {
+        store.discard(family, range);
+    }
+
+    @Override
+    public void compact(ColumnFamily family, KeyRange range) {
+        store.compact(family, range);
+    }
+
+    @Override
     public void checkpoint(Path directory) {
         store.checkpoint(directory);
     }

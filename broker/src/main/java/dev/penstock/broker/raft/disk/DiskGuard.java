@@ -3,6 +3,7 @@ package dev.penstock.broker.raft.disk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,6 +18,11 @@ public final class DiskGuard {
     /** A start writes a copy of the log's open segment and what the store replays, some 100 MiB; the rest is for what follows. */
     private static final long MAX_START_BYTES = 256L << 20;
 
+    /** A snapshot shares the table files of the store, and copies only its manifest. */
+    private static final long MAX_SNAPSHOT_BYTES = 16L << 20;
+
+    private static final long MIB = 1 << 20;
+
     /** Measures the free space. */
     @FunctionalInterface
     public interface Probe {
@@ -26,11 +32,10 @@ public final class DiskGuard {
     private final Probe probe;
     private final long minFreeBytes;
     private volatile boolean full;
-    private volatile boolean spaceForSnapshot = true;
-    private volatile boolean spaceToStart = true;
+    private volatile long lastFreeBytes = Long.MAX_VALUE;
     private boolean blind;
 
-    /** @param minFreeBytes below it nothing new is taken; below half of it no snapshot either */
+    /** @param minFreeBytes below it no new events are taken */
     public DiskGuard(Probe probe, long minFreeBytes) {
         this.probe = probe;
         this.minFreeBytes = minFreeBytes;
@@ -60,21 +65,29 @@ public final class DiskGuard {
             }
             return;
         }
-        // A snapshot frees log, so it is given up last; it writes out what is only in memory yet.
-        spaceForSnapshot = free >= minFreeBytes / 2;
-        spaceToStart = free >= startBytes();
+        lastFreeBytes = free;
         boolean was = full;
-        // A tenth more to come back: it would turn with every file that is deleted.
-        full = free < (was ? minFreeBytes + minFreeBytes / 10 : minFreeBytes);
+        full = free < (was ? resumeBytes() : minFreeBytes);
         if (full && !was) {
-            LOG.error(
-                    "{} bytes are free on the disk of the data directory, storage.min_free is {}: no new events are"
-                            + " taken until there is more",
-                    free,
-                    minFreeBytes);
+            LOG.error("The disk is full: {}", shortage());
         } else if (was && !full) {
-            LOG.info("{} bytes are free on the disk of the data directory: new events are taken again", free);
+            LOG.info("{} are free on the disk of the data directory: new events are taken again", size(free));
         }
+    }
+
+    /** A tenth more than the limit, because the state would otherwise change with every file that is deleted. */
+    private long resumeBytes() {
+        return minFreeBytes + minFreeBytes / 10;
+    }
+
+    /** Says how much is free and how much is needed, while the disk {@linkplain #isFull is full}. */
+    public String shortage() {
+        return size(lastFreeBytes) + " are free on the disk of the data directory, and no new events are stored until "
+                + size(resumeBytes()) + " are (storage.min_free of " + size(minFreeBytes) + " and a tenth more)";
+    }
+
+    private static String size(long bytes) {
+        return bytes < MIB ? bytes + " bytes" : String.format(Locale.ROOT, "%.1f MiB", (double) bytes / MIB);
     }
 
     /**
@@ -85,9 +98,10 @@ public final class DiskGuard {
     public void awaitRoomToStart() throws InterruptedException {
         if (!hasSpaceToStart()) {
             LOG.error(
-                    "Less than {} bytes are free on the disk of the data directory: this node waits, and starts as soon as"
-                            + " there is more. Free space on that disk.",
-                    startBytes());
+                    "Less than {} bytes are free on the disk of the data directory, namely {}: this node waits, and starts"
+                            + " as soon as there is more. Free space on that disk.",
+                    startBytes(),
+                    lastFreeBytes);
         }
         while (!hasSpaceToStart()) {
             TimeUnit.SECONDS.sleep(1);
@@ -101,7 +115,7 @@ public final class DiskGuard {
     }
 
     public boolean hasSpaceToStart() {
-        return spaceToStart;
+        return lastFreeBytes >= startBytes();
     }
 
     /** True while new events are refused. */
@@ -109,8 +123,24 @@ public final class DiskGuard {
         return full;
     }
 
+    /** Snapshots are given up last, because no space is freed without one. */
     public boolean hasSpaceForSnapshot() {
-        return spaceForSnapshot;
+        return lastFreeBytes >= Math.min(minFreeBytes / 16, MAX_SNAPSHOT_BYTES);
+    }
+
+    /** The free space at the last look. */
+    public long lastFreeBytes() {
+        return lastFreeBytes;
+    }
+
+    /** The space that new events may still take. */
+    public long roomBytes() {
+        return full ? 0 : Math.max(0, lastFreeBytes - minFreeBytes);
+    }
+
+    /** The space that a temporary copy may take. It leaves enough for a start. */
+    public long spareBytes() {
+        return Math.max(0, lastFreeBytes - startBytes());
     }
 
     /** Free space now. */

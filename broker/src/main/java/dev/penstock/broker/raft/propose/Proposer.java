@@ -121,9 +121,7 @@ public final class Proposer implements CommandSubmitter, AutoCloseable {
     @Override
     public CompletableFuture<SubmitResult> append(Command command, long plannedTerm) {
         if (disk.isFull() && bringsEvents(command)) {
-            return refused(
-                    SubmitFailed.Reason.DISK_FULL,
-                    "less than " + disk.minFreeBytes() + " bytes (storage.min_free) are free on this node's disk");
+            return refused(SubmitFailed.Reason.DISK_FULL, disk.shortage());
         }
         int source = command instanceof Command.InStreamOrder next ? next.streamId() : NO_SOURCE;
         return enqueue(Lane.APPEND, List.of(command), source, plannedTerm);
@@ -132,6 +130,11 @@ public final class Proposer implements CommandSubmitter, AutoCloseable {
     @Override
     public boolean areLeasesLate() {
         return locked(queues::areLeasesLate);
+    }
+
+    @Override
+    public Optional<String> diskShortage() {
+        return disk.isFull() ? Optional.of(disk.shortage()) : Optional.empty();
     }
 
     private static boolean bringsEvents(Command command) {

@@ -110,6 +110,16 @@ record SkippingState(ReplicatedState state, Set<EntryId> skipped, FailedEntries 
     }
 
     @Override
+    public long streamBytes() {
+        return state.streamBytes();
+    }
+
+    @Override
+    public long freeSpace(long worthBytes, long spareBytes) {
+        return state.freeSpace(worthBytes, spareBytes);
+    }
+
+    @Override
     public void flush() throws IOException {
         state.flush();
     }

@@ -10,6 +10,7 @@ import dev.penstock.storage.kv.KeyValueStore;
 import dev.penstock.storage.kv.rocks.RocksStore;
 import dev.penstock.storage.kv.rocks.RocksTuning;
 import dev.penstock.storage.machine.ApplyResult;
+import dev.penstock.storage.machine.LogSpace;
 import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.table.MetaTable;
@@ -166,6 +167,16 @@ public final class MachineFactory {
         @Override
         public void checkpoint(Path directory) {
             machine.checkpoint(directory);
+        }
+
+        @Override
+        public long streamBytes() {
+            return machine.streamBytes();
+        }
+
+        @Override
+        public long freeSpace(long worthBytes, long spareBytes) {
+            return new LogSpace(store).free(worthBytes, spareBytes);
         }
 
         @Override

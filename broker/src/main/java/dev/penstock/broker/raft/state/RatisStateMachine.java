@@ -70,7 +70,6 @@ public final class RatisStateMachine extends BaseStateMachine {
     private volatile @Nullable SnapshotProvider provider;
     private volatile @Nullable SnapshotRows rows;
     private volatile TermIndex lastApplied = TermIndex.INITIAL_VALUE;
-    private volatile long fedIndex = -1;
     private volatile @Nullable ReplicatedState state;
     /** Term of the configuration entry that Ratis is applying: what a leader's start-up entry is. Apply thread only. */
     private long configurationTerm;
@@ -185,7 +184,6 @@ public final class RatisStateMachine extends BaseStateMachine {
             throw new IOException("the leader's snapshot holds no directory snapshot.<term>_<index>");
         }
         use(stateDirectory.replaceWith(all.get(0)));
-        fedIndex = lastApplied.getIndex();
         events.replaced();
         LOG.info("Installed the leader's snapshot at {}", lastApplied);
     }
@@ -277,7 +275,6 @@ public final class RatisStateMachine extends BaseStateMachine {
         if (halted) {
             return false;
         }
-        fedIndex = index;
         if (index <= lastApplied.getIndex()) {
             return false;
         }
@@ -346,15 +343,6 @@ public final class RatisStateMachine extends BaseStateMachine {
     public StateMachineStorage getStateMachineStorage() {
         Snapshots present = snapshots;
         return present == null ? super.getStateMachineStorage() : present;
-    }
-
-    /**
-     * The snapshot exists already, taken beside this thread: the result is the index up to which the log may be purged.
-     */
-    @Override
-    public long takeSnapshot() {
-        SnapshotKeeper present = keeper;
-        return present == null ? -1 : present.purgeUpTo(fedIndex);
     }
 
     // ---- events ----

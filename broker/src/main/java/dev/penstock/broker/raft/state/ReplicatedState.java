@@ -8,7 +8,7 @@ import java.nio.file.Path;
 
 /**
  * The machine over one open store: what Raft replicates. {@link #apply} and {@link #skipEntry} are called by Ratis' apply thread
- * only, {@link #checkpoint} and {@link #flush} by the snapshot thread beside it, {@link #openView} by any.
+ * only, {@link #checkpoint}, {@link #flush} and {@link #freeSpace} by the snapshot thread beside it, {@link #openView} by any.
  */
 public interface ReplicatedState {
     /** -1 before the first entry. */
@@ -40,6 +40,12 @@ public interface ReplicatedState {
 
     /** All entries applied before are on the disk when it returns: a restart begins behind them. */
     void flush() throws IOException;
+
+    /** Size of the batches of all streams. Does not read the disk. */
+    long streamBytes();
+
+    /** Frees the space of trimmed batches, as {@link dev.penstock.storage.machine.LogSpace#free} describes. */
+    long freeSpace(long worthBytes, long spareBytes);
 
     /** Waits for the views that are open, within reason. */
     void close() throws IOException;

@@ -8,8 +8,8 @@ import dev.penstock.broker.raft.state.ReplicatedState.Position;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -18,14 +18,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes snapshots beside the apply thread, and decides how far the log may be purged after them: by bytes and entries,
- * whatever followers lack. In between, applied entries are flushed every few seconds. {@link #applied} is called by the
- * apply thread, {@link #tick} by a timer; the work itself runs on the executor given, one at a time.
+ * Takes snapshots beside the apply thread, and purges the log after them: by bytes and entries, whatever followers lack. In
+ * between, applied entries are flushed every few seconds. After a large trim, and while the disk is tight, it frees space at
+ * once ({@link SpaceLimits}). {@link #applied} is called by the apply thread, {@link #tick} by a timer; the work itself runs on
+ * the executor given, one at a time.
  */
 final class SnapshotKeeper {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotKeeper.class);
-    /** How finely the bytes of the log are known by index. */
-    private static final long SAMPLE_BYTES = 1 << 20;
 
     /**
      * Interval of flushes. Without them a killed node would apply again all that fits the memtables, minutes of it,
@@ -45,15 +44,13 @@ final class SnapshotKeeper {
      */
     private static final long LONG_SEGMENT = 50_000;
 
-    private record Sample(long index, long bytesBefore) {}
-
     private final SnapshotLimits limits;
     private final Snapshots snapshots;
     private final ReplicatedState.Opener opener;
     private final DurableFiles files;
     private final Executor executor;
     private final LongSupplier nanoTime;
-    private final Runnable afterPublish;
+    private final RaftLogControl raftLog;
     private final DiskGuard disk;
     private final FailStop failStop;
 
@@ -62,18 +59,20 @@ final class SnapshotKeeper {
     private long comparingNanos;
 
     // Guarded by this.
-    private final ArrayDeque<Sample> samples = new ArrayDeque<>();
+    private final KeptLog log = new KeptLog();
+    private final FreeingRounds rounds;
     private @Nullable ReplicatedState state;
-    private long newestIndex = -1;
-    private long logBytes;
     private long bytesAtLast;
     private long lastNanos;
     private long bytesAtFlush;
     private long flushNanos;
-    private long lastPurge;
+    private long lastPurge = -1;
     private boolean running;
+    /** Snapshots before this index hold the files of a large trim. */
+    private long neededFrom = -1;
+    /** The log is purged up to here as soon as no member needs it, because of a large trim. */
+    private long shortenUpTo = -1;
 
-    /** @param afterPublish asks Ratis to take note, which purges its log; not run when there is nothing to purge */
     SnapshotKeeper(
             SnapshotLimits limits,
             Snapshots snapshots,
@@ -81,7 +80,7 @@ final class SnapshotKeeper {
             DurableFiles files,
             Executor executor,
             LongSupplier nanoTime,
-            Runnable afterPublish,
+            RaftLogControl raftLog,
             DiskGuard disk,
             FailStop failStop) {
         this.limits = limits;
@@ -90,13 +89,13 @@ final class SnapshotKeeper {
         this.files = files;
         this.executor = executor;
         this.nanoTime = nanoTime;
-        this.afterPublish = afterPublish;
+        this.raftLog = raftLog;
         this.disk = disk;
         this.failStop = failStop;
         this.lastNanos = nanoTime.getAsLong();
         this.flushNanos = lastNanos;
         this.comparedNanos = lastNanos;
-        this.lastPurge = snapshots.latestIndex();
+        this.rounds = new FreeingRounds(lastNanos);
     }
 
     /**
@@ -113,9 +112,9 @@ final class SnapshotKeeper {
         if (opened.appliedIndex() > snapshots.latestIndex() && isOverdue(opened.appliedIndex())) {
             LOG.info("The state is at {}, the newest snapshot at {}", opened.appliedIndex(), snapshots.latestIndex());
             publishCheckpoint(opened, opener::position);
-            bytesAtLast = logBytes;
+            bytesAtLast = log.bytes();
         }
-        long upTo = Math.max(purgeable(), lastOfCoveredLong(segments));
+        long upTo = Math.max(Math.min(beyondLimits(), snapshots.latestIndex()), lastOfCoveredLong(segments));
         for (Segment segment : segments) {
             // Lowest first: after a crash what is left has no hole.
             if (segment.last().orElse(Long.MAX_VALUE) <= upTo) {
@@ -139,61 +138,67 @@ final class SnapshotKeeper {
     }
 
     private void logFound(long firstIndex, long lastIndex, long bytes) {
-        samples.add(new Sample(firstIndex, logBytes));
-        newestIndex = lastIndex;
-        logBytes += bytes;
+        log.found(firstIndex, lastIndex, bytes);
         if (firstIndex <= snapshots.latestIndex()) {
-            bytesAtLast = logBytes;
+            bytesAtLast = log.bytes();
         }
-        bytesAtFlush = logBytes;
+        bytesAtFlush = log.bytes();
     }
 
     /** The state to copy; another one after an install from the leader, none in between. */
     synchronized void use(@Nullable ReplicatedState open) {
         state = open;
-        if (open != null) {
-            lastPurge = Math.max(lastPurge, snapshots.latestIndex());
-        }
     }
 
     /** Cheap: the apply thread calls it for every entry. */
     synchronized void applied(long index, int bytes) {
-        Sample newest = samples.peekLast();
-        if (newest == null || logBytes - newest.bytesBefore() >= SAMPLE_BYTES) {
-            samples.add(new Sample(index, logBytes));
+        log.applied(index, bytes);
+        if (state != null) {
+            rounds.sawStreams(state.streamBytes());
         }
-        newestIndex = Math.max(newestIndex, index);
-        logBytes += bytes;
         if (isOverdue(index)) {
             trigger();
         }
     }
 
     private boolean isOverdue(long appliedIndex) {
-        return logBytes - bytesAtLast >= limits.everyLogBytes()
+        return log.bytes() - bytesAtLast >= space().everyLogBytes()
                 || appliedIndex - snapshots.latestIndex() >= limits.everyEntries();
     }
 
+    private SpaceLimits space() {
+        return new SpaceLimits(limits, disk.roomBytes());
+    }
+
     synchronized void tick() {
-        if (logBytes > bytesAtLast
+        if (state != null && !running && disk.hasSpaceForSnapshot()) {
+            rounds.look(space(), state.streamBytes(), disk.isFull());
+            if (rounds.isDue(log.newestIndex() > snapshots.latestIndex(), nanoTime.getAsLong())) {
+                begin(this::freeSpace);
+            }
+        }
+        if (log.bytes() > bytesAtLast
                 && nanoTime.getAsLong() - lastNanos >= TimeUnit.MILLISECONDS.toNanos(limits.everyMillis())) {
             trigger();
         }
-        if (logBytes > bytesAtFlush && nanoTime.getAsLong() - flushNanos >= FLUSH_NANOS) {
+        if (log.bytes() > bytesAtFlush && nanoTime.getAsLong() - flushNanos >= FLUSH_NANOS) {
             begin(ReplicatedState::flush);
+        }
+        if (space().isTight() || shortenUpTo > lastPurge || snapshots.oldestIndex() < neededFrom) {
+            execute(open -> dropUnneeded());
         }
     }
 
     /** Takes a snapshot now, if anything was applied since the last one: a peer needs it. */
     synchronized void request() {
-        if (logBytes > bytesAtLast || snapshots.latestIndex() < 0) {
+        if (log.bytes() > bytesAtLast || snapshots.latestIndex() < 0) {
             trigger();
         }
     }
 
     private void trigger() {
         if (disk.hasSpaceForSnapshot() && begin(this::take)) {
-            bytesAtLast = logBytes;
+            bytesAtLast = log.bytes();
             lastNanos = nanoTime.getAsLong();
         }
     }
@@ -204,13 +209,20 @@ final class SnapshotKeeper {
 
     /** Begins a flush or a snapshot. False if no state is open, or the last work has not ended. */
     private boolean begin(Work work) {
+        if (!execute(work)) {
+            return false;
+        }
+        bytesAtFlush = log.bytes();
+        flushNanos = nanoTime.getAsLong();
+        return true;
+    }
+
+    private boolean execute(Work work) {
         ReplicatedState open = state;
         if (open == null || running) {
             return false;
         }
         running = true;
-        bytesAtFlush = logBytes;
-        flushNanos = nanoTime.getAsLong();
         executor.execute(() -> run(work, open));
         return true;
     }
@@ -231,9 +243,54 @@ final class SnapshotKeeper {
     }
 
     private void take(ReplicatedState open) throws IOException {
-        if (publishCheckpoint(open, this::readBack) && hasMoreToPurge()) {
-            afterPublish.run();
+        SpaceLimits space = space();
+        if (space.isTight()) {
+            open.freeSpace(space.worthBytes(), disk.spareBytes());
         }
+        publishCheckpoint(open, this::readBack);
+        dropUnneeded();
+    }
+
+    private void freeSpace(ReplicatedState open) throws IOException {
+        long worthBytes = beginRound();
+        long freedBytes = open.freeSpace(worthBytes, disk.spareBytes());
+        if (needsSnapshot(freedBytes >= worthBytes)) {
+            if (open.appliedIndex() <= snapshots.latestIndex()) {
+                raftLog.advance();
+            } else if (publishCheckpoint(open, this::readBack)) {
+                snapshotTakenForSpace();
+            }
+        }
+        dropUnneeded();
+    }
+
+    private synchronized long beginRound() {
+        return rounds.begin(space(), nanoTime.getAsLong());
+    }
+
+    private synchronized boolean needsSnapshot(boolean storeHasShrunk) {
+        return rounds.needsSnapshot(storeHasShrunk);
+    }
+
+    private synchronized void snapshotTakenForSpace() {
+        rounds.snapshotTaken();
+        bytesAtLast = bytesAtFlush;
+        lastNanos = nanoTime.getAsLong();
+        neededFrom = snapshots.latestIndex();
+        shortenUpTo = Math.min(neededFrom, log.lastBefore(SpaceLimits.SHORT_LOG_BYTES));
+    }
+
+    /** Deletes old snapshots and the beginning of the log. Raft is called without this lock, which its threads take. */
+    private void dropUnneeded() throws IOException {
+        snapshots.dropBefore(oldestNeededSnapshot());
+        long upTo = purgeUpTo(raftLog.fedIndex(), raftLog.commitIndexes());
+        if (upTo >= 0) {
+            raftLog.purge(upTo);
+        }
+    }
+
+    private synchronized long oldestNeededSnapshot() {
+        return space().isTight() ? snapshots.latestIndex() : neededFrom;
     }
 
     private interface Check {
@@ -283,38 +340,28 @@ final class SnapshotKeeper {
         }
     }
 
-    private synchronized boolean hasMoreToPurge() {
-        return purgeable() > lastPurge;
-    }
-
-    /** Last index that may be purged: below the newest snapshot, those that peers read, and what the limits keep. */
-    private long purgeable() {
-        long keepFrom = logBytes - limits.keptLogBytes();
-        long upTo = newestIndex - limits.keptEntries();
-        for (Sample sample : samples) {
-            if (sample.bytesBefore() > keepFrom) {
-                break;
-            }
-            upTo = Math.max(upTo, sample.index() - 1);
-        }
-        return Math.min(upTo, Math.min(snapshots.latestIndex(), snapshots.oldestHeldIndex()));
+    /** The last index that the configured limits do not keep. */
+    private long beyondLimits() {
+        return Math.max(log.newestIndex() - limits.keptEntries(), log.lastBefore(limits.keptLogBytes()));
     }
 
     /**
-     * The index that Ratis may purge up to, inclusive. Ratis wants numbers that never fall and that it has fed already;
-     * -1 means no change.
-     *
-     * @param fedIndex the newest entry that Ratis has fed since it started
+     * The index up to which the log is to be purged, inclusive; -1 means no change. A member that lacks purged entries needs
+     * a copy of the state, and the disk space for it. So a large trim purges nothing that a member needs, and a tight disk
+     * nothing that a member is just catching up on.
      */
-    synchronized long purgeUpTo(long fedIndex) {
-        long upTo = purgeable();
+    private synchronized long purgeUpTo(long fedIndex, Map<String, Long> commitIndexes) {
+        long nowNanos = nanoTime.getAsLong();
+        log.seen(commitIndexes, nowNanos);
+        long afterTrim = Math.min(shortenUpTo, log.lastNeededByNone());
+        long forRoom = Math.min(log.lastBefore(space().keptLogBytes()), log.lastNeededByNoneThatAdvances(nowNanos));
+        long wanted = Math.max(beyondLimits(), Math.max(afterTrim, forRoom));
+        long upTo = Math.min(wanted, Math.min(snapshots.latestIndex(), snapshots.oldestHeldIndex()));
         if (upTo <= lastPurge || upTo > fedIndex) {
             return -1;
         }
         lastPurge = upTo;
-        while (samples.size() > 1 && samples.getFirst().index() <= upTo) {
-            samples.removeFirst();
-        }
+        log.purged(upTo);
         return upTo;
     }
 }

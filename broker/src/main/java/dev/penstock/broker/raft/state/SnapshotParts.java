@@ -11,14 +11,13 @@ import java.util.concurrent.Executor;
  * The parts of the machine's state and its snapshots; Ratis names its directories only when it starts.
  *
  * @param checkpoints on which snapshots are taken, one at a time
- * @param afterPublish reports a snapshot to Ratis
  */
 public record SnapshotParts(
         SnapshotLimits limits,
         DataDirectory directory,
         ReplicatedState.Opener opener,
         Executor checkpoints,
-        Runnable afterPublish,
+        RaftLogControl raftLog,
         DiskGuard disk,
         FailStop failStop) {
 
@@ -33,15 +32,7 @@ public record SnapshotParts(
 
     SnapshotKeeper keeper(Snapshots snapshots) {
         return new SnapshotKeeper(
-                limits,
-                snapshots,
-                opener,
-                directory.files(),
-                checkpoints,
-                System::nanoTime,
-                afterPublish,
-                disk,
-                failStop);
+                limits, snapshots, opener, directory.files(), checkpoints, System::nanoTime, raftLog, disk, failStop);
     }
 
     SnapshotProvider provider(Snapshots snapshots, SnapshotKeeper keeper) {

@@ -12,15 +12,16 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.FileInfo;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.statemachine.SnapshotRetentionPolicy;
 import org.apache.ratis.statemachine.StateMachineStorage;
-import org.apache.ratis.statemachine.impl.FileListSnapshotInfo;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,12 +34,16 @@ public final class Snapshots implements StateMachineStorage {
     /** Number of snapshots: the newest, and one more in case it is damaged. */
     private static final int KEPT = 2;
 
+    /** Ratis sends a snapshot in parts, and gives up if a part takes four seconds. */
+    private static final Duration SENDING_PATIENCE = Duration.ofSeconds(8);
+
     private final DurableFiles files;
     private final Path directory;
     private final Path scratch;
-    private final Map<Position, Long> heldUntilNanos = new HashMap<>();
+    private final Map<Position, Long> heldUntilNanos = new ConcurrentHashMap<>();
     private final Map<Position, Long> filesHeldUntilNanos = new HashMap<>();
     private volatile @Nullable SnapshotInfo latest;
+    private volatile long oldestIndex = Long.MAX_VALUE;
     private boolean installing;
 
     /** @param scratch where Ratis gathers what the leader sends, and we what is not finished; emptied here */
@@ -106,7 +111,8 @@ public final class Snapshots implements StateMachineStorage {
         }
         files.rename(checkpoint, path(position));
         refresh();
-        dropOld();
+        List<Snapshot> all = list();
+        dropBefore(all.get(Math.min(KEPT, all.size()) - 1).position().index());
         return true;
     }
 
@@ -130,9 +136,12 @@ public final class Snapshots implements StateMachineStorage {
     private void refresh() throws IOException {
         List<Snapshot> all = list();
         latest = all.isEmpty() ? null : info(all.get(0));
+        oldestIndex = all.isEmpty()
+                ? Long.MAX_VALUE
+                : all.get(all.size() - 1).position().index();
     }
 
-    private static SnapshotInfo info(Snapshot snapshot) throws IOException {
+    private SnapshotInfo info(Snapshot snapshot) throws IOException {
         List<FileInfo> parts = new ArrayList<>();
         try (Stream<Path> tree = Files.walk(snapshot.path())) {
             tree.filter(Files::isRegularFile)
@@ -142,8 +151,36 @@ public final class Snapshots implements StateMachineStorage {
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
-        return new FileListSnapshotInfo(
-                parts, snapshot.position().term(), snapshot.position().index());
+        return new HeldWhileSent(snapshot.position(), List.copyOf(parts));
+    }
+
+    /** Ratis does not report that it sends a snapshot, but it asks for the files before each part. */
+    private final class HeldWhileSent implements SnapshotInfo {
+        private final Position position;
+        private final TermIndex termIndex;
+        private final List<FileInfo> parts;
+
+        HeldWhileSent(Position position, List<FileInfo> parts) {
+            this.position = position;
+            this.termIndex = TermIndex.valueOf(position.term(), position.index());
+            this.parts = parts;
+        }
+
+        @Override
+        public TermIndex getTermIndex() {
+            return termIndex;
+        }
+
+        @Override
+        public List<FileInfo> getFiles() {
+            hold(position, SENDING_PATIENCE);
+            return parts;
+        }
+
+        @Override
+        public String toString() {
+            return termIndex + " in " + parts.size() + " files";
+        }
     }
 
     /** Checksum files that Ratis leaves beside each file that it received. */
@@ -157,8 +194,9 @@ public final class Snapshots implements StateMachineStorage {
      *
      * @param patience after which a peer that has not read on has given up, or has it and the log behind it
      */
-    public synchronized void hold(Position position, Duration patience) {
-        heldUntilNanos.put(position, System.nanoTime() + patience.toNanos());
+    public void hold(Position position, Duration patience) {
+        long until = System.nanoTime() + patience.toNanos();
+        heldUntilNanos.merge(position, until, (was, now) -> now - was > 0 ? now : was);
     }
 
     /** Pins the snapshot like {@link #hold}, for a reader that does not need the Raft log behind it. */
@@ -178,11 +216,18 @@ public final class Snapshots implements StateMachineStorage {
         filesHeldUntilNanos.values().removeIf(until -> until - now <= 0);
     }
 
-    private void dropOld() throws IOException {
+    /** Deletes the snapshots before this index that no peer reads. The newest one always stays. */
+    synchronized void dropBefore(long index) throws IOException {
+        if (installing || oldestIndex >= Math.min(index, latestIndex())) {
+            return;
+        }
         releaseForgotten();
-        List<Snapshot> all = list();
-        for (Snapshot old : all.subList(Math.min(KEPT, all.size()), all.size())) {
-            if (heldUntilNanos.containsKey(old.position()) || filesHeldUntilNanos.containsKey(old.position())) {
+        long oldestLeft = latestIndex();
+        for (Snapshot old : list()) {
+            boolean isHeld =
+                    heldUntilNanos.containsKey(old.position()) || filesHeldUntilNanos.containsKey(old.position());
+            if (isHeld || old.position().index() >= Math.min(index, latestIndex())) {
+                oldestLeft = Math.min(oldestLeft, old.position().index());
                 continue;
             }
             // Out of sight first: a half-deleted one must not look complete after a crash.
@@ -190,6 +235,7 @@ public final class Snapshots implements StateMachineStorage {
             Files.move(old.path(), dead);
             DurableFiles.deleteTree(dead);
         }
+        oldestIndex = oldestLeft;
     }
 
     // ---- what Ratis asks ----
@@ -218,5 +264,10 @@ public final class Snapshots implements StateMachineStorage {
     long latestIndex() {
         SnapshotInfo newest = latest;
         return newest == null ? -1 : newest.getIndex();
+    }
+
+    /** The largest number if there is none. */
+    long oldestIndex() {
+        return oldestIndex;
     }
 }

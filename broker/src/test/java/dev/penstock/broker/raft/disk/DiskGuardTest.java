@@ -44,11 +44,11 @@ class DiskGuardTest {
 
     @Test
     void shouldGiveUpSnapshotsLast() {
-        look(LIMIT / 2);
+        look(LIMIT / 16);
         assertThat(guard.isFull()).isTrue();
         assertThat(guard.hasSpaceForSnapshot()).isTrue();
 
-        look(LIMIT / 2 - 1);
+        look(LIMIT / 16 - 1);
         assertThat(guard.hasSpaceForSnapshot()).isFalse();
     }
 
@@ -75,5 +75,16 @@ class DiskGuardTest {
         broken = false;
         look(5_000);
         assertThat(guard.isFull()).isFalse();
+    }
+
+    @Test
+    void shouldNameWhatIsFreeAndWhatIsNeededAlsoAboveTheLimit() {
+        look(LIMIT - 1);
+        look(LIMIT + 50);
+
+        assertThat(guard.shortage())
+                .isEqualTo("1050 bytes are free on the disk of the data directory, and no new events are stored until"
+                        + " 1100 bytes are (storage.min_free of 1000 bytes and a tenth more)");
+        assertThat(guard.roomBytes()).isZero();
     }
 }

@@ -33,6 +33,8 @@ public final class CountingMachine implements ReplicatedState {
     private long index = -1;
     private long term;
     private long clock;
+    private long streamBytes;
+    private long unusedBytes;
     private long digest;
     private final Map<Long, Integer> counts = new TreeMap<>();
 
@@ -179,6 +181,24 @@ public final class CountingMachine implements ReplicatedState {
     @Override
     public synchronized void close() throws IOException {
         flush();
+    }
+
+    @Override
+    public synchronized long streamBytes() {
+        return streamBytes;
+    }
+
+    /** Pretends that the streams have this size, and that the store can free what they have lost. */
+    synchronized void resize(long newStreamBytes) {
+        unusedBytes += Math.max(0, streamBytes - newStreamBytes);
+        streamBytes = newStreamBytes;
+    }
+
+    @Override
+    public synchronized long freeSpace(long worthBytes, long spareBytes) {
+        long freed = unusedBytes;
+        unusedBytes = 0;
+        return freed;
     }
 
     /** A table file is never changed in place: a checkpoint may share it. */

@@ -11,7 +11,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -29,8 +32,39 @@ class SnapshotKeeperTest {
     private final List<Runnable> work = new ArrayList<>();
     private final List<String> halts = new ArrayList<>();
     private ReplicatedState.Opener opener = disk;
-    private int published;
-    private long freeBytes = 1_000;
+    private final RecordingLog raftLog = new RecordingLog();
+    private long freeBytes = 1L << 40;
+
+    private static final class RecordingLog implements RaftLogControl {
+        final List<Long> purged = new ArrayList<>();
+        final Map<String, Long> members = new HashMap<>();
+        long fedIndex = Long.MAX_VALUE;
+        int advanced;
+
+        @Override
+        public long fedIndex() {
+            return fedIndex;
+        }
+
+        @Override
+        public Map<String, Long> commitIndexes() {
+            return members;
+        }
+
+        @Override
+        public void purge(long index) {
+            purged.add(index);
+        }
+
+        @Override
+        public void advance() {
+            advanced++;
+        }
+
+        long firstIndex() {
+            return purged.isEmpty() ? 0 : purged.get(purged.size() - 1) + 1;
+        }
+    }
 
     private record Parts(Snapshots snapshots, SnapshotKeeper keeper, ReplicatedState state, DiskGuard disk) {}
 
@@ -44,7 +78,7 @@ class SnapshotKeeperTest {
 
     private void openWith(SnapshotLimits limits) throws Exception {
         Snapshots snapshots = new Snapshots(files, root.resolve("sm"), root.resolve("tmp"));
-        DiskGuard family = new DiskGuard(() -> freeBytes, 100);
+        DiskGuard family = new DiskGuard(() -> freeBytes, 100 * MIB);
         SnapshotKeeper keeper = new SnapshotKeeper(
                 limits,
                 snapshots,
@@ -52,7 +86,7 @@ class SnapshotKeeperTest {
                 files,
                 work::add,
                 nanos::get,
-                () -> published++,
+                raftLog,
                 family,
                 (reason, cause) -> halts.add(reason + cause));
         ReplicatedState state = disk.open(root.resolve("db"));
@@ -77,6 +111,35 @@ class SnapshotKeeperTest {
         now.forEach(Runnable::run);
     }
 
+    private void pass(int seconds) {
+        for (int i = 0; i < seconds; i++) {
+            nanos.addAndGet(1_000_000_000L);
+            parts.keeper.tick();
+            runWork();
+        }
+    }
+
+    private void free(long bytes) {
+        freeBytes = bytes;
+        parts.disk.look();
+    }
+
+    /** Three snapshots, at 9, 19 and 29, with all of the log kept. Entry 30 then trims the streams to 5 MiB. */
+    private void fillAndTrim() throws Exception {
+        openWith(new SnapshotLimits(10 * MIB, 600_000, 1_000 * MIB));
+        ((CountingMachine) parts.state).resize(30 * MIB);
+        for (int from = 0; from < 30; from += 10) {
+            apply(from, from + 9);
+            runWork();
+        }
+        apply(30, 30, 10);
+        ((CountingMachine) parts.state).resize(5 * MIB);
+    }
+
+    private List<Long> snapshotIndexes() throws IOException {
+        return parts.snapshots.list().stream().map(s -> s.position().index()).toList();
+    }
+
     @Test
     void shouldTakeASnapshotByBytesOneAtATime() throws Exception {
         // when
@@ -86,7 +149,7 @@ class SnapshotKeeperTest {
         // then
         assertThat(work).hasSize(1);
         runWork();
-        assertThat(published).isEqualTo(1);
+        assertThat(raftLog.purged).containsExactly(5L);
         assertThat(parts.snapshots.latestIndex()).isEqualTo(25);
         assertThat(halts).isEmpty();
     }
@@ -116,7 +179,7 @@ class SnapshotKeeperTest {
         assertThat(work).hasSize(1);
         runWork();
         assertThat(disk.inspect(root.resolve("db")).index()).isEqualTo(2);
-        assertThat(published).isZero();
+        assertThat(raftLog.purged).isEmpty();
 
         // Nothing new: no work. A snapshot does it too.
         nanos.addAndGet(5_000_000_000L);
@@ -140,21 +203,23 @@ class SnapshotKeeperTest {
     @Test
     void shouldPurgeByBytesBelowTheNewestSnapshotAndNeverBackwards() throws Exception {
         // given
-        assertThat(parts.keeper.purgeUpTo(100)).isEqualTo(-1);
         apply(0, 19);
         runWork();
         // then: all of it is to be kept
-        assertThat(parts.keeper.purgeUpTo(19)).isEqualTo(-1);
+        assertThat(raftLog.purged).isEmpty();
         // when
         apply(20, 49);
         runWork();
         // then: 20 MiB stay, and the snapshot at 49 covers the rest
-        assertThat(parts.keeper.purgeUpTo(49)).isEqualTo(29);
-        assertThat(parts.keeper.purgeUpTo(49)).isEqualTo(-1);
-        // when: nothing new is in a snapshot
-        apply(50, 79);
+        assertThat(raftLog.purged).containsExactly(29L);
+        // when: the disk is tight, and the newest snapshot is at 50
+        apply(50, 50);
+        runWork();
+        apply(51, 55);
+        free(101 * MIB);
+        pass(2);
         // then
-        assertThat(parts.keeper.purgeUpTo(79)).isEqualTo(49);
+        assertThat(raftLog.purged).containsExactly(29L, 30L, 50L);
     }
 
     /** Ratis keeps a record in memory for each entry that it retains: a million of the smallest ended every node. */
@@ -167,12 +232,12 @@ class SnapshotKeeperTest {
             // when
             apply(from, from + 499, 30);
             runWork();
-            first = Math.max(first, parts.keeper.purgeUpTo(from + 499) + 1);
+            first = raftLog.firstIndex();
             // then
             assertThat(from + 499 - first).isLessThan(4_000);
         }
         assertThat(first).isEqualTo(18_000);
-        assertThat(published).isGreaterThan(15);
+        assertThat(raftLog.purged).hasSizeGreaterThan(15);
     }
 
     private void writeLog(Path current, int segments, int entriesEach) throws Exception {
@@ -287,7 +352,7 @@ class SnapshotKeeperTest {
         }
         // then
         assertThat(parts.snapshots.list()).extracting(s -> s.position().index()).containsExactly(89L, 69L, 29L);
-        assertThat(parts.keeper.purgeUpTo(89)).isEqualTo(29);
+        assertThat(raftLog.firstIndex()).isEqualTo(30);
     }
 
     @Test
@@ -297,16 +362,17 @@ class SnapshotKeeperTest {
         runWork();
         // then
         assertThat(parts.snapshots.latestIndex()).isEqualTo(15);
-        assertThat(published).isZero();
+        assertThat(raftLog.purged).isEmpty();
     }
 
     @Test
     void shouldNotPurgeAheadOfWhatRatisHasFedAgain() throws Exception {
         // given
+        raftLog.fedIndex = 10;
         apply(0, 49);
         runWork();
         // then: right after a restart Ratis is still feeding what the live store has
-        assertThat(parts.keeper.purgeUpTo(10)).isEqualTo(-1);
+        assertThat(raftLog.purged).isEmpty();
     }
 
     @Test
@@ -318,7 +384,7 @@ class SnapshotKeeperTest {
         runWork();
         parts.snapshots.installEnded();
         // then
-        assertThat(published).isZero();
+        assertThat(raftLog.purged).isEmpty();
         assertThat(parts.snapshots.list()).isEmpty();
         assertThat(halts).isEmpty();
     }
@@ -337,7 +403,7 @@ class SnapshotKeeperTest {
     @Test
     void shouldTakeNoSnapshotWithoutSpaceForIt() {
         // given
-        freeBytes = 49;
+        freeBytes = MIB;
         parts.disk.look();
         // when
         apply(0, 25);
@@ -345,9 +411,92 @@ class SnapshotKeeperTest {
         assertThat(work).isEmpty();
 
         // and it makes up for it
-        freeBytes = 1_000;
+        freeBytes = 1L << 40;
         parts.disk.look();
         apply(26, 26);
         assertThat(work).hasSize(1);
+    }
+
+    @Test
+    void shouldKeepOneNewSnapshotAndAShortLogAfterALargeTrim() throws Exception {
+        fillAndTrim();
+
+        pass(1);
+
+        assertThat(snapshotIndexes()).containsExactly(30L);
+        assertThat(raftLog.firstIndex()).isEqualTo(28);
+        pass(10);
+        parts.keeper.tick();
+        assertThat(work).as("work after all is freed").isEmpty();
+    }
+
+    @Test
+    void shouldKeepTheLogThatAMemberNeedsAfterALargeTrimUntilItHasCaughtUp() throws Exception {
+        raftLog.members.putAll(Map.of("n2", 30L, "n3", 12L));
+        fillAndTrim();
+
+        pass(60);
+        assertThat(snapshotIndexes()).containsExactly(30L);
+        assertThat(raftLog.firstIndex()).isEqualTo(12);
+
+        raftLog.members.put("n3", 30L);
+        pass(1);
+        assertThat(raftLog.firstIndex()).isEqualTo(28);
+    }
+
+    @Test
+    void shouldShortenTheLogOfAFullDiskBehindAMemberThatCatchesUpButNotOneThatIsDown() throws Exception {
+        raftLog.members.putAll(Map.of("n2", 30L, "n3", 1L));
+        fillAndTrim();
+        free(10 * MIB);
+
+        for (long index = 2; index <= 15; index++) {
+            raftLog.members.put("n3", index);
+            pass(1);
+            assertThat(raftLog.firstIndex()).isEqualTo(index);
+        }
+        pass(10);
+
+        assertThat(raftLog.firstIndex()).isEqualTo(28);
+    }
+
+    /** A source that is blocked appends nothing, so no regular snapshot would come. */
+    @Test
+    void shouldAskForAnEntryWhenAFullDiskNeedsASnapshotAndNothingWasApplied() throws Exception {
+        apply(0, 9);
+        runWork();
+        free(99 * MIB);
+
+        pass(5);
+        assertThat(raftLog.advanced).isEqualTo(1);
+        apply(10, 10, 10);
+        pass(60);
+
+        assertThat(snapshotIndexes()).containsExactly(10L);
+        assertThat(raftLog.advanced).isEqualTo(1);
+    }
+
+    @Test
+    void shouldKeepASnapshotWhileRatisSendsIt() throws Exception {
+        fillAndTrim();
+        assertThat(Objects.requireNonNull(parts.snapshots.getLatestSnapshot()).getFiles())
+                .isNotEmpty();
+
+        pass(1);
+
+        assertThat(snapshotIndexes()).containsExactly(30L, 29L);
+    }
+
+    @Test
+    void shouldMakeRoomForAStartByDeletingWhatTheNewestSnapshotCovers() throws Exception {
+        fillAndTrim();
+        Path current = root.resolve("current");
+        writeLog(current, 5, 8);
+
+        SpareFiles.delete(files, root);
+
+        assertThat(snapshotIndexes()).containsExactly(29L);
+        assertThat(LogTailRecovery.firstIndex(current)).isEqualTo(24);
+        assertThat(LogTailRecovery.lastIndex(current)).isEqualTo(39);
     }
 }

@@ -6,9 +6,13 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 
 /** Open views, and deleted ranges that wait for views which may still read them. Thread-safe. */
 final class OpenViews {
+
+    /** Most views are closed within milliseconds. The space behind a slower one is freed by a later call. */
+    private static final long MAX_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
     /** Range whose rows no open view can see. */
     record Unseen(ColumnFamily family, KeyRange range) {}
@@ -34,6 +38,22 @@ final class OpenViews {
 
     synchronized void closed(long number) {
         open.remove(number);
+        notifyAll();
+    }
+
+    /** Waits a moment for the views that are open at this time. */
+    synchronized void awaitOpenOnes() {
+        long firstLater = nextView;
+        long deadline = System.nanoTime() + MAX_WAIT_NANOS;
+        try {
+            long left = MAX_WAIT_NANOS;
+            while (left > 0 && !open.isEmpty() && open.first() < firstLater) {
+                TimeUnit.NANOSECONDS.timedWait(this, left);
+                left = deadline - System.nanoTime();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     /** Adds a range, and returns each added range once, as soon as no view can see its rows. */
@@ -41,6 +61,7 @@ final class OpenViews {
         if (waiting.stream().noneMatch(entry -> entry.isOf(family, range))) {
             waiting.add(new DelayedDeletion(family, range, nextView));
         }
+        awaitOpenOnes();
         List<Unseen> found = new ArrayList<>();
         long oldestOpen = open.isEmpty() ? Long.MAX_VALUE : open.first();
         waiting.removeIf(entry -> {

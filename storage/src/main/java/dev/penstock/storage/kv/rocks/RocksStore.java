@@ -16,11 +16,15 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.Checkpoint;
 import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.FlushOptions;
+import org.rocksdb.Range;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
+import org.rocksdb.SizeApproximationFlag;
+import org.rocksdb.Slice;
 import org.rocksdb.Status;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
@@ -224,6 +228,47 @@ public final class RocksStore implements KeyValueStore {
             }
         } catch (RocksDBException e) {
             throw fatal("free disk space", e);
+        } finally {
+            gate.leave();
+        }
+    }
+
+    @Override
+    public long bytesOnDisk(ColumnFamily family, KeyRange range) {
+        gate.enter();
+        try (Slice from = new Slice(range.from());
+                Slice to = new Slice(range.to())) {
+            List<Range> ranges = List.of(new Range(from, to));
+            return database.getApproximateSizes(family(family), ranges, SizeApproximationFlag.INCLUDE_FILES)[0];
+        } finally {
+            gate.leave();
+        }
+    }
+
+    @Override
+    public void discard(ColumnFamily family, KeyRange range) {
+        gate.enter();
+        try {
+            database.deleteRange(family(family), writes, range.from(), range.to());
+        } catch (RocksDBException e) {
+            throw fatal("delete trimmed rows", e);
+        } finally {
+            gate.leave();
+        }
+    }
+
+    /** Waits for open views first, because RocksDB keeps the rows that they see. */
+    @Override
+    public void compact(ColumnFamily family, KeyRange range) {
+        gate.enter();
+        try (CompactRangeOptions how = new CompactRangeOptions()
+                .setExclusiveManualCompaction(false)
+                .setAllowWriteStall(true)
+                .setBottommostLevelCompaction(CompactRangeOptions.BottommostLevelCompaction.kForceOptimized)) {
+            views.awaitOpenOnes();
+            database.compactRange(family(family), range.from(), range.to(), how);
+        } catch (RocksDBException e) {
+            throw fatal("rewrite files without their deleted rows", e);
         } finally {
             gate.leave();
         }
