@@ -48,6 +48,7 @@ class SourceReachTransferTest {
                 Lsn.ZERO,
                 Lsn.ZERO,
                 -1,
+                -1,
                 0,
                 0,
                 false,

@@ -29,6 +29,7 @@ public interface SourceProbe extends AutoCloseable {
      * @param standby in recovery: the primary may have what is missing here
      * @param slot empty if there is none
      * @param retainedWalBytes WAL that the slot retains, -1 if unknown
+     * @param safeWalBytes WAL that can still be written before the slot is lost; -1 without a limit, or if unknown
      */
     record Health(
             OptionalLong publicationOid,
@@ -36,6 +37,7 @@ public interface SourceProbe extends AutoCloseable {
             boolean standby,
             Optional<SourceSession.SlotFacts> slot,
             long retainedWalBytes,
+            long safeWalBytes,
             WalSender sender) {}
 
     /**

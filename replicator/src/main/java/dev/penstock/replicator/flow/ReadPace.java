@@ -18,12 +18,24 @@ final class ReadPace {
     /** A source that is further behind does not yield: the slot would keep ever more WAL. */
     private static final long MAX_LAG_MILLIS = TimeUnit.MINUTES.toMillis(5);
 
+    /** The slot is examined every five seconds, in which a busy server writes this much WAL. */
+    private static final long LEAST_SAFE_WAL_BYTES = 256L << 20;
+
     private long owedNanos;
     private long lastEndedNanos;
 
     /** @param lastCommitMicros of the last stored event, by Postgres' clock */
     static boolean hasTime(long lastCommitMicros, long wallMillis) {
         return wallMillis - TimeUnit.MICROSECONDS.toMillis(lastCommitMicros) < MAX_LAG_MILLIS;
+    }
+
+    /**
+     * False if the slot has used half of {@code max_slot_wal_keep_size}, or little of it is left.
+     *
+     * @param safeWalBytes -1 without a limit
+     */
+    static boolean hasWalToSpare(long safeWalBytes, long retainedWalBytes) {
+        return safeWalBytes < 0 || safeWalBytes > Math.max(LEAST_SAFE_WAL_BYTES, retainedWalBytes);
     }
 
     /** Takes the times of a step; returns the pause after it, usually 0. */

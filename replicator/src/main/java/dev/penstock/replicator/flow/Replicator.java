@@ -138,7 +138,10 @@ public final class Replicator implements AutoCloseable {
     }
 
     private boolean mayYield() {
-        return log.delaysConsumers() && ReadPace.hasTime(loop.status().lastCommitMicros(), System.currentTimeMillis());
+        SourceStatus status = loop.status();
+        return log.delaysConsumers()
+                && ReadPace.hasTime(status.lastCommitMicros(), System.currentTimeMillis())
+                && ReadPace.hasWalToSpare(status.safeWalBytes(), status.retainedWalBytes());
     }
 
     /** Replies of the log do not end it. */

@@ -19,6 +19,7 @@ import java.util.OptionalLong;
  * @param confirmed LSN last reported to Postgres as flushed
  * @param serverEnd last known end of the server's WAL
  * @param retainedWalBytes last known amount of WAL that the slot retains; -1 if unknown
+ * @param safeWalBytes last known {@code safe_wal_size} of the slot; -1 without a limit, or if unknown
  * @param seenMillis time of that report, since 1970 UTC; 0 if there was none
  * @param lastCommitMicros commit time of the last stored event, microseconds since 1970 UTC, 0 if none
  * @param caughtUp true if nothing was pending at the server's last message
@@ -37,6 +38,7 @@ public record SourceStatus(
         Lsn confirmed,
         Lsn serverEnd,
         long retainedWalBytes,
+        long safeWalBytes,
         long seenMillis,
         long lastCommitMicros,
         boolean caughtUp,
@@ -64,7 +66,8 @@ public record SourceStatus(
         return paused(
                 source,
                 durable,
-                new Health(OptionalLong.empty(), durable, true, Optional.empty(), -1, new WalSender(0, "", List.of())),
+                new Health(
+                        OptionalLong.empty(), durable, true, Optional.empty(), -1, -1, new WalSender(0, "", List.of())),
                 0);
     }
 
@@ -96,6 +99,7 @@ public record SourceStatus(
                 durable,
                 durable.max(seen.walEnd()),
                 seen.retainedWalBytes(),
+                seen.safeWalBytes(),
                 seenMillis,
                 0,
                 false,

@@ -29,7 +29,8 @@ final class PgProbe implements SourceProbe {
               select pg_catalog.btrim(pg_catalog.unnest(pg_catalog.string_to_array(
                 pg_catalog.current_setting('synchronized_standby_slots', true), ',')), ' "') as slot) named
             where pg_catalog.to_jsonb(s) ->> 'failover' = 'true' and named.slot <> '' and not exists (
-              select 1 from pg_catalog.pg_replication_slots p where p.slot_name = named.slot and p.active))
+              select 1 from pg_catalog.pg_replication_slots p where p.slot_name = named.slot and p.active)),
+          case when s.safe_wal_size < 0 then 0 else coalesce(s.safe_wal_size, -1) end
         from (select pg_catalog.pg_is_in_recovery() as standby,
             case when pg_catalog.pg_is_in_recovery() then pg_catalog.pg_last_wal_replay_lsn()
               else pg_catalog.pg_current_wal_flush_lsn() end as walend) here
@@ -73,6 +74,7 @@ final class PgProbe implements SourceProbe {
                         row.getBoolean(3),
                         SlotAdmin.facts(settings, open),
                         unknown ? -1 : retained,
+                        row.getLong(8),
                         new WalSender(row.getInt(5), row.getString(6), List.of((String[]) missing.getArray())));
             }
         } catch (SQLException e) {

@@ -180,7 +180,13 @@ final class FakeWalsender {
                 throw new SourceFault.Retry("unreachable", "the fake server is gone");
             }
             return new Health(
-                    OptionalLong.of(99), new Lsn(wal.end()), standby, Optional.empty(), wal.end() - confirmed, sender);
+                    OptionalLong.of(99),
+                    new Lsn(wal.end()),
+                    standby,
+                    Optional.empty(),
+                    wal.end() - confirmed,
+                    -1,
+                    sender);
         }
 
         @Override

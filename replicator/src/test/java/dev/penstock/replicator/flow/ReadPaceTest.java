@@ -42,6 +42,17 @@ class ReadPaceTest {
         assertThat(ReadPace.hasTime(1_000_000, 301_000)).isFalse();
     }
 
+    @Test
+    void shouldNotYieldWhenTheSlotIsCloseToItsLimit() {
+        long gib = 1L << 30;
+
+        assertThat(ReadPace.hasWalToSpare(-1, 500 * gib)).as("no limit").isTrue();
+        assertThat(ReadPace.hasWalToSpare(6 * gib, 4 * gib)).isTrue();
+        assertThat(ReadPace.hasWalToSpare(5 * gib, 5 * gib)).as("half is used").isFalse();
+        assertThat(ReadPace.hasWalToSpare(gib / 8, 0)).as("a small limit").isFalse();
+        assertThat(ReadPace.hasWalToSpare(0, gib)).isFalse();
+    }
+
     /** The sum of the pauses. */
     private long pausesOf(int steps, long workNanos, long waitNanos, boolean delaysConsumers) {
         long sum = 0;

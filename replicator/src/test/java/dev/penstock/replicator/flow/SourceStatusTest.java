@@ -18,7 +18,7 @@ class SourceStatusTest {
         return SourceStatus.paused(
                 SourceLoopTest.config(),
                 new Lsn(durable),
-                new Health(OptionalLong.of(9), new Lsn(500), standby, slot, 400, nobody),
+                new Health(OptionalLong.of(9), new Lsn(500), standby, slot, 400, -1, nobody),
                 7);
     }
 

@@ -45,6 +45,20 @@ class WholeServerIT extends PostgresTestBase {
     }
 
     @Test
+    void shouldKnowHowMuchWalTheSlotCanStillTake() throws SQLException {
+        source.sql("alter system set max_slot_wal_keep_size = '1GB'", "select pg_reload_conf()");
+        try {
+            Replicator limited = source.stream("x.t");
+
+            await().atMost(Duration.ofSeconds(20))
+                    .untilAsserted(
+                            () -> assertThat(limited.status().safeWalBytes()).isBetween(900L << 20, 1_100L << 20));
+        } finally {
+            source.sql("alter system reset max_slot_wal_keep_size", "select pg_reload_conf()");
+        }
+    }
+
+    @Test
     void shouldRecordAGapWhenPostgresGaveUpTheSlot() throws SQLException {
         // given
         source.stream("x.t").close();

@@ -1,9 +1,9 @@
 package dev.penstock.broker.raft.disk;
 
+import dev.penstock.broker.ports.DiskReport;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Locale;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,36 +21,44 @@ public final class DiskGuard {
     /** A snapshot shares the table files of the store, and copies only its manifest. */
     private static final long MAX_SNAPSHOT_BYTES = 16L << 20;
 
-    private static final long MIB = 1 << 20;
-
-    /** Measures the free space. */
+    /** Measures a disk. */
     @FunctionalInterface
     public interface Probe {
         long freeBytes() throws IOException;
+
+        /** 0 if it is unknown. */
+        default long totalBytes() {
+            return 0;
+        }
+
+        /** Size of the data directory; -1 if it is unknown. */
+        default long dataBytes() throws IOException {
+            return -1;
+        }
     }
+
+    /** @param ownAndFreeBytes the data directory and the free space together; -1 if it is unknown */
+    private record Survey(long totalBytes, long ownAndFreeBytes) {}
 
     private final Probe probe;
     private final long minFreeBytes;
     private volatile boolean full;
     private volatile long lastFreeBytes = Long.MAX_VALUE;
+    private volatile Survey survey;
+    private volatile OptionalLong fullInMillis = OptionalLong.empty();
     private boolean blind;
 
     /** @param minFreeBytes below it no new events are taken */
     public DiskGuard(Probe probe, long minFreeBytes) {
         this.probe = probe;
         this.minFreeBytes = minFreeBytes;
+        this.survey = new Survey(probe.totalBytes(), -1);
         look();
     }
 
     /** Measures the disk with this directory. */
     public static Probe probe(Path directory) {
-        return () -> freeBytes(directory);
-    }
-
-    /** Called each second, so without {@code FileStore}, which reads all mounts each time, unless that has to name a failure. */
-    private static long freeBytes(Path directory) throws IOException {
-        long free = directory.toFile().getUsableSpace();
-        return free > 0 ? free : Files.getFileStore(directory).getUsableSpace();
+        return new DirectoryProbe(directory);
     }
 
     public void look() {
@@ -67,27 +75,37 @@ public final class DiskGuard {
         }
         lastFreeBytes = free;
         boolean was = full;
-        full = free < (was ? resumeBytes() : minFreeBytes);
+        full = free < (was ? DiskReport.resumeBytes(minFreeBytes) : minFreeBytes);
         if (full && !was) {
             LOG.error("The disk is full: {}", shortage());
         } else if (was && !full) {
-            LOG.info("{} are free on the disk of the data directory: new events are taken again", size(free));
+            LOG.info("{} bytes are free on the disk of the data directory: new events are taken again", free);
         }
-    }
-
-    /** A tenth more than the limit, because the state would otherwise change with every file that is deleted. */
-    private long resumeBytes() {
-        return minFreeBytes + minFreeBytes / 10;
     }
 
     /** Says how much is free and how much is needed, while the disk {@linkplain #isFull is full}. */
     public String shortage() {
-        return size(lastFreeBytes) + " are free on the disk of the data directory, and no new events are stored until "
-                + size(resumeBytes()) + " are (storage.min_free of " + size(minFreeBytes) + " and a tenth more)";
+        return report().shortage();
     }
 
-    private static String size(long bytes) {
-        return bytes < MIB ? bytes + " bytes" : String.format(Locale.ROOT, "%.1f MiB", (double) bytes / MIB);
+    /** Does not touch the disk. */
+    public DiskReport report() {
+        Survey last = survey;
+        // The size of the directory fits only the free space of the same moment, and their sum stays the same.
+        long free = lastFreeBytes;
+        long dataBytes = last.ownAndFreeBytes() < 0 ? -1 : Math.max(0, last.ownAndFreeBytes() - free);
+        return new DiskReport(last.totalBytes(), free, dataBytes, minFreeBytes, full, fullInMillis);
+    }
+
+    /** Measures the whole data directory, which takes longer than {@link #look}. One thread calls it now and then. */
+    public void survey() throws IOException {
+        long dataBytes = probe.dataBytes();
+        survey = new Survey(probe.totalBytes(), dataBytes < 0 ? -1 : dataBytes + probe.freeBytes());
+    }
+
+    /** Sets the forecast of the following reports. */
+    public void expectFullIn(OptionalLong millis) {
+        fullInMillis = millis;
     }
 
     /**
@@ -126,11 +144,6 @@ public final class DiskGuard {
     /** Snapshots are given up last, because no space is freed without one. */
     public boolean hasSpaceForSnapshot() {
         return lastFreeBytes >= Math.min(minFreeBytes / 16, MAX_SNAPSHOT_BYTES);
-    }
-
-    /** The free space at the last look. */
-    public long lastFreeBytes() {
-        return lastFreeBytes;
     }
 
     /** The space that new events may still take. */

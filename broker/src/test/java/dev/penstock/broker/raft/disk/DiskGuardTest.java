@@ -3,7 +3,10 @@ package dev.penstock.broker.raft.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class DiskGuardTest {
 
@@ -84,7 +87,42 @@ class DiskGuardTest {
 
         assertThat(guard.shortage())
                 .isEqualTo("1050 bytes are free on the disk of the data directory, and no new events are stored until"
-                        + " 1100 bytes are (storage.min_free of 1000 bytes and a tenth more)");
+                        + " 1100 bytes are free (storage.min_free of 1000 bytes and a tenth more)");
         assertThat(guard.roomBytes()).isZero();
+    }
+
+    @Test
+    void shouldCountAFileThatASnapshotSharesOnce(@TempDir Path directory) throws IOException {
+        Path table = Files.write(directory.resolve("1.sst"), new byte[700]);
+        Files.createLink(Files.createDirectory(directory.resolve("snapshot")).resolve("1.sst"), table);
+        Files.write(directory.resolve("MANIFEST"), new byte[30]);
+
+        assertThat(DiskGuard.probe(directory).dataBytes()).isEqualTo(730);
+    }
+
+    /** Else each trim would seem to have freed nothing until the next survey, and more would be deleted. */
+    @Test
+    void shouldReportTheSameUsableSpaceWhileTheNodeWritesAndDeletes() throws IOException {
+        DiskGuard surveyed = new DiskGuard(
+                new DiskGuard.Probe() {
+                    @Override
+                    public long freeBytes() {
+                        return free;
+                    }
+
+                    @Override
+                    public long dataBytes() {
+                        return 3_000;
+                    }
+                },
+                LIMIT);
+        assertThat(surveyed.report().usableBytes()).isEmpty();
+
+        surveyed.survey();
+        free = 2_000;
+        surveyed.look();
+
+        assertThat(surveyed.report().usableBytes()).hasValue(5_000 + 3_000 - LIMIT);
+        assertThat(surveyed.report().dataBytes()).isEqualTo(6_000);
     }
 }
