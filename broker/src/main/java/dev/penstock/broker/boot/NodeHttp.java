@@ -19,6 +19,7 @@ import dev.penstock.broker.http.peer.PeerServer;
 import dev.penstock.broker.http.pulse.Cursors;
 import dev.penstock.broker.http.pulse.PulseRoutes;
 import dev.penstock.broker.http.route.CorsRules;
+import dev.penstock.broker.http.route.LeaderCall;
 import dev.penstock.broker.http.route.LeaderForward;
 import dev.penstock.broker.http.route.ProblemForm;
 import dev.penstock.broker.http.route.Route;
@@ -128,6 +129,10 @@ final class NodeHttp implements AutoCloseable {
         String stream = config.source().map(source -> source.name()).orElse(DEFAULT_STREAM);
         ReceiveResponses responses =
                 new ReceiveResponses(groups, groupCache, network.counters().responseMemory(), services.groups.clock());
+        Map<String, URI> others = new HashMap<>(NodeSettings.httpAddresses(config));
+        others.remove(config.node().id());
+        LeaderCall.Ports cluster = new LeaderCall.Ports(
+                services.ports, services.ports, node -> Optional.ofNullable(others.get(node)), network.client());
         List<Route> routes = new ArrayList<>(ApiRoutes.of(
                 new ApiRoutes.Ports(
                         groups,
@@ -153,8 +158,6 @@ final class NodeHttp implements AutoCloseable {
                 services.sourceAdministration,
                 services.backfills,
                 readers));
-        Map<String, URI> others = new HashMap<>(NodeSettings.httpAddresses(config));
-        others.remove(config.node().id());
         routes.add(AuditApi.route(services.audit, others, network.client(), network.handlers()));
         routes.addAll(KeyRoutes.of(services.keys, NodeSettings.keys(config), readers));
         routes.addAll(WebhookRoutes.of(
@@ -164,14 +167,7 @@ final class NodeHttp implements AutoCloseable {
         routes.addAll(SqsRoutes.of(groups, groupCache, readers, responses, services.sending::send, sqs));
         routes.addAll(SequinRoutes.of(groups, responses, services.readers::host));
         Cursors cursors = new Cursors(
-                groups,
-                services.backfills,
-                services.ports,
-                services.ports,
-                node -> Optional.ofNullable(others.get(node)),
-                network.client(),
-                new SourceTables(services.sources)::find,
-                services.audit);
+                groups, services.backfills, cluster, new SourceTables(services.sources)::find, services.audit);
         network.handlers().add(Cursors.PATH, cursors::respond);
         routes.addAll(PulseRoutes.of(services.events::read, services.ports, readers, cursors, stream));
         return routes;

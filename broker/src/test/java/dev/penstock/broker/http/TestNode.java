@@ -31,6 +31,7 @@ import dev.penstock.broker.http.peer.PeerTls;
 import dev.penstock.broker.http.pulse.Cursors;
 import dev.penstock.broker.http.pulse.PulseRoutes;
 import dev.penstock.broker.http.route.CorsRules;
+import dev.penstock.broker.http.route.LeaderCall;
 import dev.penstock.broker.http.route.LeaderForward;
 import dev.penstock.broker.http.route.ProblemForm;
 import dev.penstock.broker.http.route.Route;
@@ -279,10 +280,7 @@ public final class TestNode implements AutoCloseable {
         cursors = new Cursors(
                 service,
                 backfills,
-                stored,
-                stored,
-                node -> Optional.empty(),
-                peerClient,
+                new LeaderCall.Ports(stored, stored, node -> Optional.empty(), peerClient),
                 (source, schema, table) -> Optional.empty(),
                 trail);
         routes.addAll(PulseRoutes.of(storedEvents::read, stored, readers, cursors, "main"));

@@ -2,7 +2,6 @@ package dev.penstock.broker.http.pulse;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.broker.groups.GroupService;
 import dev.penstock.broker.groups.PulseMark;
 import dev.penstock.broker.http.Json;
@@ -10,11 +9,10 @@ import dev.penstock.broker.http.audit.AuditEntry;
 import dev.penstock.broker.http.audit.AuditTrail;
 import dev.penstock.broker.http.peer.Ignored;
 import dev.penstock.broker.http.peer.PeerCall;
-import dev.penstock.broker.http.peer.PeerClient;
+import dev.penstock.broker.http.route.LeaderCall;
 import dev.penstock.broker.ports.AppliedState;
 import dev.penstock.broker.ports.CommandExecutor;
 import dev.penstock.broker.ports.ErrorCode;
-import dev.penstock.broker.ports.LeaderView;
 import dev.penstock.broker.ports.Refused;
 import dev.penstock.broker.sources.BackfillService;
 import dev.penstock.replicator.feed.CatalogTable;
@@ -29,14 +27,11 @@ import dev.penstock.storage.model.SourceState;
 import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.model.TableName;
-import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 
 /**
  * Cursors of named streams: the first unacknowledged offsets of groups. Asks the leader, here or at {@link #PATH}.
@@ -52,34 +47,26 @@ public final class Cursors {
     /** Nodes of the level before do not serve the call. */
     private static final int FEATURE_LEVEL = 4;
 
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private final GroupService groups;
     private final BackfillService backfills;
     private final AppliedState state;
-    private final LeaderView leaders;
-    private final Function<String, Optional<URI>> addresses;
-    private final PeerClient peers;
+    private final LeaderCall leader;
     private final CatalogLookups lookups;
     private final AuditTrail trail;
     private final NameHolders holders = new NameHolders();
 
-    /** @param addresses HTTP addresses of nodes by id */
     public Cursors(
             GroupService groups,
             BackfillService backfills,
-            AppliedState state,
-            LeaderView leaders,
-            Function<String, Optional<URI>> addresses,
-            PeerClient peers,
+            LeaderCall.Ports cluster,
             CatalogLookups.Catalog catalog,
             AuditTrail trail) {
         this.groups = groups;
         this.backfills = backfills;
-        this.state = state;
-        this.leaders = leaders;
-        this.addresses = addresses;
-        this.peers = peers;
+        this.state = cluster.state();
+        this.leader = new LeaderCall(cluster, PATH, FEATURE_LEVEL, TIMEOUT, this::run);
         this.lookups = new CatalogLookups(catalog);
         this.trail = trail;
     }
@@ -99,7 +86,7 @@ public final class Cursors {
                 .map(group -> group.config().filter().tables())
                 .orElse(List.of());
         String publication = publication(stream);
-        return ask(Json.bytes(out -> {
+        return leader.ask(Json.bytes(out -> {
                     out.writeStartObject();
                     out.writeStringField("find", model.table());
                     out.writeStringField("schema", model.schema());
@@ -124,7 +111,7 @@ public final class Cursors {
      * @param start of a new one
      */
     CompletableFuture<Cursor> open(String name, String stream, ModelTable table, long start, Caller caller) {
-        return ask(Json.bytes(out -> {
+        return leader.ask(Json.bytes(out -> {
                     out.writeStartObject();
                     out.writeStringField("open", name);
                     out.writeStringField("stream", stream);
@@ -145,7 +132,7 @@ public final class Cursors {
     /** Renews or ends the lease of a connection on its name. */
     void hold(String name, String holder, boolean keep) {
         if (state.hasFeatureLevel(MARK_LEVEL)) {
-            Ignored.outcome(ask(Json.bytes(out -> {
+            Ignored.outcome(leader.ask(Json.bytes(out -> {
                 out.writeStartObject();
                 out.writeStringField(keep ? "keep" : "release", name);
                 out.writeStringField("request_id", holder);
@@ -171,7 +158,7 @@ public final class Cursors {
     }
 
     CompletableFuture<Cursor> move(String name, Cursor from, long offset) {
-        return ask(Json.bytes(out -> {
+        return leader.ask(Json.bytes(out -> {
                     out.writeStartObject();
                     out.writeStringField("move", name);
                     out.writeNumberField("generation", from.generation());
@@ -181,45 +168,9 @@ public final class Cursors {
                 .thenApply(Cursors::cursor);
     }
 
-    private CompletableFuture<JsonNode> ask(byte[] request) {
-        LeaderView.Leadership leadership = leaders.leadership();
-        if (leadership.leads()) {
-            return run(Json.trustedObject(request));
-        }
-        Optional<URI> leader = leadership.leader().flatMap(addresses);
-        if (!state.hasFeatureLevel(FEATURE_LEVEL) || leader.isEmpty() || leadership.role() == LeaderView.Role.LEADER) {
-            return CompletableFuture.failedFuture(Refused.notLeading());
-        }
-        return peers.call(leader.get(), PATH, request, PATIENCE)
-                .<JsonNode>handle((response, failure) -> {
-                    if (response == null) {
-                        throw new Refused(ErrorCode.NO_LEADER, "the leader did not answer");
-                    }
-                    ObjectNode answer = Json.trustedObject(response);
-                    if (answer.has("code")) {
-                        throw new Refused(
-                                ErrorCode.valueOf(answer.path("code").asText()),
-                                answer.path("detail").asText());
-                    }
-                    return answer;
-                })
-                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(CommandExecutor.refusalOf(failure)));
-    }
-
     /** The leader's side of a call. */
     public CompletableFuture<byte[]> respond(PeerCall call) {
-        return run(Json.trustedObject(call.body()))
-                .handle((answer, failure) -> Json.bytes(out -> {
-                    if (answer != null) {
-                        out.writeTree(answer);
-                        return;
-                    }
-                    Refused refused = CommandExecutor.refusalOf(failure);
-                    out.writeStartObject();
-                    out.writeStringField("code", refused.code().name());
-                    out.writeStringField("detail", refused.getMessage());
-                    out.writeEndObject();
-                }));
+        return leader.respond(call);
     }
 
     private CompletableFuture<JsonNode> run(JsonNode request) {
