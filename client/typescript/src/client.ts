@@ -25,6 +25,8 @@ export interface StreamOptions<P extends string, A extends Action> extends Follo
 export interface StreamToken {
     token: string;
     expires_at: string;
+    /** Why the filter may select less than it should. Absent if there are none. */
+    warnings?: string[];
 }
 
 /** A message that a group has given up. */

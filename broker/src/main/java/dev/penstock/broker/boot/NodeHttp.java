@@ -7,6 +7,7 @@ import dev.penstock.broker.http.HttpLimits;
 import dev.penstock.broker.http.api.ApiRoutes;
 import dev.penstock.broker.http.api.AuditApi;
 import dev.penstock.broker.http.api.KeyRoutes;
+import dev.penstock.broker.http.api.LeaderWarnings;
 import dev.penstock.broker.http.api.SourceRoutes;
 import dev.penstock.broker.http.api.WebhookRoutes;
 import dev.penstock.broker.http.auth.Authenticator;
@@ -133,12 +134,15 @@ final class NodeHttp implements AutoCloseable {
         others.remove(config.node().id());
         LeaderCall.Ports cluster = new LeaderCall.Ports(
                 services.ports, services.ports, node -> Optional.ofNullable(others.get(node)), network.client());
+        LeaderWarnings warnings = new LeaderWarnings(services.backfills.filterCheck(), readers, cluster);
+        network.handlers().add(LeaderWarnings.PATH, warnings::respond);
         List<Route> routes = new ArrayList<>(ApiRoutes.of(
                 new ApiRoutes.Ports(
                         groups,
                         services.backfills,
                         services.events::read,
                         tokens,
+                        warnings,
                         services.filters::run,
                         services.ports,
                         () -> caughtUp(config, services.keyCatchUp),

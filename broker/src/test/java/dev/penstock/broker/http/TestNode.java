@@ -9,6 +9,7 @@ import dev.penstock.broker.http.api.ApiRoutes;
 import dev.penstock.broker.http.api.AuditApi;
 import dev.penstock.broker.http.api.ClusterReport;
 import dev.penstock.broker.http.api.KeyRoutes;
+import dev.penstock.broker.http.api.LeaderWarnings;
 import dev.penstock.broker.http.api.NodeHealth;
 import dev.penstock.broker.http.api.SourceRoutes;
 import dev.penstock.broker.http.api.WebhookRoutes;
@@ -249,11 +250,17 @@ public final class TestNode implements AutoCloseable {
                         Map.of("audit.log", List.of("id")),
                         Map.of()));
         StreamTokens tokens = new StreamTokens(CLUSTER_SECRET, clock);
+        LeaderWarnings warnings = new LeaderWarnings(
+                backfills.filterCheck(),
+                readers,
+                new LeaderCall.Ports(stored, leader, node -> Optional.ofNullable(peers.get(node)), peerClient));
+        peerHandlers.add(LeaderWarnings.PATH, warnings::respond);
         ApiRoutes.Ports ports = new ApiRoutes.Ports(
                 service,
                 backfills,
                 this::read,
                 tokens,
+                warnings,
                 new FilterTrial(stored, new BatchCache(1 << 20))::run,
                 log,
                 () -> caughtUp,

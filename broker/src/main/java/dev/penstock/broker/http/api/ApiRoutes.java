@@ -45,6 +45,7 @@ public final class ApiRoutes {
             BackfillService backfills,
             EventPages pages,
             StreamTokens tokens,
+            LeaderWarnings warnings,
             FilterRuns filters,
             AppliedState state,
             Supplier<CompletableFuture<Boolean>> caughtUp,
@@ -198,7 +199,7 @@ public final class ApiRoutes {
                         "/v1/streams/{stream}/tokens",
                         Access.stream(),
                         form,
-                        new CreateStreamToken(ports.tokens(), ports.state(), readers)),
+                        new CreateStreamToken(ports.tokens(), ports.state(), ports.warnings(), readers)),
                 route("PATCH", "/v1/streams/{stream}", Access.admin(), form, streams.update())
                         .onLeader(Repeat.SAFE),
                 // A repetition after it was applied would respond that the stream does not exist.

@@ -18,6 +18,7 @@ import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.EventFilter;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** {@code POST /v1/streams/{stream}/tokens}: 201, with a token that a browser may have. */
@@ -31,11 +32,13 @@ final class CreateStreamToken implements RouteHandler {
 
     private final StreamTokens tokens;
     private final AppliedState state;
+    private final LeaderWarnings warnings;
     private final ReaderPool readers;
 
-    CreateStreamToken(StreamTokens tokens, AppliedState state, ReaderPool readers) {
+    CreateStreamToken(StreamTokens tokens, AppliedState state, LeaderWarnings warnings, ReaderPool readers) {
         this.tokens = tokens;
         this.state = state;
+        this.warnings = warnings;
         this.readers = readers;
     }
 
@@ -58,17 +61,26 @@ final class CreateStreamToken implements RouteHandler {
                     + " characters, and an address takes " + MAX_CHARACTERS + " of them");
         }
         return readers.read(() -> {
-            try (MachineView view = state.openView()) {
-                Streams.named(stream, state, view);
-            }
-            return Response.of(201, Response.JSON, Json.bytes(out -> {
-                        out.writeStartObject();
-                        out.writeStringField("token", text);
-                        out.writeStringField("expires_at", token.expires().toString());
-                        out.writeEndObject();
-                    }))
-                    .with("Cache-Control", "no-store");
-        });
+                    try (MachineView view = state.openView()) {
+                        return Streams.named(stream, state, view);
+                    }
+                })
+                .thenCompose(exists -> warnings.of(stream, filter))
+                .thenApply(found -> created(text, token, found));
+    }
+
+    private static Response created(String text, StreamToken token, List<String> warnings) {
+        return Response.of(201, Response.JSON, Json.bytes(out -> {
+                    out.writeStartObject();
+                    out.writeStringField("token", text);
+                    out.writeStringField("expires_at", token.expires().toString());
+                    if (!warnings.isEmpty()) {
+                        out.writeFieldName("warnings");
+                        out.writeArray(warnings.toArray(String[]::new), 0, warnings.size());
+                    }
+                    out.writeEndObject();
+                }))
+                .with("Cache-Control", "no-store");
     }
 
     private static EventFilter checked(EventFilter filter) {

@@ -1481,6 +1481,7 @@ paths:
                 properties:
                   token: { type: string }
                   expires_at: { $ref: '#/components/schemas/Time' }
+                  warnings: { $ref: '#/components/schemas/FilterWarnings' }
               examples:
                 created:
                   value: { token: orders-app.eyJzdHJlYW0iOiJtYWluIn0.c2lnbmF0dXJl, expires_at: '2026-11-21T11:00:00Z' }

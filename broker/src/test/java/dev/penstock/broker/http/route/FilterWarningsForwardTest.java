@@ -70,6 +70,19 @@ class FilterWarningsForwardTest {
     }
 
     @Test
+    void shouldWarnOfATokenAndStillIssueItWithoutALeader() throws IOException {
+        assertThat(warnings("POST", "/v1/streams/main/tokens", "{" + MISSPELT + "}"))
+                .contains(WARNING);
+        assertThat(warnings("POST", "/v1/streams/main/tokens", "{" + GOOD + "}"))
+                .isEmpty();
+
+        follower.leader.leaderless();
+
+        assertThat(warnings("POST", "/v1/streams/main/tokens", "{" + MISSPELT + "}"))
+                .isEmpty();
+    }
+
+    @Test
     void shouldTestAFilterOnTheLeader() throws IOException {
         assertThat(warnings("POST", "/v1/filters/test", "{" + MISSPELT + "}")).contains(WARNING);
         assertThat(warnings("POST", "/v1/filters/test", "{" + GOOD + "}")).isEmpty();
