@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 /** The parts of warnings that suggest and list names. Stateless. */
 final class NameHints {
 
-    /** Postgres has no longer names. */
+    /** The longest name that Postgres allows. */
     private static final int MAX_CHARACTERS = 63;
 
     private static final int MAX_LISTED = 3;

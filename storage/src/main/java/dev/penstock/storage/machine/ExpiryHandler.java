@@ -20,7 +20,8 @@ import java.util.function.IntPredicate;
 
 /**
  * Ends leases and delays that are due by log time, earliest first, over all groups. Silently removes rows of ended
- * generations on its way. Also ends delays early for an operator. Touches at most five rows per due row, {@link #MAX_ROWS} due rows.
+ * generations that it meets. Also ends delays early for an operator. Touches at most {@link #MAX_ROWS} due rows, and five
+ * rows for each.
  */
 final class ExpiryHandler {
 

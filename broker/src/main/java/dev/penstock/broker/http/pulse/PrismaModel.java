@@ -62,7 +62,7 @@ record PrismaModel(String name, String schema, String table, List<Field> fields)
         }
     }
 
-    /** Postgres has no longer names, and takes none with a zero byte. */
+    /** Postgres allows no name that is longer, nor one with a zero byte. */
     private static String checked(String name) {
         if (name.length() > 63 || name.indexOf(0) >= 0) {
             throw HttpFailure.invalid("expected a name of at most 63 characters for the model's schema and table, but"
