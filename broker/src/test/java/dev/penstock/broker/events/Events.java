@@ -123,6 +123,19 @@ public final class Events {
         return log.append(new Command.Append(streamId, BatchCodec.encode(batch.build())));
     }
 
+    /** Appends the event that tells of a gap in the source. */
+    public void gap() {
+        EventBatch.Builder batch = new EventBatch.Builder("main", "shop", last);
+        lsn += 0x100;
+        last = new SourcePosition(1, new Lsn(lsn), 0);
+        batch.add(new ChangeEvent.Builder(last, Action.GAP, EventSubject.SOURCE)
+                .record(utf8("{}"))
+                .build());
+        batch.endTransaction(new Lsn(lsn + 0x80));
+        log.append(new Command.Append(streamId, BatchCodec.encode(batch.build())))
+                .join();
+    }
+
     private static byte[] utf8(String text) {
         return text.getBytes(StandardCharsets.UTF_8);
     }

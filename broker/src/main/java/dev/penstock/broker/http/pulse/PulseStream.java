@@ -77,6 +77,9 @@ final class PulseStream implements Response.Feed, Response.Listener {
     /** Whether changes may be missing since the last event that was sent. */
     private volatile boolean afterGap;
 
+    /** Until this node has applied this generation, the group may still have the filter of an earlier client. */
+    private volatile long openedGeneration;
+
     private volatile boolean opened;
     private volatile int closeCode = WebSocketHandshake.COME_AGAIN;
 
@@ -125,6 +128,7 @@ final class PulseStream implements Response.Feed, Response.Listener {
                 .handle((found, failure) -> {
                     if (found != null) {
                         next = found.offset();
+                        openedGeneration = found.generation();
                         cursor.ifPresent(kept -> kept.begin(found));
                         opened = true;
                         return null;
@@ -210,10 +214,8 @@ final class PulseStream implements Response.Feed, Response.Listener {
         if (index == idleIndex) {
             return awaitGrowth(grown, index);
         }
-        EventSelector selector = EventSelector.of(Objects.requireNonNull(filter).events(), EventFilter.ALL);
         return ports.readers()
-                .readEvents(() -> take(ports.pages()
-                        .read(subscription.stream(), next, selector, Math.min(room, MAX_EVENTS), MAX_PIECE_BYTES)))
+                .readEvents(() -> take(Math.min(room, MAX_EVENTS)))
                 .whenComplete((taken, failure) -> {
                     if (failure != null || !taken.isEnd()) {
                         grown.leave();
@@ -247,11 +249,24 @@ final class PulseStream implements Response.Feed, Response.Listener {
     /** @param isEnd there is nothing to send until the stream grows */
     private record Taken(List<byte[]> pieces, boolean isEnd) {}
 
-    /** Messages for the events of a page; none if the group is paused, or if another connection has the cursor by now. */
-    private Taken take(Page page) {
+    /**
+     * Messages for the next events that the client and its group select. There are none if the group is paused, or if
+     * another connection has the cursor by now. For reader threads.
+     */
+    private Taken take(int max) {
+        Optional<GroupState> planned = group();
+        boolean delivers = planned.filter(group -> !group.paused() && group.generation() >= openedGeneration)
+                .isPresent();
+        if (cursor.isPresent() && !delivers) {
+            return new Taken(List.of(), cursor.get().sent(List.of(), next, generation(planned)));
+        }
+        EventSelector selector = EventSelector.of(
+                planned.map(group -> group.config().filter()).orElse(EventFilter.ALL),
+                Objects.requireNonNull(filter).events());
+        Page page = ports.pages().read(subscription.stream(), next, selector, max, MAX_PIECE_BYTES);
         Optional<GroupState> group = group();
-        if (cursor.isPresent() && group.map(GroupState::paused).orElse(true)) {
-            return new Taken(List.of(), cursor.get().sent(List.of(), next, generation(group)));
+        if (!group.map(GroupState::planVersion).equals(planned.map(GroupState::planVersion))) {
+            return new Taken(List.of(), false);
         }
         List<byte[]> pieces = new ArrayList<>();
         List<Long> sent = new ArrayList<>();

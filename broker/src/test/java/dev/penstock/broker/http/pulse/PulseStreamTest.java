@@ -23,6 +23,7 @@ import java.net.http.WebSocket;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -319,6 +320,58 @@ class PulseStreamTest extends OnTestNode {
 
         node.groups.service.delete("paused").join();
         assertThat(client.closed.get(10, TimeUnit.SECONDS)).isEqualTo(PulseStream.REPLACED);
+    }
+
+    @Test
+    void shouldSendOnlyWhatBothTheClientAndTheFilterOfItsGroupSelect() throws Exception {
+        Received client = new Received();
+        connect(client, "narrowed", "{\"create\":{\"id\":{\"gt\":1}}}");
+        EventFilter narrow = new EventFilter(List.of("public.items"), List.of("insert"), "record.id != 2");
+        node.groups
+                .service
+                .update("narrowed", new GroupChange.Builder().filter(narrow).build())
+                .join();
+
+        insert(1, 3);
+
+        assertThat(client.next().at("/created/id").asInt()).isEqualTo(3);
+    }
+
+    @Test
+    void shouldMarkOnlyTheFirstEventAfterAGap() throws Exception {
+        Received client = new Received();
+        connect(client, "gaps", "");
+
+        node.groups.events.gap();
+        insert(1, 2);
+
+        assertThat(client.next().path("afterGap").asBoolean()).isTrue();
+        assertThat(client.next().has("afterGap")).isFalse();
+    }
+
+    @Test
+    void shouldDropTheFilterThatANodeOfLevel4HasKeptInTheGroup() throws Exception {
+        EventFilter ofClient = new EventFilter(List.of("public.items"), List.of("insert"), "record.id == 2");
+        node.groups
+                .service
+                .create(
+                        "old",
+                        "main",
+                        new StartPosition.Latest(),
+                        new GroupConfig.Builder().filter(ofClient).hold(true).build())
+                .join();
+        node.groups
+                .service
+                .update(
+                        "old",
+                        new GroupChange.Builder().tags(Map.of("pulse", "main")).build())
+                .join();
+        insert(1, 2);
+        Received client = new Received();
+
+        connect(client, "old", "");
+
+        assertThat(client.next().at("/created/id").asInt()).isEqualTo(1);
     }
 
     private JsonNode refused(String authorization, String name, String subscription) throws IOException {
