@@ -103,9 +103,41 @@ class PulseClusterIT {
     }
 
     @Test
+    void shouldSurviveTheLossOfItsNodeDuringAHandlerWithTheLoopOfTheManual() throws Exception {
+        List<URI> nodes =
+                rig.nodes().stream().map(node -> URI.create(node.url())).toList();
+        String manual = Path.of("../docs/pulse.md").toAbsolutePath().toString();
+        try (Balancer balancer = Balancer.before(nodes);
+                Reader reader = new Reader(
+                        balancer.uri().toString(),
+                        rig.plan().key().token(),
+                        rig.postgres().urlFor(rig.names().role()),
+                        List.of("node", "loop.mjs", manual))) {
+            reader.awaitLines(1);
+            Rows.insert(rig, postgres, 3);
+            assertThat(reader.awaitLines(2)).containsExactly("open", "row 1");
+
+            // The balancer has given its first connection to the first node.
+            rig.process(rig.cluster().specs().get(0).id()).kill();
+            reader.process.getOutputStream().close();
+
+            Awaitility.await()
+                    .atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(reader.lines()).containsSubsequence("row 1", "row 2", "row 3"));
+            postgres.execute("insert into orders (note) values ('row 4')");
+            Awaitility.await()
+                    .atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(reader.lines()).contains("row 4"));
+        }
+    }
+
+    @Test
     void shouldBringWhatFindManyReturns() throws Exception {
-        try (Reader oracle =
-                new Reader(1, rig.plan().key().token(), postgres.server().url(), List.of("node", "oracle.mjs"))) {
+        try (Reader oracle = new Reader(
+                rig.nodes().get(1).url(),
+                rig.plan().key().token(),
+                postgres.server().url(),
+                List.of("node", "oracle.mjs"))) {
             assertThat(oracle.awaitLines(1)).containsExactly("compared");
         }
     }
@@ -144,15 +176,19 @@ class PulseClusterIT {
         private final Process process;
 
         Reader(int node, String token, String method, String options) throws IOException {
-            this(node, token, rig.postgres().urlFor(rig.names().role()), List.of("node", "read.mjs", method, options));
+            this(
+                    rig.nodes().get(node).url(),
+                    token,
+                    rig.postgres().urlFor(rig.names().role()),
+                    List.of("node", "read.mjs", method, options));
         }
 
-        Reader(int node, String token, String database, List<String> command) throws IOException {
+        Reader(String url, String token, String database, List<String> command) throws IOException {
             ProcessBuilder builder = new ProcessBuilder(command)
                     .directory(NpmProject.PULSE_CLIENT.directory().toFile())
                     .redirectErrorStream(true)
                     .redirectOutput(output.toFile());
-            builder.environment().put("PENSTOCK_URL", rig.nodes().get(node).url());
+            builder.environment().put("PENSTOCK_URL", url);
             builder.environment().put("PENSTOCK_TOKEN", token);
             builder.environment().put("DATABASE_URL", database);
             builder.environment().put("PUBLICATION", rig.names().publication());
