@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class ClusterWatch implements AutoCloseable {
 
-    /** How often a leader without disk space or sources looks for a better node. Longer than a change of the leader takes. */
+    /** How often a leader without disk space looks for a better node. Longer than a change of the leader takes. */
     private static final long BETTER_LEADER_SECONDS = 5;
 
     private final ScheduledExecutorService scheduler =
@@ -50,11 +50,11 @@ public final class ClusterWatch implements AutoCloseable {
     }
 
     public void watchSources(ClusterSources sources, SourceReaders readers, PeerClient client, PeerHandlers handlers) {
-        SourceReach reach = new SourceReach(sources::toRead, () -> !disk.isFull(), connecting, client, peers.others());
+        SourceReach reach = new SourceReach(sources::toRead, () -> !disk.isFull() && !raft.condition().isStalled(), connecting, client, peers.others());
         reach.serve(handlers);
         SourceReachTransfer reaching =
                 new SourceReachTransfer(readers::status, reach::own, reach::others, handover::to, System::nanoTime);
-        every(BETTER_LEADER_SECONDS, reaching::look);
+        every(1, reaching::look);
     }
 
     /** Also as soon as this node leads: a new cluster has nothing to wait for. */

@@ -39,7 +39,7 @@ final class SourceReach {
 
     /**
      * @param sources that are to be read; may read the store
-     * @param room whether this node's disk takes events
+     * @param room whether this node's disk takes events: it is neither full nor stalled
      * @param executor has a thread for each source
      * @param peers HTTP addresses of the other nodes by node id
      */

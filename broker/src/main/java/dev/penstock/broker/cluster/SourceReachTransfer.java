@@ -1,5 +1,6 @@
 package dev.penstock.broker.cluster;
 
+import dev.penstock.storage.model.Lsn;
 import dev.penstock.replicator.flow.SourceStatus;
 import dev.penstock.replicator.flow.SourceStatus.State;
 import java.util.List;
@@ -15,14 +16,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has a node lead that reaches the sources. A leader that has reached none of them for half a minute hands over to a node that
+ * Has a node lead that reaches the sources. A leader to which none of them has responded for some seconds hands over to a node that
  * does. One source that answers keeps the leader where it is, whatever the others do: two that are each reached from another
- * node only would move leadership to and fro for ever. {@link #look} is called now and then, by one thread, and does not wait.
+ * node only would move leadership to and fro for ever. {@link #look} is called every second, by one thread, and does not wait.
  */
 final class SourceReachTransfer {
 
-    /** Postgres restarts, and its host may fail over, within that time. */
-    static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
+    /** The replicator asks for the state of its slot every five seconds, so a server that works has responded by then. */
+    private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(8);
+
+    /** How often the nodes are asked while no source responds. */
+    private static final long ASK_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    /** A handover holds up consumers, so one that failed is not repeated soon. */
+    private static final long AFTER_HANDOVER_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private static final Logger LOG = LoggerFactory.getLogger(SourceReachTransfer.class);
     private static final Set<String> NO_CONNECTION = Set.of("unreachable", "connection_lost", "connecting");
@@ -44,7 +51,13 @@ final class SourceReachTransfer {
     private final Supplier<CompletableFuture<Map<String, Reach>>> others;
     private final Function<Set<String>, CompletableFuture<Boolean>> handOver;
     private final LongSupplier nanoTime;
+    private Map<String, Response> lastResponses = Map.of();
     private long reachedNanos;
+    private volatile long askAgainNanos;
+    private volatile boolean asking;
+
+    /** Changes whenever the server of a source responds. */
+    private record Response(long seenMillis, Lsn serverEnd) {}
 
     /**
      * @param sources as this node reads them; empty while it does not lead
@@ -63,6 +76,7 @@ final class SourceReachTransfer {
         this.handOver = handOver;
         this.nanoTime = nanoTime;
         this.reachedNanos = nanoTime.getAsLong();
+        this.askAgainNanos = reachedNanos;
     }
 
     void look() {
@@ -70,13 +84,16 @@ final class SourceReachTransfer {
         Set<String> lost = unreached(sources.get());
         if (lost.isEmpty()) {
             reachedNanos = now;
-        } else if (now - reachedNanos >= PATIENCE_NANOS) {
-            // Once in that time: a hand-over that did not work is not tried all the time.
-            reachedNanos = now;
-            var unused = own.get()
-                    .thenCombine(others.get(), (here, there) -> better(lost, here, there))
+        } else if (now - reachedNanos >= TIMEOUT_NANOS && !asking && now - askAgainNanos >= 0) {
+            asking = true;
+            askAgainNanos = now + ASK_NANOS;
+            // This node tries last: a server that has just come back must not count for the others only.
+            var unused = CompletableFuture.completedFuture(lost)
+                    .thenCompose(any -> others.get())
+                    .thenCompose(there -> own.get().thenApply(here -> better(lost, here, there)))
                     .thenCompose(better -> handOver(lost, better))
                     .whenComplete((done, failure) -> {
+                        asking = false;
                         if (failure != null) {
                             LOG.warn("Leadership could not be handed over to a node that reaches the sources", failure);
                         }
@@ -89,17 +106,28 @@ final class SourceReachTransfer {
             return CompletableFuture.completedFuture(false);
         }
         LOG.info("This node reaches none of the sources {}: handing leadership over to one of {}", lost, better);
+        askAgainNanos = nanoTime.getAsLong() + AFTER_HANDOVER_NANOS;
         return handOver.apply(better);
     }
 
-    /** All sources that are not paused, if this node reaches none of them; else empty. */
-    static Set<String> unreached(List<SourceStatus> sources) {
-        List<SourceStatus> wanted = sources.stream()
-                .filter(source -> source.state() != State.PAUSED)
-                .toList();
-        boolean none = wanted.stream()
-                .allMatch(source -> source.state() != State.STREAMING && NO_CONNECTION.contains(source.code()));
+    /** All sources that are not paused, if none of them has responded since the last look; else empty. */
+    private Set<String> unreached(List<SourceStatus> all) {
+        List<SourceStatus> wanted =
+                all.stream().filter(source -> source.state() != State.PAUSED).toList();
+        boolean none = wanted.stream().allMatch(this::isSilent);
+        lastResponses = wanted.stream().collect(Collectors.toMap(SourceStatus::source, SourceReachTransfer::response));
         return none ? wanted.stream().map(SourceStatus::source).collect(Collectors.toSet()) : Set.of();
+    }
+
+    /** If the network drops all packets, the replicator takes 20 seconds to give up its connection. */
+    private boolean isSilent(SourceStatus source) {
+        return source.state() == State.STREAMING
+                ? response(source).equals(lastResponses.get(source.source()))
+                : NO_CONNECTION.contains(source.code());
+    }
+
+    private static Response response(SourceStatus source) {
+        return new Response(source.seenMillis(), source.serverEnd());
     }
 
     /**

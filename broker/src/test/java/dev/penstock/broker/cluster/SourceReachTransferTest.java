@@ -24,8 +24,9 @@ class SourceReachTransferTest {
     private Reach own = NOTHING;
     private Map<String, Reach> others = Map.of("n2", NOTHING, "n3", new Reach(true, Set.of("main")));
     private long seconds = 1_000;
+    private boolean streamsRespond = true;
     private final SourceReachTransfer leader = new SourceReachTransfer(
-            () -> sources,
+            this::statuses,
             () -> CompletableFuture.completedFuture(own),
             () -> CompletableFuture.completedFuture(others),
             nodes -> {
@@ -38,7 +39,18 @@ class SourceReachTransferTest {
         return status(name, State.RETRYING, "unreachable");
     }
 
+    /** The server of a stream reports the state of its slot every five seconds. */
+    private List<SourceStatus> statuses() {
+        return sources.stream()
+                .map(source -> status(source.source(), source.state(), source.code(), streamsRespond ? seconds / 5 : 0))
+                .toList();
+    }
+
     private static SourceStatus status(String name, State state, String code) {
+        return status(name, state, code, 0);
+    }
+
+    private static SourceStatus status(String name, State state, String code, long seenMillis) {
         return new SourceStatus(
                 name,
                 state,
@@ -49,7 +61,7 @@ class SourceReachTransferTest {
                 Lsn.ZERO,
                 -1,
                 -1,
-                0,
+                seenMillis,
                 0,
                 false,
                 new Coverage(List.of(), List.of()),
@@ -58,21 +70,42 @@ class SourceReachTransferTest {
                 0);
     }
 
-    /** So many times five seconds. */
+    /** Once a second. */
     private void look(int times) {
         for (int i = 0; i < times; i++) {
-            seconds += 5;
+            seconds++;
             leader.look();
         }
     }
 
     @Test
     void shouldHandOverToANodeThatReachesTheSources() {
-        look(5);
-        assertThat(handedOver).as("within half a minute").isEmpty();
+        look(7);
+        assertThat(handedOver).isEmpty();
 
         look(1);
         assertThat(handedOver).containsExactly(Set.of("n3"));
+    }
+
+    @Test
+    void shouldHandOverBeforeTheReplicatorGivesUpASilentConnection() {
+        sources = List.of(status("crm", State.STREAMING, "ok"), status("main", State.STREAMING, "ok"));
+        look(100);
+        assertThat(handedOver).isEmpty();
+
+        streamsRespond = false;
+        look(9);
+
+        assertThat(handedOver).containsExactly(Set.of("n3"));
+    }
+
+    @Test
+    void shouldNotRepeatAHandoverSoon() {
+        look(37);
+        assertThat(handedOver).hasSize(1);
+
+        look(1);
+        assertThat(handedOver).hasSize(2);
     }
 
     @Test
@@ -109,11 +142,11 @@ class SourceReachTransferTest {
 
     @Test
     void shouldBeginToCountAgainWhenASourceAnswered() {
-        look(5);
+        look(4);
         sources = List.of(status("main", State.STREAMING, "ok"));
         look(1);
         sources = List.of(lost("main"), status("crm", State.PAUSED, "paused"));
-        look(5);
+        look(7);
         assertThat(handedOver).isEmpty();
 
         look(1);
