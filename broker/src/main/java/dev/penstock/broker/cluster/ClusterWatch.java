@@ -50,7 +50,12 @@ public final class ClusterWatch implements AutoCloseable {
     }
 
     public void watchSources(ClusterSources sources, SourceReaders readers, PeerClient client, PeerHandlers handlers) {
-        SourceReach reach = new SourceReach(sources::toRead, () -> !disk.isFull() && !raft.condition().isStalled(), connecting, client, peers.others());
+        SourceReach reach = new SourceReach(
+                sources::toRead,
+                () -> !disk.isFull() && !raft.condition().isStalled(),
+                connecting,
+                client,
+                peers.others());
         reach.serve(handlers);
         SourceReachTransfer reaching =
                 new SourceReachTransfer(readers::status, reach::own, reach::others, handover::to, System::nanoTime);

@@ -1,8 +1,8 @@
 package dev.penstock.broker.cluster;
 
-import dev.penstock.storage.model.Lsn;
 import dev.penstock.replicator.flow.SourceStatus;
 import dev.penstock.replicator.flow.SourceStatus.State;
+import dev.penstock.storage.model.Lsn;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

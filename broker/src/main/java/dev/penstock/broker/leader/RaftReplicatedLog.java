@@ -57,6 +57,11 @@ final class RaftReplicatedLog implements ReplicatedLog {
     }
 
     @Override
+    public CompletableFuture<Outcome> confirmLeadership() {
+        return submitter.submit(List.of(new Command.Mark()), term).thenApply(applied -> new Outcome.Accepted());
+    }
+
+    @Override
     public CompletableFuture<Outcome> recordIntent(String database, String slot, String publication) {
         return submit(new Command.SourceIntent(source, database, slot, publication));
     }

@@ -30,6 +30,7 @@ final class SourceOpener {
     private @Nullable CompletableFuture<ReplicatedLog.Outcome> awaited;
     private String awaitedFor = "";
     private @Nullable ServerFacts server;
+    private boolean leadershipConfirmed;
 
     SourceOpener(SourceConfig config, ReplicatedLog log, SourceSession session, ReaderName name, Runnable wake) {
         this.config = config;
@@ -209,6 +210,13 @@ final class SourceOpener {
             await(
                     log.recordTimeline(state.last(), server.timeline()),
                     "recording that the server streams from timeline " + server.timeline());
+            return null;
+        }
+        if (!leadershipConfirmed) {
+            // A deposed leader whose successor has just ended its connection would find the slot free, and take it
+            // back.
+            leadershipConfirmed = true;
+            await(log.confirmLeadership(), "confirming that this node still leads");
             return null;
         }
         // Not from the bound on: where the slot is behind, the log's last transaction has to come first, and an older

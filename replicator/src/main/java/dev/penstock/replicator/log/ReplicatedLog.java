@@ -23,6 +23,9 @@ public interface ReplicatedLog {
     /** Source as applied on this node, the leader; empty if the log does not know it. */
     Optional<SourceState> state();
 
+    /** Commits an entry without effect. That proves that no later leader existed at the time of the call. */
+    CompletableFuture<Outcome> confirmLeadership();
+
     /** Records that publication and slot are about to be created. */
     CompletableFuture<Outcome> recordIntent(String database, String slot, String publication);
 

@@ -114,6 +114,11 @@ class FakeReplicatedLog implements ReplicatedLog {
     }
 
     @Override
+    public CompletableFuture<Outcome> confirmLeadership() {
+        return transport.carry(Outcome.Accepted::new);
+    }
+
+    @Override
     public CompletableFuture<Outcome> recordIntent(String database, String slot, String publication) {
         return transport.carry(() -> applyIntent(database, slot, publication));
     }

@@ -109,6 +109,22 @@ class SourceLoopTest {
     }
 
     @Test
+    void shouldNotTakeTheFreeSlotBackWhileItCannotCommit() {
+        // given: a leader that has lost its majority, and whose successor has ended its connection
+        stream();
+        gate.shut = true;
+        walsender.cut();
+
+        // when
+        for (int i = 0; i < 100; i++) {
+            nowNanos += Math.max(MILLI, loop.step(nowNanos));
+        }
+
+        // then
+        assertThat(loop.status().state()).isEqualTo(SourceStatus.State.RETRYING);
+    }
+
+    @Test
     void shouldRestWhileNothingComes() {
         // given
         stream();
@@ -139,7 +155,9 @@ class SourceLoopTest {
 
         // when
         for (int fault = 0; fault < 12; fault++) {
+            gate.failing = false;
             stream();
+            gate.failing = true;
             waited = untilRetrying();
             nowNanos += waited;
         }
