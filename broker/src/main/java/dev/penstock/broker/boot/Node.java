@@ -3,6 +3,8 @@ package dev.penstock.broker.boot;
 import dev.penstock.broker.cluster.ClusterPeers;
 import dev.penstock.broker.cluster.ClusterWatch;
 import dev.penstock.broker.cluster.Handover;
+import dev.penstock.broker.cluster.JoinRequests;
+import dev.penstock.broker.cluster.OwnMembership;
 import dev.penstock.broker.cluster.RepairPeers;
 import dev.penstock.broker.cluster.SkipPeers;
 import dev.penstock.broker.config.NodeConfig;
@@ -34,7 +36,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -67,6 +69,7 @@ public final class Node implements AutoCloseable {
     private final AtomicBoolean closing = new AtomicBoolean();
     private final UnaryOperator<RaftConfig> raftChange;
     private final Function<Path, DiskGuard.Probe> freeSpace;
+    private final CompletableFuture<StartRefused> removal = new CompletableFuture<>();
     private @Nullable RaftNode raft;
 
     private Node(
@@ -81,7 +84,8 @@ public final class Node implements AutoCloseable {
     }
 
     /**
-     * Runs a node until SIGTERM or SIGINT, then stops it in order. Returns only by {@link StartRefused}.
+     * Runs a node until SIGTERM or SIGINT, then stops it in order. Returns only by {@link StartRefused}, which a node that
+     * is removed from its cluster throws too.
      *
      * @param join an empty data directory joins the cluster that the peers already form
      */
@@ -91,12 +95,10 @@ public final class Node implements AutoCloseable {
         Node node = new Node(config, FailStop.process(), UnaryOperator.identity(), DiskGuard::probe);
         Runtime.getRuntime().addShutdownHook(new Thread(node::stop, "penstock-shutdown"));
         node.openOrClose(join);
-        try {
-            new CountDownLatch(1).await();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            node.close();
-        }
+        StartRefused removed = node.removal.join();
+        LOG.warn("{} It stops.", removed.getMessage());
+        node.close();
+        throw removed;
     }
 
     /** Opens a node beside others in this process, for a {@code rehearsal}; the caller closes it. */
@@ -147,13 +149,13 @@ public final class Node implements AutoCloseable {
         DiskGuard disk = new DiskGuard(
                 freeSpace.apply(directory.root()), config.storage().minFreeBytes());
         ScratchDirectory.use(directory.root());
-        NodeNetwork network = NodeNetwork.open(config, open);
+        NodeNetwork network = NodeNetwork.open(config, directory, open);
         Startup startup = new Startup(
                 directory,
                 config.cluster().id(),
                 config.node().id(),
-                NodeSettings.httpAddresses(config).keySet());
-        ClusterPeers.serveIdentity(network.handlers(), startup);
+                NodeSettings.peers(config).keySet());
+        network.introductions().serve(network.handlers(), startup);
         NodeServices services = new NodeServices(config, directory, disk, network, open);
         FailedEntries failedEntries =
                 new FailedEntries(directory, config.cluster().id());
@@ -163,15 +165,20 @@ public final class Node implements AutoCloseable {
         // All that follows needs disk space. Until there is enough, probes find a live node that names the reason.
         awaitRoom(directory, disk);
         ScratchDirectory.loadLibraries(directory.root());
-        NodeIdentity identity = startup.establish(network.peers().probe(), join, FORMATION_PATIENCE);
+        NodeIdentity identity = startup.establish(
+                network.introductions().probe(), join || config.node().join(), FORMATION_PATIENCE);
+        OwnMembership membership = openMembership(identity, directory, network);
         RaftNode started = openRaft(directory, disk, identity, failedEntries, network);
         raft = started;
         services.attach(started, directory.formedAtLevel());
-        ClusterPeers.serve(network.handlers(), started, services.report::status, services.upgrade);
+        ClusterPeers.serve(network.handlers(), started, services.report::status);
+        JoinRequests joins = new JoinRequests(network.client(), network.urls());
+        joins.serve(network.handlers(), started, services.upgrade);
         services.ports.attach(started);
         requireKeysOpen(services.keyRing);
         startLeaderTasks(started, disk, network, services);
-        joinIfNew(network.peers(), started, identity, directory);
+        membership.start(started, join || !config.node().join() ? Optional.of(joins) : Optional.empty());
+        open.add("membership", membership);
         LOG.info(
                 "Node {} is up: HTTP {}, Raft {}",
                 config.node().id(),
@@ -191,14 +198,14 @@ public final class Node implements AutoCloseable {
         SkipDecisions skips = new SkipDecisions(
                 failedEntries,
                 config.node().id(),
-                NodeSettings.httpAddresses(config).keySet(),
+                network.members().addresses().keySet(),
                 new SkipPeers(network.client(), network.peers().others()));
         MachineFactory machines = skips.await(SKIP_PATIENCE, MachineFactory.rocks(NodeSettings.rocks(config), marking));
         RepairPeers repairPeers = new RepairPeers(network.client(), network.peers());
         new Repair(directory, config.cluster().id(), machines, repairPeers, disk, REPAIR_PATIENCE).run();
         RaftConfig raftConfig = raftChange.apply(NodeSettings.raft(config));
         RaftNode opened = new RaftNode(raftConfig, identity, directory, machines, repairPeers, disk, marking);
-        opened.start();
+        opened.start(network.members());
         open.add("Raft", opened);
         ScheduledExecutorService repairs =
                 Executors.newSingleThreadScheduledExecutor(new DaemonThreads("penstock-repair"));
@@ -232,7 +239,9 @@ public final class Node implements AutoCloseable {
      * Postgres is down, and its state is shown on {@code /health/sources}.
      */
     private void checkSourceBeforeFirstStart(boolean join) throws StartRefused {
-        if (join || DataDirectory.isBelongingToANode(config.node().dataDir())) {
+        if (join
+                || config.node().join()
+                || DataDirectory.isBelongingToANode(config.node().dataDir())) {
             return;
         }
         List<String> problems = new ArrayList<>();
@@ -292,28 +301,13 @@ public final class Node implements AutoCloseable {
         }
     }
 
-    /** Asks the cluster to accept this node, after each start until it has. */
-    private void joinIfNew(ClusterPeers peers, RaftNode raft, NodeIdentity identity, DataDirectory directory) {
-        if (!identity.joined() || !directory.isJoining()) {
-            return;
-        }
-        Thread joining = new Thread(
-                () -> {
-                    try {
-                        if (raft.isMember()
-                                || peers.joinCluster(
-                                        identity, config.self().raft().toString(), closing::get)) {
-                            directory.markJoined();
-                        }
-                    } catch (InterruptedException e) {
-                        Thread.currentThread().interrupt();
-                    } catch (IOException e) {
-                        LOG.warn("That this node has joined could not be noted; it asks again at its next start", e);
-                    }
-                },
-                "penstock-join");
-        joining.setDaemon(true);
-        joining.start();
+    private OwnMembership openMembership(NodeIdentity identity, DataDirectory directory, NodeNetwork network)
+            throws StartRefused {
+        network.members().identify(identity);
+        OwnMembership membership = new OwnMembership(identity, directory, network.urls(), network.introductions());
+        membership.requireNotRemoved();
+        var unused = membership.removal().thenAccept(removal::complete);
+        return membership;
     }
 
     /** In reverse order of opening: leader tasks end before leadership is handed over, Raft ends before HTTP. Runs once. */

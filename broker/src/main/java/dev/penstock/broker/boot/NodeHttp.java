@@ -1,6 +1,7 @@
 package dev.penstock.broker.boot;
 
 import dev.penstock.broker.cluster.MemberAddresses;
+import dev.penstock.broker.cluster.MemberUrls;
 import dev.penstock.broker.config.NodeConfig;
 import dev.penstock.broker.groups.GroupService;
 import dev.penstock.broker.http.HttpLimits;
@@ -44,9 +45,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -70,11 +69,10 @@ final class NodeHttp implements AutoCloseable {
             throws IOException {
         HttpLimits limits = NodeSettings.http(config);
         ReaderPool readers = new ReaderPool(ReaderPool.DEFAULT_THREADS, network.counters());
-        Map<String, URI> addresses = NodeSettings.httpAddresses(config);
         LeaderForward forward = new LeaderForward(
                 config.node().id(),
                 services.ports,
-                id -> Optional.ofNullable(addresses.get(id)),
+                network.urls()::of,
                 network.client(),
                 network.counters(),
                 services.groups.clock());
@@ -112,7 +110,7 @@ final class NodeHttp implements AutoCloseable {
                             bind,
                             limits,
                             network.counters(),
-                            members(addresses),
+                            members(network.urls()),
                             TrustedProxies.of(config.http().trustedProxies()),
                             router,
                             peers,
@@ -130,10 +128,11 @@ final class NodeHttp implements AutoCloseable {
         String stream = config.source().map(source -> source.name()).orElse(DEFAULT_STREAM);
         ReceiveResponses responses =
                 new ReceiveResponses(groups, groupCache, network.counters().responseMemory(), services.groups.clock());
-        Map<String, URI> others = new HashMap<>(NodeSettings.httpAddresses(config));
-        others.remove(config.node().id());
         LeaderCall.Ports cluster = new LeaderCall.Ports(
-                services.ports, services.ports, node -> Optional.ofNullable(others.get(node)), network.client());
+                services.ports,
+                services.ports,
+                node -> Optional.ofNullable(network.peers().others().get(node)),
+                network.client());
         LeaderWarnings warnings = new LeaderWarnings(services.backfills.filterCheck(), readers, cluster);
         network.handlers().add(LeaderWarnings.PATH, warnings::respond);
         List<Route> routes = new ArrayList<>(ApiRoutes.of(
@@ -162,7 +161,7 @@ final class NodeHttp implements AutoCloseable {
                 services.sourceAdministration,
                 services.backfills,
                 readers));
-        routes.add(AuditApi.route(services.audit, others, network.client(), network.handlers()));
+        routes.add(AuditApi.route(services.audit, network.peers()::others, network.client(), network.handlers()));
         routes.addAll(KeyRoutes.of(services.keys, NodeSettings.keys(config), readers));
         routes.addAll(WebhookRoutes.of(
                 groups, services.backfills, services.webhooks.service(), services.webhooks.task(), readers, stream));
@@ -184,9 +183,9 @@ final class NodeHttp implements AutoCloseable {
                 .thenCompose(past -> catchUp.reachesLeader());
     }
 
-    private static MemberAddresses members(Map<String, URI> addresses) {
+    private static MemberAddresses members(MemberUrls urls) {
         return new MemberAddresses(
-                addresses.values().stream().map(URI::getHost).toList(),
+                () -> urls.all().values().stream().map(URI::getHost).toList(),
                 InetAddress::getAllByName,
                 task -> new DaemonThreads("penstock-members").newThread(task).start(),
                 System::nanoTime);

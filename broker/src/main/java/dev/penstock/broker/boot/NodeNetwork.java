@@ -1,6 +1,8 @@
 package dev.penstock.broker.boot;
 
 import dev.penstock.broker.cluster.ClusterPeers;
+import dev.penstock.broker.cluster.Introductions;
+import dev.penstock.broker.cluster.MemberUrls;
 import dev.penstock.broker.config.NodeConfig;
 import dev.penstock.broker.http.HttpCounters;
 import dev.penstock.broker.http.peer.EventLoops;
@@ -8,6 +10,9 @@ import dev.penstock.broker.http.peer.PeerClient;
 import dev.penstock.broker.http.peer.PeerHandlers;
 import dev.penstock.broker.http.peer.PeerKeys;
 import dev.penstock.broker.http.peer.PeerTls;
+import dev.penstock.broker.raft.disk.DataDirectory;
+import dev.penstock.broker.raft.disk.StartRefused;
+import dev.penstock.broker.raft.members.MemberBook;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -15,6 +20,7 @@ import java.nio.charset.StandardCharsets;
  *
  * @param client calls other nodes
  * @param handlers of the calls from other nodes; parts add theirs as they open
+ * @param urls of the present members
  * @param peers the calls that every node answers
  */
 record NodeNetwork(
@@ -22,11 +28,16 @@ record NodeNetwork(
         PeerKeys keys,
         PeerClient client,
         PeerHandlers handlers,
+        MemberUrls urls,
+        Introductions introductions,
         ClusterPeers peers,
         HttpCounters counters) {
 
-    static NodeNetwork open(NodeConfig config, OpenParts open) {
+    static NodeNetwork open(NodeConfig config, DataDirectory directory, OpenParts open) throws StartRefused {
         String nodeId = config.node().id();
+        MemberUrls urls = new MemberUrls(
+                MemberBook.open(directory, config.cluster().id(), NodeSettings.peers(config)),
+                config.http().tls().isPresent());
         EventLoops loops = open.add("network threads", new EventLoops(EventLoops.DEFAULT_WORKERS));
         PeerKeys keys = new PeerKeys(config.cluster().secret().reveal().getBytes(StandardCharsets.UTF_8));
         PeerClient client = open.add(
@@ -37,7 +48,13 @@ record NodeNetwork(
                 keys,
                 client,
                 new PeerHandlers(),
-                new ClusterPeers(nodeId, client, NodeSettings.httpAddresses(config)),
+                urls,
+                new Introductions(client, urls),
+                new ClusterPeers(nodeId, client, urls::all),
                 new HttpCounters());
+    }
+
+    MemberBook members() {
+        return urls.book();
     }
 }

@@ -1,6 +1,5 @@
 package dev.penstock.broker.boot;
 
-import dev.penstock.broker.config.Address;
 import dev.penstock.broker.config.DatabaseUrl;
 import dev.penstock.broker.config.KeySettings;
 import dev.penstock.broker.config.NodeConfig;
@@ -12,6 +11,7 @@ import dev.penstock.broker.http.auth.ApiKey;
 import dev.penstock.broker.http.auth.Permission;
 import dev.penstock.broker.keys.MasterKey;
 import dev.penstock.broker.raft.RaftConfig;
+import dev.penstock.broker.raft.members.NodeAddress;
 import dev.penstock.broker.raft.propose.ProposerLimits;
 import dev.penstock.broker.raft.state.SnapshotLimits;
 import dev.penstock.broker.raft.tls.TlsFiles;
@@ -21,9 +21,7 @@ import dev.penstock.replicator.render.NumberForms;
 import dev.penstock.storage.kv.rocks.RocksTuning;
 import dev.penstock.storage.model.AddedSource;
 import dev.penstock.storage.model.SourceSetup;
-import java.net.URI;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -183,15 +181,13 @@ public final class NodeSettings {
                 defaults.maxBufferedBodyBytes());
     }
 
-    /** HTTP addresses of all nodes by id. */
-    static Map<String, URI> httpAddresses(NodeConfig config) {
-        Map<String, URI> addresses = new LinkedHashMap<>();
-        String scheme = config.http().tls().isPresent() ? "https" : "http";
-        config.peers().forEach(peer -> addresses.put(peer.id(), uri(scheme, peer.http())));
-        return addresses;
-    }
-
-    private static URI uri(String scheme, Address address) {
-        return URI.create(scheme + "://" + address);
+    /** {@code peers} by node id. */
+    static Map<String, NodeAddress> peers(NodeConfig config) {
+        Map<String, NodeAddress> peers = new TreeMap<>();
+        config.peers()
+                .forEach(peer -> peers.put(
+                        peer.id(),
+                        new NodeAddress(peer.http().toString(), peer.raft().toString())));
+        return peers;
     }
 }

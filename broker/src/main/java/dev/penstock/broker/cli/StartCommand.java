@@ -6,6 +6,8 @@ import dev.penstock.broker.config.ConfigRefused;
 import dev.penstock.broker.raft.disk.StartRefused;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +52,7 @@ final class StartCommand implements Callable<Integer> {
         PrintWriter err = Objects.requireNonNull(spec).commandLine().getErr();
         ConfigLoader.Loaded loaded;
         try {
-            loaded = ConfigLoader.load(config, cli.environment());
+            loaded = ConfigLoader.load(config, environment());
         } catch (ConfigRefused e) {
             int count = e.problems().size();
             err.println("penstock: " + config + " has " + count + (count == 1 ? " problem" : " problems")
@@ -67,7 +69,17 @@ final class StartCommand implements Callable<Integer> {
             return ExitCode.OK;
         } catch (StartRefused e) {
             Failures.print(err, String.valueOf(e.getMessage()), "");
-            return ExitCode.FAILURE;
+            // A supervisor does not start a node again after this code.
+            return e.reason() == StartRefused.Reason.REMOVED ? ExitCode.USAGE : ExitCode.FAILURE;
         }
+    }
+
+    /** The option implies the setting, with which the configuration is checked as that of an existing cluster. */
+    private Map<String, String> environment() {
+        Map<String, String> environment = new HashMap<>(cli.environment());
+        if (join) {
+            environment.put("PENSTOCK_NODE__JOIN", "true");
+        }
+        return environment;
     }
 }

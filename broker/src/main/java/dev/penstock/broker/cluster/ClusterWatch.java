@@ -55,7 +55,7 @@ public final class ClusterWatch implements AutoCloseable {
                 () -> !disk.isFull() && !raft.condition().isStalled(),
                 connecting,
                 client,
-                peers.others());
+                peers::others);
         reach.serve(handlers);
         SourceReachTransfer reaching =
                 new SourceReachTransfer(readers::status, reach::own, reach::others, handover::to, System::nanoTime);

@@ -4,7 +4,6 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Collection;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -25,7 +24,7 @@ public final class MemberAddresses implements Supplier<Set<InetAddress>> {
         InetAddress[] resolve(String host) throws UnknownHostException;
     }
 
-    private final List<String> hosts;
+    private final Supplier<Collection<String>> hosts;
     private final Resolver resolver;
     private final Executor executor;
     private final LongSupplier nanoTime;
@@ -33,8 +32,9 @@ public final class MemberAddresses implements Supplier<Set<InetAddress>> {
     private volatile Set<InetAddress> known = Set.of();
 
     /** @param executor may block */
-    public MemberAddresses(Collection<String> hosts, Resolver resolver, Executor executor, LongSupplier nanoTime) {
-        this.hosts = List.copyOf(hosts);
+    public MemberAddresses(
+            Supplier<Collection<String>> hosts, Resolver resolver, Executor executor, LongSupplier nanoTime) {
+        this.hosts = hosts;
         this.resolver = resolver;
         this.executor = executor;
         this.nanoTime = nanoTime;
@@ -53,7 +53,7 @@ public final class MemberAddresses implements Supplier<Set<InetAddress>> {
 
     private void lookUp() {
         Set<InetAddress> found = new HashSet<>();
-        for (String host : hosts) {
+        for (String host : hosts.get()) {
             try {
                 for (InetAddress address : resolver.resolve(host)) {
                     if (!address.isLoopbackAddress()) {

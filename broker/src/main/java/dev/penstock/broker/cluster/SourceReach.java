@@ -35,7 +35,7 @@ final class SourceReach {
     private final BooleanSupplier room;
     private final Executor executor;
     private final PeerClient client;
-    private final Map<String, URI> peers;
+    private final Supplier<Map<String, URI>> peers;
 
     /**
      * @param sources that are to be read; may read the store
@@ -48,12 +48,12 @@ final class SourceReach {
             BooleanSupplier room,
             Executor executor,
             PeerClient client,
-            Map<String, URI> peers) {
+            Supplier<Map<String, URI>> peers) {
         this.sources = sources;
         this.room = room;
         this.executor = executor;
         this.client = client;
-        this.peers = Map.copyOf(peers);
+        this.peers = peers;
     }
 
     void serve(PeerHandlers handlers) {
@@ -92,11 +92,12 @@ final class SourceReach {
     /** Names the sources that each other node reaches. Nodes of an earlier version do not respond. */
     CompletableFuture<Map<String, Reach>> others() {
         Map<String, CompletableFuture<Reach>> asked = new HashMap<>();
-        peers.forEach((peer, address) -> asked.put(
-                peer,
-                client.call(address, REACH, new byte[0], TIMEOUT)
-                        .thenApply(SourceReach::decode)
-                        .exceptionally(failure -> new Reach(false, Set.of()))));
+        peers.get()
+                .forEach((peer, address) -> asked.put(
+                        peer,
+                        client.call(address, REACH, new byte[0], TIMEOUT)
+                                .thenApply(SourceReach::decode)
+                                .exceptionally(failure -> new Reach(false, Set.of()))));
         return CompletableFuture.allOf(asked.values().toArray(CompletableFuture[]::new))
                 .thenApply(done -> {
                     Map<String, Reach> responses = new HashMap<>();

@@ -27,7 +27,13 @@ public record IdentitySettings(
                                 + " else there: any of them may be sent to a database.",
                 fallback = "secrets",
                 change = Setting.Change.RESTART)
-        Path secretsDir) {
+        Path secretsDir,
+
+        @Setting(
+                key = "join",
+                doc = "With an empty data directory the node forms no cluster, but waits to be added to one.",
+                fallback = "false")
+        boolean join) {
 
     /** Syntax of node ids. */
     public static final String ID = "[a-z][a-z0-9-]{0,30}";

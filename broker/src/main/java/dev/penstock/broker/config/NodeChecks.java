@@ -1,7 +1,9 @@
 package dev.penstock.broker.config;
 
+import dev.penstock.broker.raft.disk.DataDirectory;
 import dev.penstock.broker.webhooks.EndpointProxy;
 import dev.penstock.broker.webhooks.Network;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -85,7 +87,7 @@ final class NodeChecks {
 
     private void checkPeers() {
         int size = bound.sizeOf("peers");
-        if (size > 0 && (size % 2 == 0 || size > MAX_PEERS)) {
+        if (size > MAX_PEERS || (size > 0 && size % 2 == 0 && formsCluster())) {
             add(
                     "peers",
                     "expected an odd number of nodes up to " + MAX_PEERS + ", usually 3, but got " + size
@@ -103,6 +105,14 @@ final class NodeChecks {
                 });
             }
         }
+    }
+
+    /** A cluster that exists has an even number of members while it grows or shrinks. */
+    private boolean formsCluster() {
+        return !bound.isTrue("node.join")
+                && bound.get("node.data_dir", Path.class)
+                        .filter(DataDirectory::isBelongingToANode)
+                        .isEmpty();
     }
 
     private void reportUnreachable(Address address, String key) {

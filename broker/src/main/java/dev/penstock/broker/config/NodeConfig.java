@@ -23,7 +23,9 @@ public record NodeConfig(
         @Setting(key = "raft", doc = "The port for the other nodes.")
         RaftSettings raft,
 
-        @Setting(key = "peers", doc = "All nodes, including this one: an odd number. Optional for a single node.")
+        @Setting(
+                key = "peers",
+                doc = "All nodes, including this one: an odd number to form a cluster. Optional for a single node.")
         List<PeerSettings> peers,
 
         @Setting(

@@ -19,6 +19,7 @@ public enum ErrorCode {
     UNKNOWN_EVENT(404, "No such event"),
     UNKNOWN_BACKFILL(404, "No such backfill"),
     UNKNOWN_KEY(404, "No such key"),
+    UNKNOWN_NODE(404, "No such member of the cluster"),
     METHOD_NOT_ALLOWED(405, "The method is not allowed here"),
     REQUEST_TIMEOUT(408, "The request took too long to arrive"),
     GROUP_EXISTS(409, "A different group has this name"),
@@ -38,6 +39,8 @@ public enum ErrorCode {
     MASTER_KEY(409, "The master key is missing or not the same on all nodes"),
     /** Some member runs, or may come back with, an older version. Nothing was applied. */
     UPGRADE_UNFINISHED(409, "The cluster's upgrade is not finished"),
+    MEMBER_CHANGE_REFUSED(409, "The members cannot be changed in this way"),
+    MEMBER_CHANGE_RUNNING(409, "Another change of members is running"),
     OFFSET_TRIMMED(410, "The offset is no longer stored"),
     PRECONDITION_FAILED(412, "The condition of the request is false"),
     BODY_TOO_LARGE(413, "The body is too large"),

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -40,12 +41,15 @@ final class LeaderLoss extends ServerTransportFilter {
     private final long startedNanos = System.nanoTime();
     private final AtomicBoolean looking = new AtomicBoolean();
     private volatile @Nullable RaftServer server;
+    private volatile Function<RaftPeer, String> addresses = RaftPeer::getAddress;
 
     LeaderLoss(RaftGroupId groupId) {
         this.groupId = groupId;
     }
 
-    void watch(RaftServer started) {
+    /** @param raftAddresses gives the address at which this node reaches a peer */
+    void watch(RaftServer started, Function<RaftPeer, String> raftAddresses) {
+        addresses = raftAddresses;
         server = started;
     }
 
@@ -78,8 +82,8 @@ final class LeaderLoss extends ServerTransportFilter {
         }
     }
 
-    private static boolean hasEnded(RaftPeer peer) {
-        InetSocketAddress address = NetUtils.createSocketAddr(peer.getAddress());
+    private boolean hasEnded(RaftPeer peer) {
+        InetSocketAddress address = NetUtils.createSocketAddr(addresses.apply(peer));
         try (Socket socket = new Socket()) {
             socket.connect(address, CONNECT_MILLIS);
             return false;

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -21,7 +20,6 @@ import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
-import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
@@ -36,14 +34,19 @@ final class RaftAdmin {
 
     private final RaftServer server;
     private final RaftGroupId groupId;
+    private final RaftMembers members;
     private final ClientId clientId = ClientId.randomId();
     private final AtomicLong callIds = new AtomicLong();
-    private final AtomicBoolean changing = new AtomicBoolean();
     private final AtomicBoolean reconnecting = new AtomicBoolean();
 
-    RaftAdmin(RaftServer server, RaftGroupId groupId) {
+    RaftAdmin(RaftServer server, RaftGroupId groupId, RaftMembers members) {
         this.server = server;
         this.groupId = groupId;
+        this.members = members;
+    }
+
+    RaftMembers members() {
+        return members;
     }
 
     RaftServer.Division division() {
@@ -79,51 +82,6 @@ final class RaftAdmin {
         } catch (IOException e) {
             return CompletableFuture.failedFuture(e);
         }
-    }
-
-    /**
-     * Takes a node with an empty directory into the cluster, in the place of the one that had this node id before, if any.
-     * On the leader. Ends when the new member has caught up and the change is committed.
-     */
-    CompletableFuture<Void> replaceMember(String nodeId, UUID peerUuid, String raftAddress) {
-        if (!changing.compareAndSet(false, true)) {
-            return CompletableFuture.failedFuture(
-                    new IllegalStateException("another change of members is under way: one at a time"));
-        }
-        CompletableFuture<Void> done;
-        try {
-            done = setMembers(nodeId, NodeIdentity.peerId(nodeId, peerUuid), raftAddress);
-        } catch (IOException | RuntimeException e) {
-            done = CompletableFuture.failedFuture(e);
-        }
-        return done.whenComplete((ignored, failure) -> changing.set(false));
-    }
-
-    private CompletableFuture<Void> setMembers(String nodeId, String peerId, String raftAddress) throws IOException {
-        List<RaftPeer> present = List.copyOf(division().getRaftConf().getAllPeers());
-        List<RaftPeer> next = new ArrayList<>();
-        for (RaftPeer peer : present) {
-            if (peer.getId().toString().equals(peerId)) {
-                return CompletableFuture.completedFuture(null);
-            }
-            if (!NodeIdentity.nodeIdOf(peer.getId().toString()).equals(nodeId)) {
-                next.add(peer);
-            }
-        }
-        next.add(RaftPeer.newBuilder().setId(peerId).setAddress(raftAddress).build());
-        // The overload with arrays drops servers in 3.3.0 (RATIS-2640).
-        SetConfigurationRequest.Arguments arguments = SetConfigurationRequest.Arguments.newBuilder()
-                .setServersInCurrentConf(present)
-                .setServersInNewConf(next)
-                .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
-                .build();
-        return server.setConfigurationAsync(new SetConfigurationRequest(
-                        clientId, server.getId(), groupId, callIds.incrementAndGet(), arguments))
-                .thenAccept(reply -> {
-                    if (!reply.isSuccess()) {
-                        throw new IllegalStateException("the members were not changed", reply.getException());
-                    }
-                });
     }
 
     /**
@@ -169,18 +127,18 @@ final class RaftAdmin {
         Map<String, Long> silent = new HashMap<>();
         Map<String, Long> matches = new HashMap<>();
         followers(info, silent, matches);
-        List<Member> members = new ArrayList<>();
+        List<Member> all = new ArrayList<>();
         for (RaftPeer peer : division.getRaftConf().getAllPeers()) {
             String id = peer.getId().toString();
-            members.add(new Member(
+            all.add(new Member(
                     NodeIdentity.nodeIdOf(id),
                     id,
-                    peer.getAddress(),
+                    members.raftAddress(peer),
                     known(commits, id),
                     known(matches, id),
                     known(silent, id)));
         }
-        members.sort(Comparator.comparing(Member::nodeId));
+        all.sort(Comparator.comparing(Member::nodeId));
         return new RaftStatus(
                 NodeIdentity.nodeIdOf(server.getId().toString()),
                 Roles.of(info),
@@ -190,7 +148,7 @@ final class RaftAdmin {
                 division.getRaftLog().getLastCommittedIndex(),
                 // Not the last entry in memory: that needs the log's lock, which a stalled disk can hold.
                 division.getRaftLog().getFlushIndex(),
-                List.copyOf(members));
+                List.copyOf(all));
     }
 
     /** Ratis lists followers and their indices in one order. */

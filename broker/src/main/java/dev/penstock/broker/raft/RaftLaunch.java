@@ -5,6 +5,9 @@ import dev.penstock.broker.raft.disk.NodeIdentity;
 import dev.penstock.broker.raft.disk.StartRefused;
 import dev.penstock.broker.raft.disk.StartRefused.Reason;
 import dev.penstock.broker.raft.disk.StateDamaged;
+import dev.penstock.broker.raft.members.Member;
+import dev.penstock.broker.raft.members.MemberBook;
+import dev.penstock.broker.raft.members.Membership;
 import dev.penstock.broker.raft.state.LogTailRecovery;
 import dev.penstock.broker.raft.state.RatisStateMachine;
 import dev.penstock.broker.raft.state.Snapshots;
@@ -18,8 +21,6 @@ import java.util.Optional;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
-import org.apache.ratis.proto.RaftProtos.LogEntryProto;
-import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
@@ -70,23 +71,30 @@ final class RaftLaunch {
         directory.markRunning();
     }
 
+    record Built(RaftServer server, RaftMembers members) {}
+
     /** Creates the server and does not start it: listeners must be registered before the machine reports. */
-    RaftServer build(
-            RatisStateMachine machine, LargeSnapshotCheck snapshotCheck, LeaderRequests leaders, Optional<RaftTls> tls)
+    Built build(
+            RatisStateMachine machine,
+            LargeSnapshotCheck snapshotCheck,
+            LeaderRequests leaders,
+            MemberBook book,
+            Optional<RaftTls> tls)
             throws IOException {
         RaftProperties properties = RatisSettings.properties(config, directory.raft());
         RatisSettings.assertSafe(properties);
         LeaderLoss loss = new LeaderLoss(groupId);
         RaftServer built = RaftServer.newBuilder()
                 .setServerId(RaftPeerId.valueOf(identity.peerId()))
-                .setGroup(RaftGroup.valueOf(groupId, members()))
+                .setGroup(RaftGroup.valueOf(groupId, members(book)))
                 .setOption(RaftStorage.StartupOption.RECOVER)
                 .setProperties(properties)
                 .setParameters(parameters(snapshotCheck, leaders, loss, tls))
                 .setStateMachine(machine)
                 .build();
-        loss.watch(built);
-        return built;
+        RaftMembers members = new RaftMembers(built.getDivision(groupId), book, tls);
+        loss.watch(built, members::raftAddress);
+        return new Built(built, members);
     }
 
     private Parameters parameters(
@@ -108,32 +116,22 @@ final class RaftLaunch {
     }
 
     /**
-     * The members at the addresses of the present configuration. Ratis keeps the first address that it gets of a peer:
-     * without this that would be the one from the last change of members. A node that joins starts without members: it
-     * must not stand for election before the others have added it. So does one that was stopped before it had applied that
-     * change, which is in its log.
+     * The members that count until Ratis has read its log. A node that joins starts without members: it must not stand for
+     * election before the others have added it. So does one that was stopped before it had applied that change, which is in its
+     * log.
      */
-    List<RaftPeer> members() throws IOException {
-        List<RaftPeer> peers = new ArrayList<>();
-        Path applied = current.resolve("raft-meta.conf");
-        if (Files.exists(applied)) {
-            for (RaftPeerProto member : LogEntryProto.parseFrom(Files.readAllBytes(applied))
-                    .getConfigurationEntry()
-                    .getPeersList()) {
-                add(peers, member.getId().toStringUtf8());
-            }
-        } else {
-            identity.foundersInOrder().forEach((node, uuid) -> add(peers, NodeIdentity.peerId(node, uuid)));
+    List<RaftPeer> members(MemberBook book) throws IOException {
+        List<Member> members =
+                new ArrayList<>(Membership.stored(directory, config.clusterId()).voters());
+        if (members.isEmpty()) {
+            identity.foundersInOrder()
+                    .forEach((node, uuid) -> Optional.ofNullable(
+                                    book.configured().get(node))
+                            .ifPresent(address -> members.add(new Member(NodeIdentity.peerId(node, uuid), address))));
         }
-        RaftPeerId own = RaftPeerId.valueOf(identity.peerId());
-        return peers.stream().anyMatch(peer -> peer.getId().equals(own)) ? peers : List.of();
-    }
-
-    private void add(List<RaftPeer> peers, String peerId) {
-        String address = config.peers().get(NodeIdentity.nodeIdOf(peerId));
-        if (address != null) {
-            peers.add(RaftPeer.newBuilder().setId(peerId).setAddress(address).build());
-        }
+        return members.stream().anyMatch(member -> member.peerId().equals(identity.peerId()))
+                ? members.stream().map(Member::toPeer).toList()
+                : List.of();
     }
 
     /** Starts the server, or closes it if it cannot start. */

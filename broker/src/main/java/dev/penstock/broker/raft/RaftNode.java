@@ -10,6 +10,9 @@ import dev.penstock.broker.raft.disk.LogWatermark;
 import dev.penstock.broker.raft.disk.NodeIdentity;
 import dev.penstock.broker.raft.disk.StartRefused;
 import dev.penstock.broker.raft.disk.StartRefused.Reason;
+import dev.penstock.broker.raft.members.Member;
+import dev.penstock.broker.raft.members.MemberBook;
+import dev.penstock.broker.raft.members.NodeAddress;
 import dev.penstock.broker.raft.propose.ClusterClock;
 import dev.penstock.broker.raft.propose.FeatureGate;
 import dev.penstock.broker.raft.propose.ProposedEntry;
@@ -100,8 +103,13 @@ public final class RaftNode implements AutoCloseable, AppliedState {
 
     // ---- start ----
 
-    /** Returns when this node takes part; it may know no leader yet. */
+    /** Starts a node that has no HTTP port. */
     public void start() throws StartRefused {
+        start(MemberBook.ofRaftAddresses(config.peers()));
+    }
+
+    /** Returns when this node takes part; it may know no leader yet. */
+    public void start(MemberBook book) throws StartRefused {
         RaftLaunch launch = new RaftLaunch(config, identity, directory);
         try {
             Optional<RaftTls> opened = openTls();
@@ -109,7 +117,7 @@ public final class RaftNode implements AutoCloseable, AppliedState {
             launch.prepareLog();
             RatisStateMachine newAdapter = newAdapter();
             adapter = newAdapter;
-            RaftServer built = launch.build(
+            RaftLaunch.Built parts = launch.build(
                     newAdapter,
                     new LargeSnapshotCheck(
                             this::isCaughtUp,
@@ -118,12 +126,15 @@ public final class RaftNode implements AutoCloseable, AppliedState {
                             task -> RaftThreads.daemon(task, "penstock-rejoin").start(),
                             failStop),
                     leaderRequests,
+                    book,
                     opened);
-            RaftAdmin newAdmin = new RaftAdmin(built, launch.groupId());
+            RaftServer built = parts.server();
+            RaftAdmin newAdmin = new RaftAdmin(built, launch.groupId(), parts.members());
             entryLog = new RatisEntryLog(built, launch.groupId());
             admin = newAdmin;
             launch.start(built);
             server = built;
+            book.follow(parts.members()::latest);
             directory.markRaftBorn();
             startWatching(newAdmin, newAdapter);
         } catch (IOException e) {
@@ -297,13 +308,14 @@ public final class RaftNode implements AutoCloseable, AppliedState {
         return proposer.drainFor(millis / 8, () -> openAdmin().transferLeadership(eligible, millis));
     }
 
-    /**
-     * Adds a node that was started with --join, in the place of the one with its node id, if any. On the leader.
-     *
-     * @param peerUuid as that node reports it
-     */
-    public CompletableFuture<Void> replaceMember(String nodeId, UUID peerUuid, String raftAddress) {
-        return openAdmin().replaceMember(nodeId, peerUuid, raftAddress);
+    /** Adds a node that has no HTTP port, in the place of the one with its node id, if any. On the leader. */
+    CompletableFuture<Void> replaceMember(String nodeId, UUID peerUuid, String raftAddress) {
+        Member added = new Member(NodeIdentity.peerId(nodeId, peerUuid), new NodeAddress("", raftAddress));
+        return members().change(Optional.of(added), Optional.of(nodeId));
+    }
+
+    public RaftMembers members() {
+        return openAdmin().members();
     }
 
     /** Rows of this node's snapshots, for nodes whose state is incomplete. */

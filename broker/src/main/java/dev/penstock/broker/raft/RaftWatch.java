@@ -106,6 +106,9 @@ final class RaftWatch {
             DivisionInfo info = admin.division().getInfo();
             LifeCycle.State state = info.getLifeCycleState();
             if (state.isClosingOrClosed() || state == LifeCycle.State.EXCEPTION) {
+                if (!stopped && admin.members().wasRemoved()) {
+                    stop();
+                }
                 haltUnlessStopped("the Raft group of this node is " + state + " by itself", null);
                 return;
             }

@@ -9,11 +9,11 @@ import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
@@ -23,28 +23,29 @@ import javax.net.ssl.X509TrustManager;
  * Verifies certificates of other nodes. A certificate is valid for the node whose id is among its DNS names, if an
  * authority of the cluster issued it. So a node's key cannot be used to impersonate another node, and addresses can
  * change without new certificates. The connecting node expects the id that belongs to the address; the accepting node
- * compares the sender of each request with the certificate elsewhere. Immutable.
+ * compares the sender of each request with the certificate elsewhere. Thread-safe.
  */
 public final class ClusterTrust extends X509ExtendedTrustManager {
     private static final int DNS_NAME = 2;
 
     private final X509TrustManager authorities;
-    private final Map<String, String> nodesByAddress;
+    private final Function<String, Set<String>> nodesByAddress;
     private final RefusedPeers refused;
 
     /**
-     * @param nodesByAddress node ids by host:port
+     * @param nodesByAddress gives the ids of the nodes that may answer at a host:port; none if any node may
      * @param refused logs nodes that this node connected to and refused
      */
-    public ClusterTrust(List<X509Certificate> authorities, Map<String, String> nodesByAddress, RefusedPeers refused) {
+    public ClusterTrust(
+            List<X509Certificate> authorities, Function<String, Set<String>> nodesByAddress, RefusedPeers refused) {
         this.authorities = trusting(authorities);
-        this.nodesByAddress = Map.copyOf(nodesByAddress);
+        this.nodesByAddress = nodesByAddress;
         this.refused = refused;
     }
 
     /** For certificate chains only, not for connections. */
     public ClusterTrust(List<X509Certificate> authorities) {
-        this(authorities, Map.of(), new RefusedPeers(System::nanoTime));
+        this(authorities, address -> Set.of(), new RefusedPeers(System::nanoTime));
     }
 
     /** The certificate has expired, or is not valid yet. */
@@ -113,11 +114,11 @@ public final class ClusterTrust extends X509ExtendedTrustManager {
     private void checkServer(X509Certificate[] chain, String peer) throws CertificateException {
         try {
             check(chain);
-            Optional<String> expected = Optional.ofNullable(nodesByAddress.get(peer));
+            Set<String> expected = nodesByAddress.apply(peer);
             Set<String> nodes = nodesOf(chain[0]);
-            if (expected.isPresent() && !nodes.contains(expected.get())) {
-                throw new CertificateException(
-                        "expected a certificate with the DNS name " + expected.get() + ", but it is for " + nodes);
+            if (!expected.isEmpty() && Collections.disjoint(nodes, expected)) {
+                throw new CertificateException("expected a certificate with the DNS name "
+                        + String.join(" or ", expected) + ", but it is for " + nodes);
             }
         } catch (CertificateException e) {
             refused.add(peer, String.valueOf(e.getMessage()));

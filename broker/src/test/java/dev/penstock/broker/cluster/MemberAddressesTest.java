@@ -16,7 +16,7 @@ class MemberAddressesTest {
     private final Map<String, InetAddress> names = new HashMap<>();
     private final AtomicLong nanos = new AtomicLong();
     private final MemberAddresses members =
-            new MemberAddresses(List.of("a", "b"), this::resolve, Runnable::run, nanos::get);
+            new MemberAddresses(() -> List.of("a", "b"), this::resolve, Runnable::run, nanos::get);
 
     private InetAddress[] resolve(String host) throws UnknownHostException {
         InetAddress address = names.get(host);

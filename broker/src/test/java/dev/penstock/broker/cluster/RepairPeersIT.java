@@ -39,7 +39,8 @@ class RepairPeersIT {
         node = TestNode.start();
         nobody = new ClosedPort();
         peers = new RepairPeers(
-                node.peerClient, new ClusterPeers("n1", node.peerClient, Map.of("n2", node.uri(), "n3", nobody.uri())));
+                node.peerClient,
+                new ClusterPeers("n1", node.peerClient, () -> Map.of("n2", node.uri(), "n3", nobody.uri())));
         RepairPeers.serve(
                 node.peerHandlers,
                 new RepairPeers.Giving() {

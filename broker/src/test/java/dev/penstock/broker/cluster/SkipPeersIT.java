@@ -81,7 +81,7 @@ class SkipPeersIT {
                     () -> true,
                     Runnable::run,
                     node.peerClient,
-                    others);
+                    () -> others);
             assertThat(reach.others().join()).isEqualTo(Map.of("n2", new Reach(false, Set.of())));
 
             reach.serve(node.peerHandlers);

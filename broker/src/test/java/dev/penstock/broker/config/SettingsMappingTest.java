@@ -29,6 +29,7 @@ class SettingsMappingTest {
               id: n2
               data_dir: data/n2
               secrets_dir: vault
+              join: true
             http:
               bind: 0.0.0.0:7001
               advertise: b.example:7001
@@ -136,7 +137,7 @@ class SettingsMappingTest {
                                 new Secret.FromEnvironment("CLUSTER_SECRET", SettingsFile.SECRET),
                                 Optional.of(new Secret.FromEnvironment("MASTER_KEY", SettingsFile.SECRET)),
                                 3_600_000),
-                        new IdentitySettings("n2", directory.resolve("data/n2"), directory.resolve("vault")),
+                        new IdentitySettings("n2", directory.resolve("data/n2"), directory.resolve("vault"), true),
                         new HttpSettings(
                                 new Address("0.0.0.0", 7001),
                                 Optional.of(new Address("b.example", 7001)),

@@ -278,7 +278,7 @@ public final class TestNode implements AutoCloseable {
         keys = new KeyService(keyLog, keyLog, keyLog, masterKey, Set.of("ADMIN"));
         trailDirectory = Files.createTempDirectory("penstock-audit");
         trail = new AuditTrail(id, trailDirectory, Clock.systemUTC());
-        routes.add(AuditApi.route(trail, peers, peerClient, peerHandlers));
+        routes.add(AuditApi.route(trail, () -> peers, peerClient, peerHandlers));
         routes.addAll(KeyRoutes.of(keys, KEYS, readers));
         routes.addAll(WebhookRoutes.of(webhooks.groups, backfills, webhooks.service, webhooks.task, readers, "main"));
         routes.addAll(

@@ -8,6 +8,7 @@ import dev.penstock.broker.raft.disk.DataDirectory;
 import dev.penstock.broker.raft.disk.NodeIdentity;
 import dev.penstock.broker.raft.disk.StartRefused;
 import dev.penstock.broker.raft.disk.StartRefused.Reason;
+import dev.penstock.broker.raft.members.MemberBook;
 import dev.penstock.broker.raft.propose.ProposerLimits;
 import dev.penstock.broker.raft.state.LogFiles;
 import dev.penstock.broker.raft.state.SnapshotLimits;
@@ -72,9 +73,11 @@ class RaftLaunchTest {
 
             // when, then
             applied(directory, lost);
-            assertThat(launch.members()).isEmpty();
+            assertThat(launch.members(MemberBook.ofRaftAddresses(CONFIG.peers())))
+                    .isEmpty();
             applied(directory, joined.peerId());
-            assertThat(launch.members()).hasSize(1);
+            assertThat(launch.members(MemberBook.ofRaftAddresses(CONFIG.peers())))
+                    .hasSize(1);
         }
     }
 

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /**
  * {@code GET /v1/audit}: the newest entries of all reachable nodes. Each node keeps entries for the requests that it
@@ -38,17 +39,18 @@ public final class AuditApi implements RouteHandler {
     private static final Duration PATIENCE = Duration.ofSeconds(2);
 
     private final AuditTrail trail;
-    private final Map<String, URI> others;
+    private final Supplier<Map<String, URI>> others;
     private final PeerClient peers;
 
-    private AuditApi(AuditTrail trail, Map<String, URI> others, PeerClient peers) {
+    private AuditApi(AuditTrail trail, Supplier<Map<String, URI>> others, PeerClient peers) {
         this.trail = trail;
         this.others = others;
         this.peers = peers;
     }
 
     /** @param others HTTP addresses of the other nodes by id */
-    public static Route route(AuditTrail trail, Map<String, URI> others, PeerClient peers, PeerHandlers handlers) {
+    public static Route route(
+            AuditTrail trail, Supplier<Map<String, URI>> others, PeerClient peers, PeerHandlers handlers) {
         handlers.add(PEER_PATH, call -> respond(trail, call));
         return Route.of("GET", "/v1/audit", Access.admin(), new ProblemForm(), new AuditApi(trail, others, peers));
     }
@@ -64,11 +66,12 @@ public final class AuditApi implements RouteHandler {
         AuditQuery query = AuditQuery.of(exchange.request());
         byte[] question = query.toQuery().getBytes(StandardCharsets.US_ASCII);
         Map<String, CompletableFuture<Optional<List<ObjectNode>>>> asked = new TreeMap<>();
-        others.forEach((node, address) -> asked.put(
-                node,
-                peers.call(address, PEER_PATH, question, PATIENCE)
-                        .thenApply(response -> Optional.of(entries(response)))
-                        .exceptionally(failure -> Optional.empty())));
+        others.get()
+                .forEach((node, address) -> asked.put(
+                        node,
+                        peers.call(address, PEER_PATH, question, PATIENCE)
+                                .thenApply(response -> Optional.of(entries(response)))
+                                .exceptionally(failure -> Optional.empty())));
         return CompletableFuture.allOf(asked.values().toArray(CompletableFuture[]::new))
                 .thenCombine(trail.newest(query), (done, own) -> {
                     List<ObjectNode> all = new ArrayList<>(own);

@@ -65,6 +65,9 @@ public final class SqsForm implements ErrorForm {
                     KEY_REVOKED,
                     KEY_CHANGED,
                     KEY_LIMIT,
+                    UNKNOWN_NODE,
+                    MEMBER_CHANGE_REFUSED,
+                    MEMBER_CHANGE_RUNNING,
                     MASTER_KEY,
                     UPGRADE_UNFINISHED -> new SqsFailure(SqsError.INVALID_PARAMETER_VALUE, detail);
             case INTERNAL -> new SqsFailure(SqsError.INTERNAL, detail);

@@ -21,7 +21,9 @@ public final class StartRefused extends Exception {
         /** The master key is missing, or another than that of the cluster's keys. */
         KEYS,
         /** Certificate or key of a port cannot be used. */
-        TLS
+        TLS,
+        /** The node is no member of its cluster any more. */
+        REMOVED
     }
 
     private final Reason reason;

@@ -8,10 +8,12 @@ import dev.penstock.broker.tls.TlsMode;
 import java.io.IOException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import org.apache.ratis.thirdparty.io.grpc.netty.GrpcSslContexts;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.ClientAuth;
@@ -39,7 +41,7 @@ public final class RaftTls implements AutoCloseable {
             List.of("TLS_CHACHA20_POLY1305_SHA256", "TLS_AES_128_GCM_SHA256", "TLS_AES_256_GCM_SHA384");
 
     private final TlsFiles files;
-    private final Map<String, String> nodesByAddress = new HashMap<>();
+    private final Map<String, Set<String>> nodesByAddress = new ConcurrentHashMap<>();
     private final RefusedPeers refused = new RefusedPeers(System::nanoTime);
     private final ReloadedFiles<Contexts> contexts;
 
@@ -47,7 +49,7 @@ public final class RaftTls implements AutoCloseable {
 
     private RaftTls(TlsFiles files, Map<String, String> peers, Duration lookEvery) throws IOException {
         this.files = files;
-        peers.forEach((node, address) -> nodesByAddress.put(address, node));
+        peers.forEach(this::expect);
         this.contexts = ReloadedFiles.open(
                 "penstock-raft-tls",
                 List.of(files.certificate(), files.key(), files.authorities()),
@@ -69,9 +71,19 @@ public final class RaftTls implements AutoCloseable {
         return new RaftTls(files, peers, lookEvery);
     }
 
+    /** Accepts the certificate of this node at this host:port too. A new node can have the address of a former one. */
+    public void expect(String nodeId, String address) {
+        nodesByAddress
+                .computeIfAbsent(address, key -> new ConcurrentSkipListSet<>())
+                .add(nodeId);
+    }
+
     private Contexts load() throws IOException {
         PemFiles.Pair own = PemFiles.read(files.certificate(), files.key());
-        ClusterTrust trust = new ClusterTrust(PemFiles.certificates(files.authorities()), nodesByAddress, refused);
+        ClusterTrust trust = new ClusterTrust(
+                PemFiles.certificates(files.authorities()),
+                address -> nodesByAddress.getOrDefault(address, Set.of()),
+                refused);
         SslContext accepting = GrpcSslContexts.configure(
                         SslContextBuilder.forServer(own.key(), own.chain()), SslProvider.JDK)
                 .protocols(PROTOCOL)

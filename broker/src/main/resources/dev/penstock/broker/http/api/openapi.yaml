@@ -3153,6 +3153,7 @@ components:
             - BACKFILL_EXISTS
             - BACKFILL_CHANGED
             - UNKNOWN_KEY
+            - UNKNOWN_NODE
             - METHOD_NOT_ALLOWED
             - REQUEST_TIMEOUT
             - GROUP_EXISTS
@@ -3164,6 +3165,8 @@ components:
             - KEY_LIMIT
             - MASTER_KEY
             - UPGRADE_UNFINISHED
+            - MEMBER_CHANGE_REFUSED
+            - MEMBER_CHANGE_RUNNING
             - OFFSET_TRIMMED
             - PRECONDITION_FAILED
             - BODY_TOO_LARGE

@@ -1,0 +1,196 @@
+package dev.penstock.broker.raft;
+
+import dev.penstock.broker.ports.ErrorCode;
+import dev.penstock.broker.ports.Refused;
+import dev.penstock.broker.raft.members.Member;
+import dev.penstock.broker.raft.members.MemberBook;
+import dev.penstock.broker.raft.members.Membership;
+import dev.penstock.broker.raft.tls.RaftTls;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.SetConfigurationRequest;
+import org.apache.ratis.protocol.exceptions.ReconfigurationInProgressException;
+import org.apache.ratis.protocol.exceptions.ReconfigurationTimeoutException;
+import org.apache.ratis.protocol.exceptions.SetConfigurationException;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.impl.Staging;
+import org.jspecify.annotations.Nullable;
+
+/** Reads and changes the members of the Raft group. It does not judge whether a change is wise. Thread-safe. */
+public final class RaftMembers {
+
+    /** A new node that has never responded is given up after this time. Its port is closed, or a certificate is refused. */
+    private static final long FIRST_RESPONSE_MILLIS = 8_000;
+    /** A new node that has responded may be silent for longer, while it checks a large state. */
+    private static final long LATER_RESPONSE_MILLIS = 120_000;
+
+    private final RaftServer.Division division;
+    private final MemberBook book;
+    private final PeerConnections connections;
+    private final ClientId clientId = ClientId.randomId();
+    private final AtomicLong callIds = new AtomicLong();
+    private final AtomicReference<@Nullable Change> running = new AtomicReference<>();
+    private final AtomicReference<Membership> committed = new AtomicReference<>(Membership.NONE);
+    /** By peer id: the nodes that this process has tried to add, at the address of the last attempt. */
+    private final Map<String, Member> addedHere = new ConcurrentHashMap<>();
+
+    private volatile BooleanSupplier removal = () -> false;
+
+    private record Change(Optional<Member> added, long startNanos) {}
+
+    /** Call it before the server starts. */
+    RaftMembers(RaftServer.Division division, MemberBook book, Optional<RaftTls> tls) {
+        this.division = division;
+        this.book = book;
+        this.connections = PeerConnections.install(division.getRaftServer(), this::raftAddress, tls);
+    }
+
+    /** The newest configuration in this node's log. Raft uses it before it is committed. */
+    public Membership latest() {
+        return Membership.of(division.getRaftConf());
+    }
+
+    /** The newest configuration that this method has found committed. */
+    public Membership committed() {
+        Membership latest = latest();
+        Membership seen = isCommitted(latest) ? latest : Membership.NONE;
+        return committed.accumulateAndGet(seen, (one, other) -> one.index() >= other.index() ? one : other);
+    }
+
+    private boolean isCommitted(Membership membership) {
+        return membership.index() <= division.getRaftLog().getLastCommittedIndex();
+    }
+
+    /** True while this leader adds a node, or the last change is not committed. */
+    public boolean isChanging() {
+        Membership latest = latest();
+        return running.get() != null || !latest.previous().isEmpty() || !isCommitted(latest);
+    }
+
+    /** The address at which this node reaches the Raft port of a peer. */
+    String raftAddress(RaftPeer peer) {
+        RaftPeer recorded = division.getRaftConf().getPeer(peer.getId());
+        Member member = Member.of(recorded != null ? recorded : peer);
+        Member added = addedHere.get(member.peerId());
+        if (added != null && (recorded == null || !member.address().hasHttp())) {
+            return added.address().raft();
+        }
+        return book.locate(member).address().raft();
+    }
+
+    /**
+     * Adds a node and removes another in one step, on the leader. Ends when the new member has caught up and the change is
+     * committed, or fails with {@link Refused}. The addresses that this node uses for the other members are recorded too.
+     *
+     * @param removed node id, which need not be that of a member
+     */
+    public CompletableFuture<Void> change(Optional<Member> added, Optional<String> removed) {
+        if (!running.compareAndSet(null, new Change(added, System.nanoTime()))) {
+            return CompletableFuture.failedFuture(anotherChange());
+        }
+        added.ifPresent(member -> addedHere.put(member.peerId(), member));
+        CompletableFuture<RaftClientReply> reply;
+        try {
+            reply = division.getRaftServer().setConfigurationAsync(request(added, removed));
+        } catch (IOException | RuntimeException e) {
+            reply = CompletableFuture.failedFuture(e);
+        }
+        return reply.handle((result, failure) -> {
+            running.set(null);
+            if (failure != null || !result.isSuccess()) {
+                throw refusal(failure != null ? failure : result.getException(), added);
+            }
+            return null;
+        });
+    }
+
+    private SetConfigurationRequest request(Optional<Member> added, Optional<String> removed) {
+        List<Member> present = latest().voters();
+        List<RaftPeer> next = new ArrayList<>();
+        for (Member member : present) {
+            if (removed.filter(member.nodeId()::equals).isEmpty()) {
+                next.add(book.locate(member).toPeer());
+            }
+        }
+        added.ifPresent(member -> next.add(member.toPeer()));
+        // The overload with arrays drops servers in 3.3.0 (RATIS-2640).
+        SetConfigurationRequest.Arguments arguments = SetConfigurationRequest.Arguments.newBuilder()
+                .setServersInCurrentConf(present.stream().map(Member::toPeer).toList())
+                .setServersInNewConf(next)
+                .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
+                .build();
+        return new SetConfigurationRequest(
+                clientId, division.getId(), division.getMemberId().getGroupId(), callIds.incrementAndGet(), arguments);
+    }
+
+    private static Refused anotherChange() {
+        return new Refused(
+                ErrorCode.MEMBER_CHANGE_RUNNING, "another change of members is running; wait until it has ended");
+    }
+
+    private static Refused refusal(@Nullable Throwable failure, Optional<Member> added) {
+        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        if (cause instanceof ReconfigurationInProgressException) {
+            return anotherChange();
+        }
+        if (cause instanceof ReconfigurationTimeoutException && added.isPresent()) {
+            return new Refused(
+                    ErrorCode.MEMBER_CHANGE_REFUSED,
+                    added.get().nodeId() + " does not respond at its Raft address "
+                            + added.get().address().raft() + ", so it was not added; check that the leader can reach"
+                            + " that port, and that the cluster's authority issued the node's certificate (see its log)");
+        }
+        if (cause instanceof SetConfigurationException) {
+            return new Refused(ErrorCode.MEMBER_CHANGE_REFUSED, "Raft refused the change: " + cause.getMessage());
+        }
+        return new Refused(
+                ErrorCode.OUTCOME_UNKNOWN, "the leader changed while it changed the members; repeat the request");
+    }
+
+    /** To be called every second, on a thread that may block. */
+    public void look() {
+        committed();
+        Change change = running.get();
+        if (change != null) {
+            change.added().ifPresent(added -> giveUpIfSilent(added, change.startNanos()));
+        }
+        connections.closeOutdated();
+    }
+
+    /** While Ratis waits for a new node, it refuses other changes and a handover. */
+    private void giveUpIfSilent(Member added, long startNanos) {
+        long runningMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+        Map<String, Long> silent = new HashMap<>();
+        RaftAdmin.followers(division.getInfo(), silent, new HashMap<>());
+        long silentMillis = silent.getOrDefault(added.peerId(), 0L);
+        if (silentMillis >= runningMillis
+                ? runningMillis > FIRST_RESPONSE_MILLIS
+                : silentMillis > LATER_RESPONSE_MILLIS) {
+            Staging.giveUp(division);
+        }
+    }
+
+    /** @param check finds out whether this node was removed, and then stops it; may block for seconds */
+    public void explainClosingBy(BooleanSupplier check) {
+        removal = check;
+    }
+
+    /** Ratis closes the group of a node that was removed, which is no fault. May block for seconds. */
+    boolean wasRemoved() {
+        return removal.getAsBoolean();
+    }
+}
