@@ -9,6 +9,7 @@ import dev.penstock.broker.deliver.ReceiveRequest;
 import dev.penstock.broker.deliver.ReceiveResult;
 import dev.penstock.broker.events.Offsets;
 import dev.penstock.broker.events.ResponseMemory;
+import dev.penstock.broker.events.StartLookup;
 import dev.penstock.broker.inspect.EventTrace;
 import dev.penstock.broker.inspect.GroupInspection;
 import dev.penstock.broker.plan.BatchCache;

@@ -1,8 +1,7 @@
-package dev.penstock.broker.groups;
+package dev.penstock.broker.events;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.penstock.broker.events.Events;
 import dev.penstock.broker.plan.BatchCache;
 import dev.penstock.broker.ports.LocalLog;
 import dev.penstock.storage.codec.BatchCodec;

@@ -1,6 +1,5 @@
-package dev.penstock.broker.groups;
+package dev.penstock.broker.events;
 
-import dev.penstock.broker.events.Offsets;
 import dev.penstock.broker.plan.BatchCache;
 import dev.penstock.broker.plan.LogBatch;
 import dev.penstock.broker.ports.ErrorCode;
@@ -18,16 +17,16 @@ import java.util.function.LongPredicate;
  * Finds the offset that a time or an LSN means: a binary search over the batches of the log, then a walk through the
  * index of one. Reads some twenty batches of a log of a million.
  */
-final class StartLookup {
+public final class StartLookup {
 
     private final BatchCache batches;
 
-    StartLookup(BatchCache batches) {
+    public StartLookup(BatchCache batches) {
         this.batches = batches;
     }
 
     /** The position with its offset, if it needs one. */
-    StartPosition resolved(MachineView view, StreamState stream, StartPosition position) {
+    public StartPosition resolved(MachineView view, StreamState stream, StartPosition position) {
         if (position instanceof StartPosition.AtTime at) {
             return new StartPosition.AtTime(at.micros(), ofTime(view, stream, at.micros()));
         }
@@ -38,7 +37,7 @@ final class StartLookup {
     }
 
     /** Refuses an offset that retention has removed, with the first that is left. */
-    static void requireStored(MachineView view, StreamState stream, StartPosition position) {
+    public static void requireStored(MachineView view, StreamState stream, StartPosition position) {
         if (position instanceof StartPosition.AtOffset at && at.offset() < stream.earliest()) {
             throw new Refused(
                             ErrorCode.OFFSET_TRIMMED,
