@@ -3,6 +3,7 @@ package dev.penstock.broker.boot;
 import dev.penstock.broker.cluster.MemberAddresses;
 import dev.penstock.broker.cluster.MemberUrls;
 import dev.penstock.broker.config.NodeConfig;
+import dev.penstock.broker.events.EventSearch;
 import dev.penstock.broker.groups.GroupService;
 import dev.penstock.broker.http.HttpLimits;
 import dev.penstock.broker.http.api.ApiRoutes;
@@ -140,6 +141,7 @@ final class NodeHttp implements AutoCloseable {
                         groups,
                         services.backfills,
                         services.events::read,
+                        new EventSearch(services.ports),
                         tokens,
                         warnings,
                         services.filters::run,

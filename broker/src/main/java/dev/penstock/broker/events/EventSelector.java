@@ -4,6 +4,7 @@ import dev.penstock.broker.plan.GroupFilter;
 import dev.penstock.broker.plan.LogBatch;
 import dev.penstock.broker.plan.filter.FilterResult;
 import dev.penstock.storage.model.Action;
+import dev.penstock.storage.model.BatchHeader;
 import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.EventSubject;
 import dev.penstock.storage.model.QueueConfig;
@@ -60,6 +61,39 @@ public record EventSelector(
                 || granted.filter(GroupFilter::evaluatesValues).isPresent();
     }
 
+    /** False if the header shows that the batch has no event that is asked for. */
+    boolean mayWant(BatchHeader header) {
+        for (boolean wanted : subjects(asked, header)) {
+            if (wanted) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean[] subjects(Optional<GroupFilter> filter, BatchHeader header) {
+        if (filter.isPresent()) {
+            return filter.get().subjects(exclusiveRows ? forAllGroups(header) : header);
+        }
+        boolean[] all = new boolean[header.subjects().size()];
+        Arrays.fill(all, true);
+        return all;
+    }
+
+    private static BatchHeader forAllGroups(BatchHeader of) {
+        return new BatchHeader(
+                of.source(),
+                of.database(),
+                of.previous(),
+                of.first(),
+                of.last(),
+                of.endLsn(),
+                of.endsTransaction(),
+                of.eventCount(),
+                of.maxCommitMicros(),
+                of.subjects());
+    }
+
     /** The selection within one batch. */
     final class InBatch {
         private final LogBatch batch;
@@ -70,22 +104,13 @@ public record EventSelector(
 
         InBatch(LogBatch batch) {
             this.batch = batch;
-            this.askedSubjects = subjects(asked);
-            this.visibleSubjects = subjects(granted);
+            this.askedSubjects = subjects(asked, batch.header());
+            this.visibleSubjects = subjects(granted, batch.header());
             boolean isVisible = exclusiveRows || batch.header().groupId() == 0;
             for (int i = 0; i < visibleSubjects.length; i++) {
                 visibleSubjects[i] &=
                         isVisible && !isHiddenQueue(batch.header().subjects().get(i));
             }
-        }
-
-        private boolean[] subjects(Optional<GroupFilter> filter) {
-            if (filter.isPresent()) {
-                return filter.get().subjects(batch.header());
-            }
-            boolean[] all = new boolean[batch.header().subjects().size()];
-            Arrays.fill(all, true);
-            return all;
         }
 
         private boolean isHiddenQueue(EventSubject subject) {
@@ -109,6 +134,13 @@ public record EventSelector(
                     && granted.filter(filter -> !isGranted(filter, i)).isEmpty()
                     && asked.filter(filter -> !filter.matches(askedSubjects, batch, i))
                             .isEmpty();
+        }
+
+        /** Returns why the expression that was asked for fails on the event, if it does. */
+        Optional<String> filterError(int i) {
+            return asked.map(filter -> filter.evaluate(batch, i))
+                    .filter(result -> result.verdict() == FilterResult.Verdict.FAILED)
+                    .map(FilterResult::reason);
         }
 
         private boolean isGranted(GroupFilter filter, int i) {

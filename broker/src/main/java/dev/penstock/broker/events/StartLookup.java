@@ -64,7 +64,11 @@ public final class StartLookup {
     private long ofLsn(MachineView view, StreamState stream, Lsn lsn) {
         int epoch =
                 view.source(stream.name()).map(source -> source.last().epoch()).orElse(0);
-        SourcePosition from = new SourcePosition(epoch, lsn, 0);
+        return ofPosition(view, stream, new SourcePosition(epoch, lsn, 0));
+    }
+
+    /** Returns the offset of the first event at or after the position, or the end of the stream. */
+    long ofPosition(MachineView view, StreamState stream, SourcePosition from) {
         long in = firstBatch(
                 stream, offset -> batch(view, stream, offset).header().last().compareTo(from) >= 0);
         return firstEvent(view, stream, in, (columns, i) -> columns.position(i).compareTo(from) >= 0);

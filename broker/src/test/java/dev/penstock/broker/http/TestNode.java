@@ -2,6 +2,7 @@ package dev.penstock.broker.http;
 
 import dev.penstock.broker.Build;
 import dev.penstock.broker.events.EventReader;
+import dev.penstock.broker.events.EventSearch;
 import dev.penstock.broker.events.EventSelector;
 import dev.penstock.broker.groups.GroupService;
 import dev.penstock.broker.groups.StreamRetention;
@@ -259,6 +260,7 @@ public final class TestNode implements AutoCloseable {
                 service,
                 backfills,
                 this::read,
+                new EventSearch(stored),
                 tokens,
                 warnings,
                 new FilterTrial(stored, new BatchCache(1 << 20))::run,

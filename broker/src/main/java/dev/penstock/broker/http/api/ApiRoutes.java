@@ -1,5 +1,6 @@
 package dev.penstock.broker.http.api;
 
+import dev.penstock.broker.events.EventSearch;
 import dev.penstock.broker.groups.GroupService;
 import dev.penstock.broker.groups.StreamRetention;
 import dev.penstock.broker.http.Response;
@@ -44,6 +45,7 @@ public final class ApiRoutes {
             GroupService groups,
             BackfillService backfills,
             EventPages pages,
+            EventSearch search,
             StreamTokens tokens,
             LeaderWarnings warnings,
             FilterRuns filters,
@@ -74,6 +76,7 @@ public final class ApiRoutes {
                         new StreamEnd(ports.state(), growth, ports.caughtUp()),
                         readers,
                         FollowStream.HEARTBEAT));
+        SearchEvents search = new SearchEvents(ports.search(), growth, readers);
         WebhookGuard guard = new WebhookGuard(groups);
         DeadLetterApi deadLetters = new DeadLetterApi(groups, readers);
         HealthApi health = new HealthApi(ports.health(), readers);
@@ -211,8 +214,22 @@ public final class ApiRoutes {
                                 "/v1/streams/{stream}/events",
                                 Access.stream(),
                                 form,
-                                new ReadEvents(ports.pages(), ports.state(), new EventPoll(growth, readers)))
+                                search.orElse(
+                                        new ReadEvents(ports.pages(), ports.state(), new EventPoll(growth, readers))))
                         .waiting(ReadEvents::waitMillis),
+                route("GET", "/v1/streams/{stream}/events/{event}", Access.stream(), form, search::one),
+                route(
+                        "GET",
+                        "/v1/streams/{stream}/events/{event}/transaction",
+                        Access.stream(),
+                        form,
+                        search::transaction),
+                route(
+                        "GET",
+                        "/v1/streams/{stream}/rows",
+                        Access.stream(),
+                        form,
+                        new ReadRowHistory(ports.search(), readers)),
                 route(
                                 "GET",
                                 "/v1/streams/{stream}/events/{event}/trace",

@@ -24,7 +24,8 @@ import java.util.function.LongFunction;
 
 /**
  * {@code GET /v1/streams/{stream}/events}: the log, as this node has it. Waits for events beyond its end if asked to; each
- * growth of the stream wakes the waiting, who then read again on a reader thread.
+ * growth of the stream wakes the waiting, who then read again on a reader thread. {@link SearchEvents} checks the names of
+ * the parameters, and handles searches itself.
  */
 final class ReadEvents implements RouteHandler {
 
@@ -59,7 +60,6 @@ final class ReadEvents implements RouteHandler {
 
     @Override
     public CompletableFuture<Response> handle(Exchange exchange) {
-        exchange.request().onlyQuery("offset", "limit", "wait");
         String stream = GroupNames.ofStream(exchange);
         Optional<Long> offset = exchange.request().query("offset").map(OffsetInput::parse);
         int limit = exchange.request().query("limit").map(ReadEvents::limit).orElse(DEFAULT_EVENTS);

@@ -4,12 +4,16 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.JsonMembers;
+import dev.penstock.broker.http.OffsetInput;
+import dev.penstock.broker.http.Request;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.StartPosition;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -32,6 +36,20 @@ final class StartPositions {
         throw notUnderstood(name);
     }
 
+    /** Reads the query parameters {@code offset}, {@code time} and {@code lsn}; empty if the request has none of them. */
+    static Optional<StartPosition> of(Request request) {
+        List<StartPosition> given = new ArrayList<>();
+        request.query("offset").ifPresent(text -> given.add(new StartPosition.AtOffset(OffsetInput.parse(text))));
+        request.query("time")
+                .ifPresent(text -> given.add(new StartPosition.AtTime(micros(text, "time"), StartPosition.UNRESOLVED)));
+        request.query("lsn")
+                .ifPresent(text -> given.add(new StartPosition.AtLsn(lsn(text, "lsn"), StartPosition.UNRESOLVED)));
+        if (given.size() > 1) {
+            throw HttpFailure.invalid("expected only one of 'offset', 'time' and 'lsn'");
+        }
+        return given.stream().findFirst();
+    }
+
     private static StartPosition named(JsonMembers members, String name) {
         OptionalLong offset = members.offset("offset");
         Optional<String> time = members.text("time");
@@ -45,9 +63,9 @@ final class StartPositions {
             return new StartPosition.AtOffset(offset.getAsLong());
         }
         if (time.isPresent()) {
-            return new StartPosition.AtTime(micros(time.get(), name), StartPosition.UNRESOLVED);
+            return new StartPosition.AtTime(micros(time.get(), name + ".time"), StartPosition.UNRESOLVED);
         }
-        return new StartPosition.AtLsn(lsn(lsn.orElse(""), name), StartPosition.UNRESOLVED);
+        return new StartPosition.AtLsn(lsn(lsn.orElse(""), name + ".lsn"), StartPosition.UNRESOLVED);
     }
 
     private static long micros(String text, String name) {
@@ -56,7 +74,7 @@ final class StartPositions {
                     Instant.EPOCH, OffsetDateTime.parse(text).toInstant());
         } catch (DateTimeException | ArithmeticException e) {
             throw HttpFailure.invalid("expected a time with its zone, such as 2026-11-21T10:00:00Z, for '" + name
-                    + ".time', but got '" + HttpFailure.shown(text) + "'");
+                    + "', but got '" + HttpFailure.shown(text) + "'");
         }
     }
 
@@ -64,8 +82,8 @@ final class StartPositions {
         try {
             return Lsn.parse(text);
         } catch (IllegalArgumentException e) {
-            throw HttpFailure.invalid("expected an LSN such as 0/16B3748 for '" + name + ".lsn', but got '"
-                    + HttpFailure.shown(text) + "'");
+            throw HttpFailure.invalid(
+                    "expected an LSN such as 0/16B3748 for '" + name + "', but got '" + HttpFailure.shown(text) + "'");
         }
     }
 

@@ -56,13 +56,17 @@ final class TestFilter implements RouteHandler {
         String stream = stream(members);
         EventFilter filter = FilterMembers.of(members);
         int last = (int) members.integer("last", 1, FilterTrial.MAX_EVENTS).orElse(DEFAULT_EVENTS);
+        EventPreview preview =
+                new EventPreview((int) members.integer("preview", EventPreview.MIN_BYTES, EventPreview.MAX_BYTES)
+                        .orElse(EventPreview.NONE.maxBytes()));
         members.end();
         GroupFilter compiled = FilterMembers.compiled(filter);
-        return readers.readEvents(
-                () -> render(stream, runs.run(stream, compiled, last), check.warnings(filter, compiled, stream)));
+        return readers.readEvents(() ->
+                render(stream, runs.run(stream, compiled, last), check.warnings(filter, compiled, stream), preview));
     }
 
-    private static Response render(String stream, FilterTrial.Result result, List<String> warnings) {
+    private static Response render(
+            String stream, FilterTrial.Result result, List<String> warnings, EventPreview preview) {
         List<byte[]> body = new ArrayList<>(2 + 2 * result.shown().size());
         StringBuilder text = new StringBuilder("{\"stream\":").append(Json.text(stream));
         text.append(",\"from\":\"").append(Offsets.format(result.from()));
@@ -85,7 +89,7 @@ final class TestFilter implements RouteHandler {
                     .ifPresent(error -> text.append(",\"filter_error\":").append(Json.text(error)));
             text.append(",\"event\":");
             body.add(text.toString().getBytes(StandardCharsets.UTF_8));
-            body.add(shown.event().json());
+            body.add(preview.of(shown.event().json()));
             text.setLength(0);
             text.append('}');
             between = ",";

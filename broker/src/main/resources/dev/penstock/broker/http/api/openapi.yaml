@@ -1504,27 +1504,54 @@ paths:
     get:
       operationId: readEvents
       tags: [streams]
-      summary: Read events from an offset on. An event has the same bytes on every node, at any time.
-      description: Messages to a queue are left out unless the key may receive from that queue. Continue with `next`.
+      summary: Read or search events, in either direction. An event has the same bytes on every node, at any time.
+      description: >-
+        Messages to a queue are left out unless the key may receive from that queue. Continue with `next`. A request with any parameter
+        besides `offset`, `limit` and `wait` is a search: it stops after about half a second, and `scan` says what it has covered.
       security: [{ bearer: [read] }]
       parameters:
         - name: offset
           in: query
-          description: 'Offset of the first event. Default: the oldest event. Below that the status is 410; beyond the end of the stream the request waits.'
+          description: 'Offset of the first event. Default: the oldest event, or the newest with `order=desc`. Below the oldest the status is 410; beyond the end of the stream the request waits.'
           schema: { $ref: '#/components/schemas/OffsetInput' }
           examples: { from_an_offset: { value: '0000000000000000' }, no_offset: { value: soon } }
         - name: limit
           in: query
           schema: { type: integer, minimum: 1, maximum: 1000, default: 100 }
-          examples: { from_an_offset: { value: 2 } }
+          examples: { from_an_offset: { value: 2 }, newest_first: { value: 1 } }
         - name: wait
           in: query
-          description: Longest wait for the first event, 0 to 60s.
+          description: Longest wait for the first event, 0 to 60s. A search waits only until the stream grows, and cannot wait with `order=desc`.
           schema: { $ref: '#/components/schemas/DurationInput', default: 0 }
           examples: { from_an_offset: { value: 5s } }
+        - $ref: '#/components/parameters/Order'
+        - name: time
+          in: query
+          description: Start at the first event that was committed at or after this time; with `order=desc`, at the last one up to it.
+          schema: { type: string, format: date-time }
+        - name: lsn
+          in: query
+          description: The same for a commit LSN in the current epoch. Only one of `offset`, `time` and `lsn` may be given.
+          schema: { $ref: '#/components/schemas/Lsn' }
+        - name: tables
+          in: query
+          description: Tables or patterns, separated by commas.
+          schema: { type: string }
+          examples: { newest_first: { value: public.orders } }
+        - name: actions
+          in: query
+          description: Actions, separated by commas.
+          schema: { type: string }
+          examples: { newest_first: { value: 'insert,update' } }
+        - name: where
+          in: query
+          description: An expression. An event on which it fails is listed with `filter_error`.
+          schema: { type: string }
+          examples: { newest_first: { value: 'record.status == "paid"' } }
+        - $ref: '#/components/parameters/Preview'
       responses:
         '200':
-          description: Up to 4 MiB of events. The list is empty only at the end of what this node has.
+          description: Up to 4 MiB of events. Unless the request is a search, the list is empty only at the end of what this node has.
           content:
             application/json:
               schema:
@@ -1532,13 +1559,19 @@ paths:
                 required: [events, next]
                 properties:
                   events: { type: array, items: { $ref: '#/components/schemas/Event' } }
-                  next: { $ref: '#/components/schemas/Offset', description: Offset of the next request. }
+                  next: { type: [string, 'null'], pattern: '^[0-9]{16,19}$', description: 'Offset of the next request. Null only with `order=desc`, at the oldest event.' }
+                  scan: { $ref: '#/components/schemas/Scan' }
               examples:
                 from_an_offset:
                   value: { events: [{ id: 01J5BCFR8F8DBJDXAQ5YJPZ6VY, offset: '0000000000004711', action: message, record: { prefix: app,
                       content: hello, transactional: true }, changes: {}, unchanged: [], metadata: { stream: main, database: shop,
                       schema: null, table: null, key: null, commit_lsn: 0/16B3748, commit_ordinal: 0,
                       commit_timestamp: '2026-11-21T10:00:00.123456Z', xid: 565 } }], next: '0000000000004712' }
+                newest_first:
+                  value: { events: [{ id: 01HF7YAT00002000000000001A, offset: '0000000000000042', action: update, record: { id: 1, status: paid }, changes: {},
+                      unchanged: [], metadata: { stream: main, database: shop, schema: public, table: orders, key: { id: 1 },
+                      commit_lsn: 0/16B3748, commit_ordinal: 0, commit_timestamp: '2026-11-21T10:00:00.123456Z', xid: 565 } }], next: '0000000000000041',
+                      scan: { from: '0000000000000042', to: '0000000000004712', complete: false, earliest: '0000000000000000', end: '0000000000004712' } }
         '400':
           description: The offset, limit or wait is not valid.
           content:
@@ -1552,6 +1585,140 @@ paths:
         '403': { $ref: '#/components/responses/Forbidden' }
         '404': { $ref: '#/components/responses/UnknownStream' }
         '410': { $ref: '#/components/responses/Trimmed' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+
+  /v1/streams/{stream}/events/{event}:
+    parameters: [{ $ref: '#/components/parameters/Stream' }, { $ref: '#/components/parameters/Event' }]
+    get:
+      operationId: showEvent
+      tags: [streams]
+      summary: Get one event.
+      security: [{ bearer: [read] }]
+      parameters: [{ $ref: '#/components/parameters/Preview' }]
+      responses:
+        '200':
+          description: The event, whole unless the request asks for a preview.
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/Event' }
+              examples:
+                shown:
+                  value: { id: 01HF7YAT00002000000000001A, offset: '0000000000000042', action: update, record: { id: 1, status: paid }, changes: {},
+                      unchanged: [], metadata: { stream: main, database: shop, schema: public, table: orders, key: { id: 1 },
+                      commit_lsn: 0/16B3748, commit_ordinal: 0, commit_timestamp: '2026-11-21T10:00:00.123456Z', xid: 565 } }
+        '400': { $ref: '#/components/responses/Invalid' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '404': { $ref: '#/components/responses/UnknownEvent' }
+        '410': { $ref: '#/components/responses/Trimmed' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+
+  /v1/streams/{stream}/events/{event}/transaction:
+    parameters: [{ $ref: '#/components/parameters/Stream' }, { $ref: '#/components/parameters/Event' }]
+    get:
+      operationId: readTransaction
+      tags: [streams]
+      summary: List the events that were committed together with an event, oldest first.
+      security: [{ bearer: [read] }]
+      parameters:
+        - name: offset
+          in: query
+          description: Offset to start at. Use `next` of the previous response.
+          schema: { $ref: '#/components/schemas/OffsetInput' }
+        - name: limit
+          in: query
+          schema: { type: integer, minimum: 1, maximum: 1000, default: 100 }
+          examples: { first_page: { value: 1 } }
+        - $ref: '#/components/parameters/Preview'
+      responses:
+        '200':
+          description: Up to 4 MiB of the events, and the extent of the transaction.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [events, next, scan, transaction]
+                properties:
+                  events: { type: array, items: { $ref: '#/components/schemas/Event' } }
+                  next: { $ref: '#/components/schemas/Next' }
+                  scan: { $ref: '#/components/schemas/Scan' }
+                  transaction:
+                    type: object
+                    required: [commit_lsn, from, to, events, whole]
+                    properties:
+                      commit_lsn: { $ref: '#/components/schemas/Lsn' }
+                      from: { $ref: '#/components/schemas/Offset' }
+                      to: { $ref: '#/components/schemas/Offset', description: The offset after its last event. }
+                      events: { type: integer, minimum: 1 }
+                      whole: { type: boolean, description: 'False if retention has deleted its first events, or its last ones are not stored yet.' }
+              examples:
+                first_page:
+                  value: { events: [{ id: 01HF7YAT00002000000000001A, offset: '0000000000000042', action: update, record: { id: 1, status: paid }, changes: {},
+                      unchanged: [], metadata: { stream: main, database: shop, schema: public, table: orders, key: { id: 1 },
+                      commit_lsn: 0/16B3748, commit_ordinal: 0, commit_timestamp: '2026-11-21T10:00:00.123456Z', xid: 565 } }], next: '0000000000000043',
+                      scan: { from: '0000000000000042', to: '0000000000000043', complete: false, earliest: '0000000000000000', end: '0000000000004712' },
+                      transaction: { commit_lsn: 0/16B3748, from: '0000000000000042', to: '0000000000000047', events: 5, whole: true } }
+        '400': { $ref: '#/components/responses/Invalid' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '404': { $ref: '#/components/responses/UnknownEvent' }
+        '410': { $ref: '#/components/responses/Trimmed' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+
+  /v1/streams/{stream}/rows:
+    parameters: [{ $ref: '#/components/parameters/Stream' }]
+    get:
+      operationId: readRowHistory
+      tags: [streams]
+      summary: List the events of one row, newest first, with what each update has changed.
+      description: The search stops after about half a second. Repeat the request with `next` as `cursor` until that is null.
+      security: [{ bearer: [read] }]
+      parameters:
+        - name: table
+          in: query
+          required: true
+          description: The table. Without a schema it is the one in `public`, or else the only one with that name.
+          schema: { type: string, maxLength: 260 }
+          examples: { of_a_row: { value: orders }, unknown_stream: { value: orders }, no_key: { value: orders } }
+        - name: key
+          in: query
+          required: true
+          description: 'The value of the key. For several columns `7,42`, `tenant=7,id=42`, or the JSON of `metadata.key`.'
+          schema: { type: string, maxLength: 4096 }
+          examples: { of_a_row: { value: '1' }, unknown_stream: { value: '1' }, no_key: { value: '1' } }
+        - name: cursor
+          in: query
+          description: The member `next` of the previous response. Any node accepts it.
+          schema: { type: string }
+        - name: limit
+          in: query
+          schema: { type: integer, minimum: 1, maximum: 1000, default: 100 }
+        - $ref: '#/components/parameters/Preview'
+      responses:
+        '200':
+          description: The versions that this request has found. The list can be empty without being the last.
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/RowHistory' }
+              examples:
+                of_a_row:
+                  value: { table: public.orders, key_columns: [id], versions: [{ event: { id: 01HF7YAT00002000000000001A, offset: '0000000000000042', action: update, record: { id: 1, status: paid }, changes: {},
+                      unchanged: [], metadata: { stream: main, database: shop, schema: public, table: orders, key: { id: 1 },
+                      commit_lsn: 0/16B3748, commit_ordinal: 0, commit_timestamp: '2026-11-21T10:00:00.123456Z', xid: 565 } } }],
+                      revised: [], similar_keys: [], next: null,
+                      scan: { from: '0000000000000000', to: '0000000000004712', complete: true, earliest: '0000000000000000', end: '0000000000004712' } }
+        '400': { $ref: '#/components/responses/Invalid' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '404':
+          description: The stream does not exist, or its source has never published the table (`NOT_FOUND`).
+          content:
+            application/problem+json:
+              schema: { $ref: '#/components/schemas/Problem' }
+              examples:
+                unknown_stream:
+                  value: { type: 'urn:penstock:problem:unknown-stream', title: No such stream, status: 404, code: UNKNOWN_STREAM,
+                      detail: "there is no stream 'no-such-stream'", request_id: 9f0c }
         '503': { $ref: '#/components/responses/Unavailable' }
 
   /v1/streams/{stream}/events/{event}/trace:
@@ -1602,16 +1769,7 @@ paths:
         '400': { $ref: '#/components/responses/Invalid' }
         '401': { $ref: '#/components/responses/Unauthenticated' }
         '403': { $ref: '#/components/responses/Forbidden' }
-        '404':
-          description: The stream or the event does not exist.
-          content:
-            application/problem+json:
-              schema: { $ref: '#/components/schemas/Problem' }
-              examples:
-                unknown_stream:
-                  value: { type: 'urn:penstock:problem:unknown-stream', title: No such stream, status: 404, code: UNKNOWN_STREAM, detail: "there is no stream 'no-such-stream'", request_id: 9f0c }
-                unknown_event:
-                  value: { type: 'urn:penstock:problem:unknown-event', title: No such event, status: 404, code: UNKNOWN_EVENT, detail: "stream 'main' has no such event", request_id: 9f0c }
+        '404': { $ref: '#/components/responses/UnknownEvent' }
         '410': { $ref: '#/components/responses/Trimmed' }
         '503': { $ref: '#/components/responses/Unavailable' }
 
@@ -1631,6 +1789,7 @@ paths:
                 stream: { $ref: '#/components/schemas/Name' }
                 filter: { $ref: '#/components/schemas/Filter' }
                 last: { type: integer, minimum: 1, maximum: 10000, default: 1000 }
+                preview: { $ref: '#/components/schemas/PreviewBytes' }
             examples:
               tried:
                 value: { stream: main, filter: { tables: [public.orders], where: 'record.amount > 100' }, last: 1000 }
@@ -2799,6 +2958,16 @@ components:
       description: The id of the event, as ULID or UUID, or its offset.
       schema: { type: string, minLength: 1 }
       examples: { usual: { value: '0000000000000000' }, dead: { value: '0000000000000001' }, unknown_event: { value: '0000000000999999' } }
+    Order:
+      name: order
+      in: query
+      description: '`desc` lists the newest first.'
+      schema: { enum: [asc, desc], default: asc }
+      examples: { newest_first: { value: desc } }
+    Preview:
+      name: preview
+      in: query
+      schema: { $ref: '#/components/schemas/PreviewBytes' }
     Source:
       name: source
       in: path
@@ -2945,6 +3114,16 @@ components:
             unknown_stream:
               value: { type: 'urn:penstock:problem:unknown-stream', title: No such stream, status: 404, code: UNKNOWN_STREAM,
                   detail: "there is no stream 'no-such-stream'", request_id: 9f0c }
+    UnknownEvent:
+      description: The stream or the event does not exist.
+      content:
+        application/problem+json:
+          schema: { $ref: '#/components/schemas/Problem' }
+          examples:
+            unknown_stream:
+              value: { type: 'urn:penstock:problem:unknown-stream', title: No such stream, status: 404, code: UNKNOWN_STREAM, detail: "there is no stream 'no-such-stream'", request_id: 9f0c }
+            unknown_event:
+              value: { type: 'urn:penstock:problem:unknown-event', title: No such event, status: 404, code: UNKNOWN_EVENT, detail: "stream 'main' has no such event", request_id: 9f0c }
     UnknownSource:
       description: No such source.
       content:
@@ -3126,6 +3305,8 @@ components:
     TimeOrNull: { type: [string, 'null'], format: date-time }
     Lsn: { type: string, pattern: '^[0-9A-F]{1,8}/[0-9A-F]{1,8}$' }
     EventId: { type: string, pattern: '^[0-7][0-9A-HJKMNP-TV-Z]{25}$', description: 'A ULID; as a UUID it is the MessageId in SQS.' }
+    PreviewBytes: { type: integer, minimum: 256, maximum: 1048576,
+        description: 'Cuts the longest values of an event whose row is larger than this many bytes. Default: events are whole.' }
     Action: { enum: [insert, update, delete, truncate, read, message, gap] }
 
     Problem:
@@ -3217,8 +3398,72 @@ components:
                 description: 'Columns whose value is the text of Postgres, because it could not be read as its type. Missing if there are none.' }
             changes_omitted: { type: array, items: { type: string },
                 description: 'Changed columns whose old value is not in `changes`, because the event would be larger than 16 MiB with it. Missing if there are none, else `unparsed` is present too.' }
+        cut:
+          type: object
+          description: Only in a preview that differs from the event. Each value that was cut is a string with its beginning and `…`.
+          required: [bytes, columns]
+          properties:
+            bytes: { type: integer, minimum: 0, description: Size of the whole event. }
+            columns: { type: array, items: { type: string } }
+        filter_error: { type: string, description: 'Only in a search, if its expression has failed on the event.' }
 
     Events: { type: array, items: { $ref: '#/components/schemas/Event' } }
+
+    Scan:
+      type: object
+      description: The offsets that a search has covered, and those that the stream has on this node.
+      required: [from, to, complete, earliest, end]
+      properties:
+        from: { $ref: '#/components/schemas/Offset' }
+        to: { $ref: '#/components/schemas/Offset', description: The offset after the last one that was covered. }
+        complete: { type: boolean, description: True if nothing is left in the direction of the search. }
+        earliest: { $ref: '#/components/schemas/Offset' }
+        end: { $ref: '#/components/schemas/Offset' }
+
+    RowHistory:
+      type: object
+      required: [table, key_columns, versions, revised, similar_keys, next, scan]
+      properties:
+        table: { type: string }
+        key_columns: { type: array, items: { type: string }, description: Empty if this request has met no row of the table. }
+        versions:
+          type: array
+          description: The events of the row, and the truncates of its table and gaps of the stream between them.
+          items:
+            type: object
+            required: [event]
+            properties:
+              event: { $ref: '#/components/schemas/Event' }
+              previous_key: { type: object, description: Only if this update has changed the key. The history follows the row. }
+              differences: { $ref: '#/components/schemas/Differences' }
+              compared_with: { $ref: '#/components/schemas/ComparedWith' }
+        revised:
+          type: array
+          description: Updates of earlier responses that were compared with `nothing`, and whose previous version this request has found.
+          items:
+            type: object
+            required: [offset, differences, compared_with]
+            properties:
+              offset: { $ref: '#/components/schemas/Offset' }
+              differences: { $ref: '#/components/schemas/Differences' }
+              compared_with: { $ref: '#/components/schemas/ComparedWith' }
+        similar_keys: { type: array, items: { type: object }, description: 'Keys of other rows that differ only in case, padding or zeros.' }
+        next: { $ref: '#/components/schemas/Next' }
+        scan: { $ref: '#/components/schemas/Scan' }
+    Differences:
+      type: array
+      description: The columns that an update has changed.
+      items:
+        type: object
+        required: [column, new]
+        properties:
+          column: { type: string }
+          old: { description: Missing if it is unknown. }
+          new: { description: The value after the update. }
+          cut: { type: boolean, description: True if a preview has cut one of the two values. }
+    ComparedWith:
+      enum: [event, previous_version, nothing]
+      description: Where the old values come from. With `nothing`, no earlier event of the row was found, so the differences may be incomplete.
 
     Source:
       type: object

@@ -1,0 +1,139 @@
+package dev.penstock.broker.events;
+
+import dev.penstock.broker.plan.GroupEvent;
+import dev.penstock.broker.plan.LogBatch;
+import dev.penstock.broker.ports.AppliedState;
+import dev.penstock.broker.ports.ErrorCode;
+import dev.penstock.broker.ports.Refused;
+import dev.penstock.broker.ports.Streams;
+import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.StoredBatch;
+import dev.penstock.storage.model.StreamState;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Reads the batches of one stream for one request, within its time. It does not use the shared {@link BatchCache}, because a
+ * search through old events would evict the batches that consumers need. One thread; it holds a view, so close it soon.
+ */
+public final class StreamScan implements AutoCloseable {
+
+    /** Every scan may do this much work, about in bytes read, so that a request that has waited long still advances. */
+    private static final long MIN_WORK = 1 << 20;
+
+    private static final long BATCH_WORK = 4 << 10;
+
+    /**
+     * What a scan has covered.
+     *
+     * @param to exclusive
+     * @param complete true if nothing is left in the direction of the scan
+     * @param earliest of the stream
+     * @param end of the stream
+     */
+    public record Range(long from, long to, boolean complete, long earliest, long end) {}
+
+    private final MachineView view;
+    private final StreamState stream;
+    private final BooleanSupplier timeOver;
+    private long work;
+
+    private StreamScan(MachineView view, StreamState stream, BooleanSupplier timeOver) {
+        this.view = view;
+        this.stream = stream;
+        this.timeOver = timeOver;
+    }
+
+    /** Throws {@link Refused} if there is no such stream. */
+    public static StreamScan open(AppliedState state, String stream, BooleanSupplier timeOver) {
+        MachineView view = state.openView();
+        try {
+            return new StreamScan(view, Streams.named(stream, state, view), timeOver);
+        } catch (RuntimeException e) {
+            view.close();
+            throw e;
+        }
+    }
+
+    public MachineView view() {
+        return view;
+    }
+
+    public StreamState stream() {
+        return stream;
+    }
+
+    /** Returns the batch that holds the offset, which must be stored. */
+    public StoredBatch batchAt(long offset) {
+        StoredBatch batch = view.batchAt(stream.id(), offset)
+                .orElseThrow(() -> new IllegalStateException("expected offset " + offset + " of stream '"
+                        + stream.name() + "' below its end " + stream.end() + " to be stored"));
+        work += BATCH_WORK + batch.encoded().length;
+        return batch;
+    }
+
+    /** Counts the reading of an event's body as work. */
+    public void spend(long bytes) {
+        work += bytes;
+    }
+
+    /** Whether the scan has to stop. */
+    public boolean isSpent() {
+        return work >= MIN_WORK && timeOver.getAsBoolean();
+    }
+
+    public Range range(long from, long to, boolean complete) {
+        return new Range(from, to, complete, stream.earliest(), stream.end());
+    }
+
+    /**
+     * Finds an event, or throws {@link Refused}.
+     *
+     * @param event its id, as ULID or UUID, or its offset
+     */
+    public GroupEvent event(String event) {
+        Optional<UUID> id = EventId.parse(event);
+        long offset = id.isPresent() ? id.get().getLeastSignificantBits() : offset(event);
+        if (offset < 0 || offset >= stream.end()) {
+            throw unknown(event);
+        }
+        if (offset < stream.earliest()) {
+            throw new Refused(
+                    ErrorCode.OFFSET_TRIMMED,
+                    "expected an event that is still stored, from offset " + Offsets.format(stream.earliest())
+                            + " on, but '" + event + "' would be at " + Offsets.format(offset) + ": it was trimmed",
+                    stream.earliest(),
+                    stream.end());
+        }
+        LogBatch batch = new LogBatch(batchAt(offset));
+        GroupEvent found = new GroupEvent(batch, Math.toIntExact(offset - batch.baseOffset()), offset);
+        if (id.isPresent() && !id.get().equals(EventRenderer.metadata(found).id())) {
+            throw unknown(event);
+        }
+        return found;
+    }
+
+    private static long offset(String text) {
+        try {
+            return Offsets.parse(text);
+        } catch (IllegalArgumentException notOne) {
+            throw new Refused(
+                    ErrorCode.INVALID_REQUEST,
+                    "expected an event's id, such as 01J5BCFR8F8DBJDXAQ5YJPZ6VY, or its offset, but got '" + text
+                            + "'");
+        }
+    }
+
+    private Refused unknown(String event) {
+        return new Refused(
+                ErrorCode.UNKNOWN_EVENT,
+                "expected the id or the offset of an event of stream '" + stream.name() + "', but it has no '" + event
+                        + "'; the MessageId of a message that was sent is not its event's id");
+    }
+
+    @Override
+    public void close() {
+        view.close();
+    }
+}

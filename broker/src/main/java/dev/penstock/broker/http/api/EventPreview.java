@@ -1,0 +1,104 @@
+package dev.penstock.broker.http.api;
+
+import dev.penstock.broker.http.HttpFailure;
+import dev.penstock.broker.http.Json;
+import dev.penstock.broker.http.RawJson;
+import dev.penstock.broker.http.Request;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/**
+ * Shortens large events for lists. A preview has the members of its event, with the longest values of the row replaced by their
+ * beginning, and the member {@code cut}. Immutable.
+ *
+ * @param maxBytes of the row's values together
+ */
+record EventPreview(int maxBytes) {
+
+    static final int MIN_BYTES = 256;
+    static final int MAX_BYTES = 1 << 20;
+
+    /** Leaves every event whole. */
+    static final EventPreview NONE = new EventPreview(Integer.MAX_VALUE);
+
+    /** Even in a row of many columns, numbers, times and UUIDs stay whole. */
+    private static final int MIN_VALUE_BYTES = 48;
+
+    private static final List<String> ROWS = List.of("record", "changes");
+
+    /** Reads the query parameter {@code preview}. */
+    static EventPreview of(Request request) {
+        return request.query("preview").map(EventPreview::parse).orElse(NONE);
+    }
+
+    private static EventPreview parse(String text) {
+        if (!text.matches("\\d{1,7}") || Integer.parseInt(text) < MIN_BYTES || Integer.parseInt(text) > MAX_BYTES) {
+            throw HttpFailure.invalid("expected a number of bytes from " + MIN_BYTES + " to " + MAX_BYTES
+                    + " for 'preview', but got '" + HttpFailure.shown(text) + "'");
+        }
+        return new EventPreview(Integer.parseInt(text));
+    }
+
+    /** Returns the event itself if its values are short enough. */
+    byte[] of(byte[] event) {
+        if (event.length <= maxBytes) {
+            return event;
+        }
+        Map<String, byte[]> members = Json.membersOf(event);
+        Map<String, Map<String, byte[]>> rows = new LinkedHashMap<>();
+        ROWS.forEach(name -> rows.put(name, Json.membersOf(Objects.requireNonNull(members.get(name)))));
+        int valueBytes = valueBytes(
+                rows.values().stream().flatMap(row -> row.values().stream()).toList());
+        Set<String> cut = new LinkedHashSet<>();
+        rows.forEach((name, row) -> {
+            if (!row.isEmpty()) {
+                row.entrySet().stream()
+                        .filter(column -> column.getValue().length > valueBytes)
+                        .forEach(column -> {
+                            cut.add(column.getKey());
+                            column.setValue(beginning(column.getValue(), valueBytes));
+                        });
+                members.put(name, RawJson.object(row));
+            }
+        });
+        if (cut.isEmpty()) {
+            return event;
+        }
+        members.put("cut", Json.bytes(out -> {
+            out.writeStartObject();
+            out.writeNumberField("bytes", event.length);
+            GroupResponses.writeTexts(out, "columns", List.copyOf(cut));
+            out.writeEndObject();
+        }));
+        return RawJson.object(members);
+    }
+
+    /** Returns how long each value may be: short values stay whole, and the long ones share what is left. */
+    int valueBytes(List<byte[]> values) {
+        int[] lengths = values.stream().mapToInt(value -> value.length).sorted().toArray();
+        int left = maxBytes;
+        for (int i = 0; i < lengths.length; i++) {
+            int share = left / (lengths.length - i);
+            if (lengths[i] > share) {
+                return Math.max(MIN_VALUE_BYTES, share);
+            }
+            left -= lengths[i];
+        }
+        return Integer.MAX_VALUE;
+    }
+
+    /** Returns a JSON string with the beginning of a value that is too long: of a string its text, of any other its JSON. */
+    static byte[] beginning(byte[] value, int maxBytes) {
+        String text = Json.textOf(value);
+        int end = 0;
+        for (int bytes = 0; end < text.length() && bytes < maxBytes; end = text.offsetByCodePoints(end, 1)) {
+            char c = text.charAt(end);
+            bytes += c < ' ' ? 6 : c < 0x80 ? 1 : Character.isSurrogate(c) ? 12 : 3;
+        }
+        return RawJson.string(text.substring(0, end) + "…");
+    }
+}

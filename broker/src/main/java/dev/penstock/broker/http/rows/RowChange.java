@@ -1,0 +1,46 @@
+package dev.penstock.broker.http.rows;
+
+import dev.penstock.broker.http.Json;
+import dev.penstock.broker.plan.LogBatch;
+import dev.penstock.storage.model.Action;
+import dev.penstock.storage.model.ChangeEvent;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * An event in the history of a row.
+ *
+ * @param key the JSON of each column's value; empty for a truncate and a gap
+ * @param changes the JSON of each old value that the event has
+ */
+record RowChange(long offset, ChangeEvent event, Map<String, byte[]> key, Map<String, byte[]> changes) {
+
+    static RowChange at(LogBatch batch, int i) {
+        ChangeEvent event = batch.decoded().event(i);
+        return new RowChange(
+                batch.baseOffset() + i, event, Json.membersOf(event.key()), Json.membersOf(event.changes()));
+    }
+
+    Action action() {
+        return event.action();
+    }
+
+    /** Returns the key that the row had before; empty unless this is an update that has changed it. */
+    Optional<Map<String, byte[]>> previousKey() {
+        if (Collections.disjoint(key.keySet(), changes.keySet())) {
+            return Optional.empty();
+        }
+        Map<String, byte[]> previous = new LinkedHashMap<>(key);
+        previous.replaceAll(changes::getOrDefault);
+        return Optional.of(previous);
+    }
+
+    /** Returns each value as a person types it. */
+    static Map<String, String> texts(Map<String, byte[]> key) {
+        Map<String, String> texts = new LinkedHashMap<>();
+        key.forEach((column, value) -> texts.put(column, Json.textOf(value)));
+        return texts;
+    }
+}
