@@ -237,14 +237,27 @@ public final class PenstockClient {
     }
 
     /**
-     * Sets the retention of a stream. Can be repeated.
+     * Replaces the whole retention of a stream, its disk share included. Can be repeated.
      *
      * @param time time for which events are kept; null = no limit
      * @param bytes size of the kept events; null = no limit
      * @param holdBytes size up to which events are kept for groups that hold the log; null = the server's default
      */
     public StreamInfo retain(String stream, @Nullable Duration time, @Nullable Long bytes, @Nullable Long holdBytes) {
+        return retain(stream, time, bytes, holdBytes, null);
+    }
+
+    /** The same with a disk share: the percent of the smallest disk from which on acknowledged events are deleted. */
+    public StreamInfo retain(
+            String stream,
+            @Nullable Duration time,
+            @Nullable Long bytes,
+            @Nullable Long holdBytes,
+            @Nullable Integer diskShare) {
         Map<String, Object> retention = new LinkedHashMap<>();
+        if (diskShare != null) {
+            retention.put("disk_share", diskShare);
+        }
         if (time != null) {
             retention.put("time", Json.duration(time));
         }
@@ -255,7 +268,7 @@ public final class PenstockClient {
             retention.put("hold_bytes", holdBytes);
         }
         Map<String, Object> body = new LinkedHashMap<>();
-        body.put("retention", time == null && bytes == null ? null : retention);
+        body.put("retention", time == null && bytes == null && diskShare == null ? null : retention);
         return call("PATCH", "/v1/streams/" + encoded(stream), Json.write(body), true, StreamInfo.class);
     }
 

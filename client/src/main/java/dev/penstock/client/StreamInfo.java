@@ -22,9 +22,17 @@ public record StreamInfo(
      * @param time time for which events are kept, such as {@code 604800s}; null = no limit
      * @param bytes size of the kept events on each node; null = no limit
      * @param holdBytes size up to which events are kept for groups that hold the log
+     * @param diskShare percent of the smallest disk from which on acknowledged events are deleted; null = they are not
      */
     public record Retention(
             @Nullable String time,
             @Nullable Long bytes,
-            @Nullable Long holdBytes) {}
+            @Nullable Long holdBytes,
+            @Nullable Integer diskShare) {
+
+        /** A retention without a disk share. */
+        public Retention(@Nullable String time, @Nullable Long bytes, @Nullable Long holdBytes) {
+            this(time, bytes, holdBytes, null);
+        }
+    }
 }

@@ -2,6 +2,7 @@ package dev.penstock.broker.boot;
 
 import dev.penstock.broker.cluster.ClusterPeers;
 import dev.penstock.broker.cluster.ClusterWatch;
+import dev.penstock.broker.cluster.DiskWatch;
 import dev.penstock.broker.cluster.Handover;
 import dev.penstock.broker.cluster.JoinRequests;
 import dev.penstock.broker.cluster.OwnMembership;
@@ -12,6 +13,7 @@ import dev.penstock.broker.config.TlsSettings;
 import dev.penstock.broker.http.HttpCounters;
 import dev.penstock.broker.http.server.ServerTls;
 import dev.penstock.broker.keys.KeyRing;
+import dev.penstock.broker.leader.DiskShareInputs;
 import dev.penstock.broker.ports.DaemonThreads;
 import dev.penstock.broker.raft.RaftConfig;
 import dev.penstock.broker.raft.RaftNode;
@@ -176,7 +178,7 @@ public final class Node implements AutoCloseable {
         joins.serve(network.handlers(), started, services.upgrade);
         services.ports.attach(started);
         requireKeysOpen(services.keyRing);
-        startLeaderTasks(started, disk, network, services);
+        startLeaderTasks(started, disk, network, services, directory.formedAtLevel());
         membership.start(started, join || !config.node().join() ? Optional.of(joins) : Optional.empty());
         open.add("membership", membership);
         LOG.info(
@@ -215,8 +217,12 @@ public final class Node implements AutoCloseable {
     }
 
     /** Starts the tasks of a leader, and the periodic checks of the cluster. */
-    private void startLeaderTasks(RaftNode started, DiskGuard disk, NodeNetwork network, NodeServices services) {
-        services.tasks.start();
+    private void startLeaderTasks(
+            RaftNode started, DiskGuard disk, NodeNetwork network, NodeServices services, int formedAtLevel) {
+        DiskWatch disks = open.add("disk watch", new DiskWatch(disk, started));
+        disks.start();
+        services.tasks.start(
+                new DiskShareInputs(config.cluster().diskSharePercent(), formedAtLevel, disks::smallestDiskBytes));
         open.add("leader tasks", services.tasks);
         services.webhooks.task().start();
         open.add("webhooks", services.webhooks.task());

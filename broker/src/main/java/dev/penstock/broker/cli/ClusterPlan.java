@@ -2,6 +2,7 @@ package dev.penstock.broker.cli;
 
 import dev.penstock.broker.config.Address;
 import dev.penstock.broker.tls.CertificateAuthority;
+import dev.penstock.storage.model.DiskShare;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Instant;
@@ -127,6 +128,8 @@ record ClusterPlan(
                 + "  secret: { value: " + quoted(clusterSecret) + " }\n"
                 + "  # Encrypts stored secrets, such as keys. The same on all nodes. Keep a copy.\n"
                 + "  master_key: { value: " + quoted(masterKey) + " }\n"
+                + "  # From this percentage of the smallest disk on, new streams delete acknowledged events: docs/retention.md\n"
+                + "  disk_share: " + DiskShare.RECOMMENDED_PERCENT + "\n"
                 + "\nnode:\n"
                 + "  id: " + id(node) + "\n"
                 + "  data_dir: " + quoted(dataDir) + "\n"
@@ -199,6 +202,9 @@ record ClusterPlan(
     /** Instructions for the user. */
     List<String> nextSteps(Path directory) {
         List<String> steps = new ArrayList<>();
+        steps.add("Streams keep all events until they take " + DiskShare.RECOMMENDED_PERCENT
+                + " % of the smallest disk. From then on the oldest events that every group has acknowledged are deleted,"
+                + " in a stream without groups simply the oldest ('./penstock streams retention' changes this).");
         steps.add("These files contain the cluster's secrets (mode 0600). Next:");
         if (source.isEmpty()) {
             steps.add("  $EDITOR " + shown(directory) + "/*/" + CONFIG_FILE

@@ -4,10 +4,14 @@ import dev.penstock.broker.config.Sizes;
 import dev.penstock.client.PenstockClient;
 import dev.penstock.client.PenstockException;
 import dev.penstock.client.StreamInfo;
+import dev.penstock.storage.model.DiskShare;
+import dev.penstock.storage.model.Retention;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -49,11 +53,26 @@ final class StreamsCommand extends ParentCommand {
         if (kept.bytes() != null) {
             limits.add(Quantities.bytes(kept.bytes()));
         }
+        if (kept.diskShare() != null) {
+            limits.add("acknowledged events up to " + kept.diskShare() + " % of the disk");
+        }
         return String.join(", ", limits);
     }
 
     private static String contents(StreamInfo stream) {
         return Quantities.count(stream.events(), "event") + " (" + Quantities.bytes(stream.bytes()) + ")";
+    }
+
+    /** The node may be behind, or an earlier deletion unfinished. Only a change tells whether the stream exists. */
+    private static Optional<StreamInfo> ifKnown(PenstockClient client, String stream) {
+        try {
+            return Optional.of(client.stream(stream));
+        } catch (PenstockException e) {
+            if (Failures.exitCodeOf(e) != ExitCode.NOT_FOUND) {
+                throw e;
+            }
+            return Optional.empty();
+        }
     }
 
     @Command(name = "ls", description = "Lists all streams.")
@@ -89,11 +108,17 @@ final class StreamsCommand extends ParentCommand {
     @Command(
             name = "retention",
             description = {
-                "Sets the retention of a stream; without options, shows it.",
-                "Events above a limit are deleted, oldest first, also if groups have not acknowledged them. To delay this"
-                        + " for a group: penstock groups update GROUP --retention hold."
+                "Replaces the retention of a stream; without options, shows it.",
+                "With --disk-share only events that every group has acknowledged are deleted, and only when the disks fill."
+                        + " Events above --time or --bytes are deleted, oldest first, also if groups have not acknowledged"
+                        + " them. To delay this for a group: penstock groups update GROUP --retention hold."
             },
-            footer = {"", "Example: ./penstock streams retention main --time 7d --bytes 20GiB"})
+            footer = {
+                "",
+                "Examples:",
+                "  ./penstock streams retention main --disk-share 70",
+                "  ./penstock streams retention main --time 7d --bytes 20GiB"
+            })
     static final class Retain extends ClientCommand.OfStream implements Runnable {
 
         @Option(
@@ -116,6 +141,13 @@ final class StreamsCommand extends ParentCommand {
                                 + " at least 10GiB.")
         private @Nullable String holdBytes;
 
+        @Option(
+                names = "--disk-share",
+                paramLabel = "PERCENT",
+                description = "Delete the oldest acknowledged events once all streams take this share of the smallest"
+                        + " disk, 1 to 90. Default: never.")
+        private @Nullable String diskShare;
+
         @Option(names = "--unlimited", description = "Keep all events.")
         private boolean unlimited;
 
@@ -125,7 +157,7 @@ final class StreamsCommand extends ParentCommand {
         @Override
         public void run() {
             boolean limits = time != null || bytes != null;
-            if ((limits || holdBytes != null) && unlimited) {
+            if ((limits || holdBytes != null || diskShare != null) && unlimited) {
                 throw new CommandFailed(
                         ExitCode.USAGE, "--unlimited and a limit exclude each other", "give one of the two");
             }
@@ -134,7 +166,7 @@ final class StreamsCommand extends ParentCommand {
                         ExitCode.USAGE, "--hold-bytes needs a limit", "give --time, --bytes or both with it");
             }
             PenstockClient client = session.client();
-            StreamInfo now = limits || unlimited ? change(client) : client.stream(stream);
+            StreamInfo now = limits || unlimited || diskShare != null ? change(client) : client.stream(stream);
             if (session.isJson()) {
                 session.out().println(client.json("/v1/streams/" + Names.inPath(stream)));
             } else {
@@ -145,9 +177,35 @@ final class StreamsCommand extends ParentCommand {
         private StreamInfo change(PenstockClient client) {
             Long size = size("--bytes", bytes);
             Long heldSize = size("--hold-bytes", holdBytes);
-            if (unlimited) {
-                return client.retain(stream, null, null, null);
+            Integer percent = percent(diskShare);
+            Optional<StreamInfo> before = ifKnown(client, stream);
+            List<String> removed =
+                    before.map(StreamInfo::retention).map(this::removedFrom).orElse(List.of());
+            String removal = "the earlier " + String.join(" and ", removed);
+            Optional<String> deleted = deletedBy(size);
+            if (deleted.isPresent() && consent.willAsk()) {
+                StreamInfo known = before.orElseGet(() -> client.stream(stream));
+                consent.ask("stream '" + stream + "', which has " + contents(known) + " and keeps " + retention(known)
+                        + ", would delete " + deleted.get() + (removed.isEmpty() ? "" : "; this removes " + removal));
             }
+            StreamInfo changed = client.retain(stream, time, size, heldSize, percent);
+            PrintWriter err = session.err();
+            deleted.ifPresent(events -> err.println("from now on stream " + stream + " deletes " + events));
+            if (percent != null) {
+                err.println("from now on stream " + stream + " deletes its oldest events once all streams take "
+                        + percent + " % of the smallest disk, as far as every group has acknowledged them");
+            }
+            if (!removed.isEmpty()) {
+                err.println("this removed " + removal
+                        + (unlimited
+                                ? ""
+                                : ", because the command replaces the whole retention: give all options together"));
+            }
+            return changed;
+        }
+
+        /** The events that the limits delete whether or not they are acknowledged; empty without limits. */
+        private Optional<String> deletedBy(@Nullable Long size) {
             List<String> limits = new ArrayList<>();
             if (time != null) {
                 limits.add("that are older than " + Quantities.age(time.toMillis() / 1e3));
@@ -155,16 +213,45 @@ final class StreamsCommand extends ParentCommand {
             if (size != null) {
                 limits.add("beyond its newest " + Quantities.bytes(size));
             }
-            String deleted =
-                    "its events " + String.join(", and those ", limits) + ", also if groups have not acknowledged them";
-            if (consent.willAsk()) {
-                StreamInfo before = client.stream(stream);
-                consent.ask("stream '" + stream + "', which has " + contents(before) + " and keeps " + retention(before)
-                        + ", would delete " + deleted);
+            return limits.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of("its events " + String.join(", and those ", limits)
+                            + ", also if groups have not acknowledged them");
+        }
+
+        /** The options of the present retention that this command does not give again. */
+        private List<String> removedFrom(StreamInfo.Retention kept) {
+            List<String> removed = new ArrayList<>();
+            if (time == null && kept.time() != null) {
+                removed.add("--time of "
+                        + Quantities.age(DurationOption.parse(kept.time()).toMillis() / 1e3));
             }
-            StreamInfo changed = client.retain(stream, time, size, heldSize);
-            session.err().println("from now on stream " + stream + " deletes " + deleted);
-            return changed;
+            if (bytes == null && kept.bytes() != null) {
+                removed.add("--bytes of " + Quantities.bytes(kept.bytes()));
+            }
+            long usualHold = new Retention(0, Objects.requireNonNullElse(kept.bytes(), 0L), 0).holdLimitBytes();
+            if (holdBytes == null && kept.holdBytes() != null && kept.holdBytes() != usualHold) {
+                removed.add("--hold-bytes of " + Quantities.bytes(kept.holdBytes()));
+            }
+            if (diskShare == null && kept.diskShare() != null) {
+                removed.add("--disk-share of " + kept.diskShare() + " %");
+            }
+            return removed;
+        }
+
+        private static @Nullable Integer percent(@Nullable String text) {
+            if (text == null) {
+                return null;
+            }
+            int percent = text.matches("[0-9]{1,3}%?") ? Integer.parseInt(text.replace("%", "")) : 0;
+            if (percent < 1 || percent > DiskShare.MAX_PERCENT) {
+                throw new CommandFailed(
+                        ExitCode.USAGE,
+                        "expected a percentage from 1 to " + DiskShare.MAX_PERCENT + " for --disk-share, but got '"
+                                + text + "'",
+                        "give a whole number such as " + DiskShare.RECOMMENDED_PERCENT);
+            }
+            return percent;
         }
 
         private static @Nullable Long size(String option, @Nullable String text) {
@@ -197,22 +284,11 @@ final class StreamsCommand extends ParentCommand {
         public void run() {
             consent.requireOfScript(stream, "stream '" + stream + "' would be deleted with all its events", "");
             PenstockClient client = session.client();
-            String contents = contentsIfKnown(client);
+            String contents =
+                    ifKnown(client, stream).map(StreamsCommand::contents).orElse("all its events");
             consent.ask("stream '" + stream + "' would be deleted with " + contents);
             client.deleteStream(stream);
             session.err().println("removed " + stream + " with " + contents);
-        }
-
-        /** The node may be behind, or an earlier deletion unfinished. Only the deletion tells whether there is one. */
-        private String contentsIfKnown(PenstockClient client) {
-            try {
-                return contents(client.stream(stream));
-            } catch (PenstockException e) {
-                if (Failures.exitCodeOf(e) != ExitCode.NOT_FOUND) {
-                    throw e;
-                }
-                return "all its events";
-            }
         }
     }
 }

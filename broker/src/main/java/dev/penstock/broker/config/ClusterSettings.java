@@ -34,4 +34,13 @@ public record ClusterSettings(
                 fallback = "3d",
                 atLeast = "0s",
                 atMost = "3650d")
-        long finalizeUpgradeMillis) {}
+        long finalizeUpgradeMillis,
+
+        @Setting(
+                key = "disk_share",
+                doc = "The [disk share](retention.md#the-disk-share) that new streams get, in percent; with 0 they keep"
+                        + " everything. `penstock init` writes 70.",
+                fallback = "0",
+                atLeast = "0",
+                atMost = "90")
+        int diskSharePercent) {}

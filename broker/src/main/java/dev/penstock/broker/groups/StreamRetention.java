@@ -8,8 +8,10 @@ import dev.penstock.broker.ports.LeaderView;
 import dev.penstock.broker.ports.Refused;
 import dev.penstock.broker.ports.Streams;
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.CommandType;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.DiskShare;
 import dev.penstock.storage.model.Retention;
 import dev.penstock.storage.model.StreamState;
 import java.util.OptionalLong;
@@ -23,7 +25,7 @@ import java.util.function.IntFunction;
 public final class StreamRetention {
 
     /** A stream after the change. */
-    public record Retained(long logIndex, StreamState stream) {}
+    public record Retained(long logIndex, StreamState stream, int diskShare) {}
 
     private final CommandExecutor commands;
     private final LeaderView leader;
@@ -35,15 +37,32 @@ public final class StreamRetention {
         this.state = state;
     }
 
+    /** Sets limits, and takes the stream's disk share away. */
     public CompletableFuture<Retained> set(String stream, Retention retention) {
-        return onStream(
-                stream,
-                id -> commands.execute(new Command.SetRetention(id, retention), (index, reply) -> {
-                    CommandExecutor.expect(Reply.Done.class, reply);
-                    try (MachineView view = state.openView()) {
-                        return new Retained(index, Streams.named(stream, state, view));
-                    }
-                }));
+        return set(stream, retention, DiskShare.NONE);
+    }
+
+    /** Replaces the whole retention. A disk share is refused until the cluster has its feature level. */
+    public CompletableFuture<Retained> set(String stream, Retention retention, int diskShare) {
+        if (diskShare != DiskShare.NONE && !state.hasFeatureLevel(CommandType.SET_RETENTION_WITH_SHARE.level())) {
+            return CompletableFuture.failedFuture(
+                    leader.leadership().leads()
+                            ? new Refused(
+                                    ErrorCode.UPGRADE_UNFINISHED,
+                                    "a disk share can be set when the upgrade of the cluster is finished")
+                            : Refused.notLeading());
+        }
+        return onStream(stream, id -> {
+            Command.SetRetention limits = new Command.SetRetention(id, retention);
+            Command command =
+                    diskShare == DiskShare.NONE ? limits : new Command.SetRetentionWithShare(limits, diskShare);
+            return commands.execute(command, (index, reply) -> {
+                CommandExecutor.expect(Reply.Done.class, reply);
+                try (MachineView view = state.openView()) {
+                    return new Retained(index, Streams.named(stream, state, view), view.diskShare(id));
+                }
+            });
+        });
     }
 
     /**

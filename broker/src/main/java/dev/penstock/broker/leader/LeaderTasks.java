@@ -32,6 +32,7 @@ public final class LeaderTasks implements AutoCloseable {
     private final SourceReaders sources;
     private final ScheduledExecutorService scheduler = scheduler();
     private volatile List<LeaderTask> tasks = List.of();
+    private volatile DiskShareInputs diskShares = DiskShareInputs.NONE;
     private long runningTerm = NO_TERM;
     /** The tasks' term. Scheduler thread only. */
     private @Nullable DeadLetterTask deadLetters;
@@ -57,7 +58,8 @@ public final class LeaderTasks implements AutoCloseable {
         return scheduler;
     }
 
-    public void start() {
+    public void start(DiskShareInputs inputs) {
+        diskShares = inputs;
         leader.onChange(this::changed);
         state.onApplied(new AppliedState.Listener() {
             @Override
@@ -147,6 +149,7 @@ public final class LeaderTasks implements AutoCloseable {
         tasks = List.of(
                 new RepeatedProposal(new ExpiryTask(), submitter, state, scheduler, term),
                 new RepeatedProposal(new RetentionTask(), submitter, state, scheduler, term),
+                new RepeatedProposal(new DiskShareTask(diskShares), submitter, state, scheduler, term),
                 dead,
                 new RepeatedProposal(new MoveTaskRunner(), submitter, state, scheduler, term));
     }

@@ -150,13 +150,36 @@ class ClientCommandsTest extends OnFakeApi {
         assertThat(shown.out()).isEqualTo(set.out());
         assertThat(api.asked())
                 .containsExactly(
+                        "GET /v1/streams/main",
                         "PATCH /v1/streams/main {\"retention\":{\"time\":\"604800s\",\"bytes\":21474836480}}",
+                        "GET /v1/streams/main",
                         "PATCH /v1/streams/main {\"retention\":null}",
                         "GET /v1/streams/main");
     }
 
     @Test
+    void shouldSayWhichPartsOfARetentionANewOneRemoves() {
+        String kept = STREAM.replaceFirst(
+                "}$",
+                ",\"retention\":{\"time\":\"3600s\",\"bytes\":5242880,\"hold_bytes\":10737418240,\"disk_share\":70}}");
+        api.responses("PATCH /v1/streams/main", kept).responses("GET /v1/streams/main", kept);
+
+        assertThat(run("streams", "retention", "main", "--time", "7d").err())
+                .contains("removed the earlier --bytes of 5.0 MiB and --disk-share of 70 %,");
+        assertThat(run("streams", "retention", "main", "--bytes", "1GiB", "--disk-share", "60%")
+                        .err())
+                .contains("removed the earlier --time of 60 m,", "60 % of the smallest disk");
+        assertThat(run("streams", "retention", "main", "--time", "1d", "--bytes", "1GiB", "--disk-share", "5")
+                        .err())
+                .doesNotContain("removed");
+        assertThat(api.asked())
+                .contains("PATCH /v1/streams/main {\"retention\":{\"disk_share\":60,\"bytes\":1073741824}}");
+    }
+
+    @Test
     void shouldRefuseARetentionThatContradictsItself() {
+        assertThat(run("streams", "retention", "main", "--disk-share", "0.7").err())
+                .contains("1 to 90", "'0.7'");
         assertThat(run("streams", "retention", "main", "--unlimited", "--time", "1d")
                         .exitCode())
                 .isEqualTo(ExitCode.USAGE);

@@ -83,6 +83,14 @@ class InitCommandTest {
     }
 
     @Test
+    void shouldChooseADiskShareAndSaySo() throws Exception {
+        CliRun run = init("--nodes", "localhost");
+
+        assertThat(load("localhost").get(0).cluster().diskSharePercent()).isEqualTo(70);
+        assertThat(run.err()).contains("70 % of the smallest disk", "that every group has acknowledged");
+    }
+
+    @Test
     void shouldKeepSecretsOutOfSightAndToTheOwner() throws Exception {
         // when
         CliRun run = init("--nodes", "a,b,c", "--database-url", "postgresql://p:hunt%40er-two-2@db/shop");

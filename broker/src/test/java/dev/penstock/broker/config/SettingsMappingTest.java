@@ -25,6 +25,7 @@ class SettingsMappingTest {
               secret: { env: CLUSTER_SECRET }
               master_key: { env: MASTER_KEY }
               finalize_upgrade_after: 1h
+              disk_share: 55
             node:
               id: n2
               data_dir: data/n2
@@ -136,7 +137,8 @@ class SettingsMappingTest {
                                 "shop-events",
                                 new Secret.FromEnvironment("CLUSTER_SECRET", SettingsFile.SECRET),
                                 Optional.of(new Secret.FromEnvironment("MASTER_KEY", SettingsFile.SECRET)),
-                                3_600_000),
+                                3_600_000,
+                                55),
                         new IdentitySettings("n2", directory.resolve("data/n2"), directory.resolve("vault"), true),
                         new HttpSettings(
                                 new Address("0.0.0.0", 7001),

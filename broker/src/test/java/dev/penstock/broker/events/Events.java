@@ -26,27 +26,33 @@ public final class Events {
     public static final EventSubject CUSTOMERS = EventSubject.table("public", "customers", List.of("id"));
 
     private final LocalLog log;
+    private final String source;
     private final int streamId;
     private SourcePosition last = SourcePosition.ORIGIN;
     private long lsn = 0x1000;
     private long number;
 
-    private Events(LocalLog log, int streamId) {
+    private Events(LocalLog log, String source, int streamId) {
+        this.source = source;
         this.log = log;
         this.streamId = streamId;
     }
 
     /** Opens source {@code main} in the log. */
     public static Events open(LocalLog log) {
-        log.submit(List.of(new Command.SourceIntent("main", "shop", "penstock_main", "penstock_pub")))
+        return open(log, "main");
+    }
+
+    public static Events open(LocalLog log, String source) {
+        log.submit(List.of(new Command.SourceIntent(source, "shop", "penstock_main", "penstock_pub")))
                 .join();
         int streamId;
         try (var view = log.openView()) {
-            streamId = view.stream("main").orElseThrow().id();
+            streamId = view.stream(source).orElseThrow().id();
         }
         log.submit(List.of(new Command.SourceReady(streamId, "7000000000000000001", 1, new Lsn(0x1000))))
                 .join();
-        return new Events(log, streamId);
+        return new Events(log, source, streamId);
     }
 
     /** Appends {@code count} inserts into the table as one batch. */
@@ -65,7 +71,7 @@ public final class Events {
 
     /** The same without waiting, for a log that holds its entries. */
     public CompletableFuture<?> propose(EventSubject table, String... records) {
-        EventBatch.Builder batch = new EventBatch.Builder("main", "shop", last);
+        EventBatch.Builder batch = new EventBatch.Builder(source, "shop", last);
         for (String record : records) {
             lsn += 0x100;
             number++;
@@ -108,7 +114,7 @@ public final class Events {
     }
 
     private CompletableFuture<?> message(String prefix, byte[] record, int xid, QueueMessage facts) {
-        EventBatch.Builder batch = new EventBatch.Builder("main", "shop", last);
+        EventBatch.Builder batch = new EventBatch.Builder(source, "shop", last);
         lsn += 0x100;
         number++;
         last = new SourcePosition(1, new Lsn(lsn), 0);

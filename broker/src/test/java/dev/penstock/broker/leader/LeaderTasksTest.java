@@ -60,7 +60,7 @@ class LeaderTasksTest {
             throw new AssertionError("there is no source");
         });
         LeaderTasks tasks = new LeaderTasks(log, log, state, new SourceReaders(log, state, sources));
-        tasks.start();
+        tasks.start(DiskShareInputs.NONE);
         await().until(() -> reads.get() >= READS_UNTIL_ALL_REST);
 
         tasks.close();

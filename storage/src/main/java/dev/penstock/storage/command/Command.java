@@ -436,8 +436,27 @@ public sealed interface Command {
 
     // ---- retention ----
 
-    /** Sets the retention of a stream. Repeated: sets the same values. */
+    /** Sets the retention of a stream, which then has no disk share. Repeated: sets the same values. */
     record SetRetention(int streamId, Retention retention) implements Command {}
+
+    /** Sets the retention of a stream together with its disk share. Repeated: sets the same values. */
+    record SetRetentionWithShare(SetRetention set, int percent) implements Command {}
+
+    /**
+     * Sets the disk share that streams get when they are created. Repeated: sets the same value.
+     *
+     * @param newCluster if no such share was set before, the streams without a retention get it too
+     */
+    record SetDefaultDiskShare(int percent, boolean newCluster) implements Command {}
+
+    /**
+     * Removes the oldest batches up to an offset from a stream with a disk share, but none with an event that a group has
+     * not settled. Repeated: removes what the first one had to leave.
+     */
+    record TrimAcknowledged(int streamId, long to, List<Unmatched> unmatched) implements Command {}
+
+    /** A group whose filter, at this plan version, matches no event from this read position to the end of a trim. */
+    record Unmatched(int groupId, long generation, long planVersion, long readPosition) {}
 
     /**
      * Removes at most {@code max} batches above the stream's retention, oldest first.

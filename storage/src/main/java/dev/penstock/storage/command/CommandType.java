@@ -327,6 +327,11 @@ public enum CommandType {
             Command.SetRetention.class,
             (out, c) -> ModelCodec.writeRetention(out.zigzag(c.streamId()), c.retention()),
             in -> new Command.SetRetention(in.integer(), ModelCodec.readRetention(in))),
+    SET_RETENTION_WITH_SHARE(
+            62, 5, Command.SetRetentionWithShare.class, RetentionCodec::writeWithShare, RetentionCodec::readWithShare),
+    SET_DEFAULT_DISK_SHARE(
+            63, 5, Command.SetDefaultDiskShare.class, RetentionCodec::writeDefault, RetentionCodec::readDefault),
+    TRIM_ACKNOWLEDGED(64, 5, Command.TrimAcknowledged.class, RetentionCodec::writeTrim, RetentionCodec::readTrim),
     GRANT_ATTEMPT(
             54,
             Command.GrantAttempt.class,

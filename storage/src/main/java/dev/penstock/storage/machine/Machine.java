@@ -49,6 +49,7 @@ public final class Machine {
     private final MoveHandler moves;
     private final SweepHandler sweeps;
     private final TrimHandler trims;
+    private final DiskShareHandler diskShares;
     private final ApiKeyHandler keys = new ApiKeyHandler();
     private volatile MetaTable.Progress progress;
     private volatile long clockMillis;
@@ -92,6 +93,7 @@ public final class Machine {
         moves = new MoveHandler(state, deadLetters);
         sweeps = new SweepHandler(messages, stored);
         trims = new TrimHandler(state, messages);
+        diskShares = new DiskShareHandler(state, trims);
     }
 
     /** Raft index of the last applied entry, -1 before the first. */
@@ -197,7 +199,7 @@ public final class Machine {
     /** Dispatches by a switch expression: a new command does not compile until it is handled. */
     private Reply handle(ApplyContext entry, Command command) {
         return switch (command.type()) {
-            case SOURCE_INTENT -> sources.intent((Command.SourceIntent) command);
+            case SOURCE_INTENT -> sources.intent(entry, (Command.SourceIntent) command);
             case SOURCE_READY -> sources.ready((Command.SourceReady) command);
             case APPEND -> appends.append(entry, (Command.Append) command);
             case SOURCE_BOUND -> sources.bound((Command.SourceBound) command);
@@ -253,7 +255,10 @@ public final class Machine {
             case RETRY_NOW -> expiry.retryNow(entry, (Command.RetryNow) command);
             case SWEEP -> sweeps.sweep(entry, (Command.Sweep) command);
             case TRIM -> trims.trim(entry, (Command.Trim) command);
-            case SET_RETENTION -> trims.setRetention((Command.SetRetention) command);
+            case SET_RETENTION -> trims.setRetention(entry, (Command.SetRetention) command);
+            case SET_RETENTION_WITH_SHARE -> diskShares.set(entry, (Command.SetRetentionWithShare) command);
+            case SET_DEFAULT_DISK_SHARE -> diskShares.setDefault(entry, (Command.SetDefaultDiskShare) command);
+            case TRIM_ACKNOWLEDGED -> diskShares.trim(entry, (Command.TrimAcknowledged) command);
             case MARK -> mark(entry);
             case RAISE_FEATURE_LEVEL -> raise((Command.RaiseFeatureLevel) command);
         };

@@ -8,8 +8,10 @@ import dev.penstock.storage.kv.ReadView;
 import dev.penstock.storage.model.AddedSource;
 import dev.penstock.storage.model.ApiKeyState;
 import dev.penstock.storage.model.BackfillState;
+import dev.penstock.storage.model.BatchExtent;
 import dev.penstock.storage.model.BlockedKey;
 import dev.penstock.storage.model.DeadLetter;
+import dev.penstock.storage.model.DiskShare;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.MoveTask;
 import dev.penstock.storage.model.ReceiveAttempt;
@@ -27,6 +29,7 @@ import dev.penstock.storage.table.BackfillTable;
 import dev.penstock.storage.table.BatchMetadata;
 import dev.penstock.storage.table.BlockedKeyTable;
 import dev.penstock.storage.table.DeadLetterTable;
+import dev.penstock.storage.table.DiskShareTable;
 import dev.penstock.storage.table.ExhaustedTable;
 import dev.penstock.storage.table.GroupTable;
 import dev.penstock.storage.table.MetaTable;
@@ -371,6 +374,28 @@ public final class MachineView implements AutoCloseable {
                 .orElse(Long.MAX_VALUE);
         TrimRule.Kept kept = new TrimRule.Kept(held, lowestExhausted(streamId).orElse(Long.MAX_VALUE));
         return !TrimRule.due(view, stream, kept, clockMillis, 1).isEmpty();
+    }
+
+    /** The stream's {@link DiskShare} in percent. */
+    public int diskShare(int streamId) {
+        return DiskShareTable.get(view, streamId);
+    }
+
+    /** The disk share that new streams get; empty if none was ever recorded. */
+    public OptionalInt defaultDiskShare() {
+        return DiskShareTable.ofNewStreams(view);
+    }
+
+    /** True if the stream has neither a limit nor a disk share. */
+    public boolean keepsEverything(StreamState stream) {
+        return stream.retention().isUnlimited() && diskShare(stream.id()) == DiskShare.NONE;
+    }
+
+    /** The first batches of the stream; at most {@code limit}. */
+    public List<BatchExtent> oldestBatches(StreamState stream, int limit) {
+        return TrimRule.below(view, stream, Long.MAX_VALUE, limit).stream()
+                .map(one -> new BatchExtent(one.baseOffset(), one.endOffset(), one.batchBytes(), one.stampMillis()))
+                .toList();
     }
 
     /** Log time from which on the oldest batch is over the stream's age, if nothing is applied until then. */

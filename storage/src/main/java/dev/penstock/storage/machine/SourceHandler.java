@@ -4,10 +4,12 @@ import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.command.Reply.Rejected;
 import dev.penstock.storage.command.Reply.Rejection;
+import dev.penstock.storage.model.DiskShare;
 import dev.penstock.storage.model.Retention;
 import dev.penstock.storage.model.SourceState;
 import dev.penstock.storage.model.SourceState.Phase;
 import dev.penstock.storage.model.StreamState;
+import dev.penstock.storage.table.DiskShareTable;
 import dev.penstock.storage.table.MetaTable;
 import dev.penstock.storage.table.PublishedTable;
 import dev.penstock.storage.table.StreamChain;
@@ -21,7 +23,7 @@ final class SourceHandler {
         this.state = state;
     }
 
-    Reply intent(Command.SourceIntent c) {
+    Reply intent(ApplyContext entry, Command.SourceIntent c) {
         if (!NameRules.isValid(c.source())) {
             return Refusal.malformed("expected a source name of " + NameRules.RULE);
         }
@@ -46,6 +48,8 @@ final class SourceHandler {
         state.counters(new MetaTable.Counters(
                 counters.clockMillis(), counters.featureLevel(), streamId + 1, counters.nextGroupId()));
         state.put(new StreamState(streamId, c.source(), 0, 0, 0, StreamChain.EMPTY, Retention.UNLIMITED));
+        DiskShareTable.set(
+                entry.tx, streamId, DiskShareTable.ofNewStreams(entry.tx).orElse(DiskShare.NONE));
         state.put(SourceState.intended(c.source(), streamId, c.database(), c.slot(), c.publication()));
         return new Reply.SourceOpened(streamId);
     }

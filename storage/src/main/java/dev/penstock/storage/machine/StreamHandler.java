@@ -4,11 +4,13 @@ import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.command.Reply.Rejected;
 import dev.penstock.storage.command.Reply.Rejection;
+import dev.penstock.storage.model.DiskShare;
 import dev.penstock.storage.model.Retention;
 import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.table.AddedSourceTable;
 import dev.penstock.storage.table.BackfillTable;
 import dev.penstock.storage.table.BatchMetadata;
+import dev.penstock.storage.table.DiskShareTable;
 import dev.penstock.storage.table.LogTable;
 import dev.penstock.storage.table.PausedSourceTable;
 import dev.penstock.storage.table.PublishedTable;
@@ -58,6 +60,7 @@ final class StreamHandler {
             BackfillTable.all(entry.tx, stream.id()).forEach(backfill -> BackfillTable.delete(entry.tx, backfill));
             PublishedTable.put(entry.tx, stream.id(), List.of());
             PausedSourceTable.set(entry.tx, stream.name(), false);
+            DiskShareTable.set(entry.tx, stream.id(), DiskShare.NONE);
             state.remove(entry.tx, stream);
         }
         return new Reply.Trimmed(to, batches.size(), List.of(), more);

@@ -3,9 +3,11 @@ package dev.penstock.storage.machine;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.command.Reply.Overtaken;
+import dev.penstock.storage.model.DiskShare;
 import dev.penstock.storage.model.Retention;
 import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.table.BatchMetadata;
+import dev.penstock.storage.table.DiskShareTable;
 import dev.penstock.storage.table.ExhaustedTable;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +40,7 @@ final class TrimHandler {
         this.messages = messages;
     }
 
-    Reply setRetention(Command.SetRetention c) {
+    Reply setRetention(ApplyContext entry, Command.SetRetention c) {
         StreamState stream = state.stream(c.streamId());
         if (stream == null || stream.isInternal()) {
             return Refusal.unknownStream(c.streamId());
@@ -53,6 +55,7 @@ final class TrimHandler {
         if (!retention.equals(stream.retention())) {
             state.put(stream.kept(retention));
         }
+        DiskShareTable.set(entry.tx, stream.id(), DiskShare.NONE);
         return new Reply.Done();
     }
 
@@ -84,16 +87,23 @@ final class TrimHandler {
         if (rows == MAX_ROWS) {
             return new Reply.Trimmed(stream.earliest(), 0, overtaken, true);
         }
-        long bytes = 0;
-        for (BatchMetadata batch : due) {
-            BatchMetadata.delete(entry.tx, stream.id(), batch.baseOffset());
-            bytes += batch.batchBytes();
-        }
-        state.put(stream.trimmed(to, bytes));
+        remove(entry, stream, due);
         for (Group group : groups) {
             note(overtaken, group, pass(entry, group, stream.earliest(), to));
         }
         return new Reply.Trimmed(to, due.size(), overtaken, due.size() == max);
+    }
+
+    /** Removes the oldest batches of the stream, and returns its new earliest offset. */
+    long remove(ApplyContext entry, StreamState stream, List<BatchMetadata> oldest) {
+        long bytes = 0;
+        for (BatchMetadata batch : oldest) {
+            BatchMetadata.delete(entry.tx, stream.id(), batch.baseOffset());
+            bytes += batch.batchBytes();
+        }
+        long to = oldest.get(oldest.size() - 1).endOffset();
+        state.put(stream.trimmed(to, bytes));
+        return to;
     }
 
     /** Trims one queue, as if the log began there for this group alone. */
@@ -159,17 +169,22 @@ final class TrimHandler {
         if (waiting < Math.min(to, group.readPosition)) {
             lost += Math.min(to, group.readPosition) - waiting;
         }
-        if (group.readPosition < to) {
-            lost += to - group.readPosition;
-            group.readPosition = to;
-            group.touchLowWatermark(group.lowWatermark);
-            entry.freedGroups.add(group.id);
-        }
+        lost += Math.max(0, to - group.readPosition);
+        skipTo(entry, group, to);
         group.losses = group.losses.plus(lost, entry.wallMillis);
         if (lost > 0) {
             group.touch();
         }
         return lost;
+    }
+
+    /** Moves a read position that lies before the new start of the stream. */
+    static void skipTo(ApplyContext entry, Group group, long to) {
+        if (group.readPosition < to) {
+            group.readPosition = to;
+            group.touchLowWatermark(group.lowWatermark);
+            entry.freedGroups.add(group.id);
+        }
     }
 
     private static void note(List<Overtaken> overtaken, Group group, long lost) {

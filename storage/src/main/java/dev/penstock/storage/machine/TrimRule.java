@@ -51,4 +51,19 @@ final class TrimRule {
         }
         return due;
     }
+
+    /** Oldest batches that lie wholly below the offset; at most {@code max}. */
+    static List<BatchMetadata> below(KeyReader reader, StreamState stream, long offset, int max) {
+        List<BatchMetadata> batches = new ArrayList<>();
+        try (Cursor cursor = reader.cursor(ColumnFamily.STATE, BatchMetadata.range(stream.id(), stream.earliest()))) {
+            for (; cursor.isValid() && batches.size() < max; cursor.next()) {
+                BatchMetadata batch = BatchMetadata.at(cursor);
+                if (batch.endOffset() > offset) {
+                    break;
+                }
+                batches.add(batch);
+            }
+        }
+        return batches;
+    }
 }

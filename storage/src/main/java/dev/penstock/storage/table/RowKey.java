@@ -37,6 +37,7 @@ final class RowKey {
     static final int ATTRIBUTES = 0x1b;
     static final int WEBHOOK = 0x1c;
     static final int WEBHOOK_TRANSPORT = 0x1d;
+    static final int DISK_SHARE = 0x1e;
 
     /** Value of a row whose key says everything. */
     static final byte[] NOTHING = new byte[0];

@@ -24,6 +24,7 @@ class CommandCodecTest {
                     GoldenCommands.all(),
                     GoldenCommands.added(),
                     GoldenCommands.ofRetries(),
+                    GoldenCommands.ofDiskShares(),
                     GoldenCommands.ofExclusiveBackfills(),
                     GoldenCommands.ofQueues(),
                     GoldenCommands.ofTaggedGroups(),
@@ -82,11 +83,11 @@ class CommandCodecTest {
 
     @Test
     void shouldRefuseATagItDoesNotKnow() {
-        byte[] unknown = new ByteWriter(8).u16(63).i32(0).toBytes();
+        byte[] unknown = new ByteWriter(8).u16(999).i32(0).toBytes();
 
         assertThatThrownBy(() -> CommandCodec.decode(CommandCodec.envelope(1, 2, 3, List.of(unknown))))
                 .isInstanceOf(UnknownFormatException.class)
-                .hasMessageContaining("command tag 63");
+                .hasMessageContaining("command tag 999");
     }
 
     /** An older node stops at an unknown level: an entry must not claim more than its commands need. */

@@ -307,6 +307,16 @@ public final class GoldenCommands {
                 new Command.RetryNow(-1, Long.MIN_VALUE, new long[0]));
     }
 
+    /** Commands of feature level 5 for disk shares. */
+    public static List<Command> ofDiskShares() {
+        return List.of(
+                new Command.SetRetentionWithShare(new Command.SetRetention(2, new Retention(7, 8, 9)), 90),
+                new Command.SetRetentionWithShare(new Command.SetRetention(-1, new Retention(-1, 0, 0)), -1),
+                new Command.SetDefaultDiskShare(Integer.MAX_VALUE, false),
+                new Command.TrimAcknowledged(1, 4711, List.of(new Command.Unmatched(1, 4, 4, 0))),
+                new Command.TrimAcknowledged(-1, Long.MIN_VALUE, List.of()));
+    }
+
     /** Commands of feature level 5 that start backfills. */
     public static List<Command> ofExclusiveBackfills() {
         return List.of(

@@ -72,6 +72,8 @@ final class CommandGenerator {
             return new Command.Trim(rarely() ? 9 : 1 + random.nextInt(2), random.nextInt(8) - (rarely() ? 8 : 0));
         } else if (dice < 154) {
             return deadLetters(random.nextInt(6));
+        } else if (dice < 166) {
+            return DiskShareModel.next(random, model);
         } else if (dice < 504) {
             return leases.anyGrant(anyGroup());
         } else if (dice < 728) {

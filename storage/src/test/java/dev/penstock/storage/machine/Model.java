@@ -192,6 +192,9 @@ final class Model {
             case SWEEP -> sweep((Command.Sweep) command);
             case TRIM -> trim((Command.Trim) command);
             case SET_RETENTION -> sources.setRetention((Command.SetRetention) command);
+            case SET_RETENTION_WITH_SHARE -> DiskShareModel.set(this, (Command.SetRetentionWithShare) command);
+            case SET_DEFAULT_DISK_SHARE -> DiskShareModel.setDefault(this, (Command.SetDefaultDiskShare) command);
+            case TRIM_ACKNOWLEDGED -> DiskShareModel.trim(this, (Command.TrimAcknowledged) command);
             case MARK -> new Reply.Marked(0);
             case RAISE_FEATURE_LEVEL ->
                 ((Command.RaiseFeatureLevel) command).level() < 1 ? no(Rejection.MALFORMED) : new Reply.Done();

@@ -40,6 +40,7 @@ final class ModelSources {
         long end;
         long bytes;
         Retention retention = Retention.UNLIMITED;
+        int diskShare;
         List<Stored> batches = new ArrayList<>();
         ModelBackfills backfills = new ModelBackfills();
         List<String> tables = List.of();
@@ -52,6 +53,9 @@ final class ModelSources {
     final TreeMap<String, Long> added = new TreeMap<>();
 
     final TreeSet<String> paused = new TreeSet<>();
+
+    /** -1 until one is set. */
+    int defaultDiskShare = -1;
 
     private int nextStream = 1;
 
@@ -74,6 +78,7 @@ final class ModelSources {
         s.database = c.database();
         s.slot = c.slot();
         s.publication = c.publication();
+        s.diskShare = Math.max(0, defaultDiskShare);
         all.put(nextStream, s);
         return new Reply.SourceOpened(nextStream++);
     }
@@ -339,6 +344,7 @@ final class ModelSources {
             return Model.no(Rejection.MALFORMED);
         }
         s.retention = c.retention();
+        s.diskShare = 0;
         return new Reply.Done();
     }
 }

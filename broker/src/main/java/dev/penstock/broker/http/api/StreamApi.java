@@ -15,6 +15,7 @@ import dev.penstock.broker.http.route.RouteHandler;
 import dev.penstock.broker.ports.AppliedState;
 import dev.penstock.broker.ports.Streams;
 import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.DiskShare;
 import dev.penstock.storage.model.Retention;
 import dev.penstock.storage.model.StreamState;
 import java.io.IOException;
@@ -29,6 +30,10 @@ final class StreamApi {
 
     /** A hundred years; the machine allows little more. */
     private static final long MAX_AGE_MILLIS = 100L * 365 * 24 * 3_600_000;
+
+    private record Wanted(Retention limits, int diskShare) {
+        static final Wanted EVERYTHING = new Wanted(Retention.UNLIMITED, DiskShare.NONE);
+    }
 
     private final AppliedState state;
     private final StreamRetention retention;
@@ -67,7 +72,7 @@ final class StreamApi {
                             out.writeArrayFieldStart("streams");
                             for (StreamState stream : view.streams()) {
                                 if (exchange.identity().may(Scope.READ, stream.name())) {
-                                    write(out, stream);
+                                    write(out, stream, view.diskShare(stream.id()));
                                 }
                             }
                             out.writeEndArray();
@@ -82,12 +87,15 @@ final class StreamApi {
         exchange.request().onlyQuery();
         String name = GroupNames.ofStream(exchange);
         return readers.read(() -> {
-                    try (MachineView view = state.openView()) {
-                        return Streams.named(name, state, view);
-                    }
-                })
-                .thenApply(stream ->
-                        follow.withEnd(Response.of(200, Response.JSON, Json.bytes(out -> write(out, stream))), stream));
+            try (MachineView view = state.openView()) {
+                StreamState stream = Streams.named(name, state, view);
+                return follow.withEnd(described(stream, view.diskShare(stream.id())), stream);
+            }
+        });
+    }
+
+    private static Response described(StreamState stream, int diskShare) {
+        return Response.of(200, Response.JSON, Json.bytes(out -> write(out, stream, diskShare)));
     }
 
     private CompletableFuture<Response> update(Exchange exchange) {
@@ -97,12 +105,11 @@ final class StreamApi {
         if (!members.has("retention")) {
             throw HttpFailure.invalid("the member 'retention' is missing; null keeps everything");
         }
-        Retention wanted = members.object("retention").map(StreamApi::retention).orElse(Retention.UNLIMITED);
+        Wanted wanted = members.object("retention").map(StreamApi::wanted).orElse(Wanted.EVERYTHING);
         members.end();
         return retention
-                .set(name, wanted)
-                .thenApply(set -> Response.of(200, Response.JSON, Json.bytes(out -> write(out, set.stream())))
-                        .withLogIndex(set.logIndex()));
+                .set(name, wanted.limits(), wanted.diskShare())
+                .thenApply(set -> described(set.stream(), set.diskShare()).withLogIndex(set.logIndex()));
     }
 
     private CompletableFuture<Response> delete(Exchange exchange) {
@@ -111,19 +118,21 @@ final class StreamApi {
     }
 
     /** The request replaces the whole retention: a member that is missing means no limit. */
-    private static Retention retention(JsonMembers members) {
+    private static Wanted wanted(JsonMembers members) {
         long age = members.durationMillis("time", MAX_AGE_MILLIS).orElse(0);
         long bytes = members.sizeBytes("bytes").orElse(0);
         long hold = members.sizeBytes("hold_bytes").orElse(0);
+        int share =
+                (int) members.integer("disk_share", 1, DiskShare.MAX_PERCENT).orElse(DiskShare.NONE);
         members.end();
-        if (age == 0 && bytes == 0) {
-            throw HttpFailure.invalid(
-                    "expected 'retention.time' or 'retention.bytes' above 0; \"retention\":null keeps everything");
+        if (age == 0 && bytes == 0 && share == DiskShare.NONE) {
+            throw HttpFailure.invalid("expected 'retention.time' or 'retention.bytes' above 0, or"
+                    + " 'retention.disk_share'; \"retention\":null keeps everything");
         }
-        return new Retention(age, bytes, hold);
+        return new Wanted(new Retention(age, bytes, hold), share);
     }
 
-    private static void write(JsonGenerator out, StreamState stream) throws IOException {
+    private static void write(JsonGenerator out, StreamState stream, int diskShare) throws IOException {
         out.writeStartObject();
         out.writeStringField("name", stream.name());
         out.writeStringField("earliest", Offsets.format(stream.earliest()));
@@ -131,7 +140,7 @@ final class StreamApi {
         out.writeNumberField("events", stream.end() - stream.earliest());
         out.writeNumberField("bytes", stream.bytes());
         Retention kept = stream.retention();
-        if (kept.isUnlimited()) {
+        if (kept.isUnlimited() && diskShare == DiskShare.NONE) {
             out.writeNullField("retention");
         } else {
             out.writeObjectFieldStart("retention");
@@ -142,6 +151,9 @@ final class StreamApi {
                 out.writeNumberField("bytes", kept.bytes());
             }
             out.writeNumberField("hold_bytes", kept.holdLimitBytes());
+            if (diskShare != DiskShare.NONE) {
+                out.writeNumberField("disk_share", diskShare);
+            }
             out.writeEndObject();
         }
         out.writeEndObject();

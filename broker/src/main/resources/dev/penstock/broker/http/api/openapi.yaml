@@ -1391,6 +1391,8 @@ paths:
                     bytes: { $ref: '#/components/schemas/SizeInput', description: 'Maximum size of the events, as one node stores them.' }
                     hold_bytes: { $ref: '#/components/schemas/SizeInput',
                         description: 'Up to which groups with `"retention":"hold"` are waited for.' }
+                    disk_share: { type: integer, minimum: 1, maximum: 90,
+                        description: 'Percent of the smallest disk from which on the oldest events that every group has acknowledged are deleted. Needs feature level 5.' }
             examples:
               limited:
                 value: { retention: { time: 7d, bytes: 20GiB, hold_bytes: 40GiB } }
@@ -3859,6 +3861,7 @@ components:
             time: { $ref: '#/components/schemas/Duration' }
             bytes: { type: integer, minimum: 1 }
             hold_bytes: { type: integer, minimum: 0 }
+            disk_share: { type: integer, minimum: 1, maximum: 90, description: In percent of the smallest disk. }
 
     Scope: { type: string,
         description: '`admin`, `monitor`, `consume:<group>`, `read:<stream>` or `send:<queue>`; `*` in a name stands for any characters.' }

@@ -54,10 +54,24 @@ class StreamsApiTest extends OnTestNode {
         assertThat(lifted.text()).contains("\"retention\":null");
     }
 
+    @Test
+    void shouldSetADiskShareAloneOrWithLimitsAndReplaceIt() throws IOException {
+        RawClient.RawResponse alone = patch("main", "{\"retention\":{\"disk_share\":70}}");
+        RawClient.RawResponse both = patch("main", "{\"retention\":{\"disk_share\":1,\"time\":\"1h\"}}");
+        RawClient.RawResponse replaced = patch("main", "{\"retention\":{\"time\":\"1h\"}}");
+
+        assertThat(alone.text()).contains("\"retention\":{\"hold_bytes\":10737418240,\"disk_share\":70}");
+        assertThat(both.text()).contains("\"time\":\"3600s\"", "\"disk_share\":1}");
+        assertThat(replaced.text()).contains("\"time\":\"3600s\"").doesNotContain("disk_share");
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
                 "{}",
+                "{\"retention\":{\"disk_share\":0}}",
+                "{\"retention\":{\"disk_share\":91}}",
+                "{\"retention\":{\"disk_share\":0.7}}",
                 "{\"retention\":{}}",
                 "{\"retention\":{\"time\":0}}",
                 "{\"retention\":{\"hold_bytes\":9}}",

@@ -1,0 +1,120 @@
+package dev.penstock.broker.cluster;
+
+import dev.penstock.broker.ports.AppliedState;
+import dev.penstock.broker.ports.DaemonThreads;
+import dev.penstock.broker.ports.DiskReport;
+import dev.penstock.broker.ports.Refused;
+import dev.penstock.broker.ports.RepeatedTask;
+import dev.penstock.broker.raft.disk.DiskGuard;
+import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.BatchExtent;
+import dev.penstock.storage.model.DiskShare;
+import dev.penstock.storage.model.Retention;
+import dev.penstock.storage.model.StreamState;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Measures this node's data directory and keeps the forecast for its disk, on a thread of its own, which waits for the disk. */
+public final class DiskWatch implements AutoCloseable {
+
+    private static final long PERIOD_SECONDS = 10;
+
+    private static final Logger LOG = LoggerFactory.getLogger(DiskWatch.class);
+
+    /** A stream exceeds its retention by what arrives between two trims. Beyond this, a group holds it. */
+    private static final double SLACK = 1.05;
+
+    /** If another program fills one disk, the readers that follow a stream must still find its newest events. */
+    private static final long LEAST_DISK_BYTES = 16 << 20;
+
+    private final DiskGuard disk;
+    private final AppliedState state;
+    private final DiskForecast forecast = new DiskForecast();
+    private final ScheduledExecutorService thread =
+            Executors.newSingleThreadScheduledExecutor(new DaemonThreads("penstock-disk-survey"));
+
+    public DiskWatch(DiskGuard disk, AppliedState state) {
+        this.disk = disk;
+        this.state = state;
+    }
+
+    public void start() {
+        var unused =
+                thread.scheduleWithFixedDelay(() -> RepeatedTask.run(this::look), 0, PERIOD_SECONDS, TimeUnit.SECONDS);
+    }
+
+    /** The size of the smallest known disk of the members, as a disk share counts it. Does not wait. */
+    public OptionalLong smallestDiskBytes() {
+        return smallestOf(List.of(disk.report()));
+    }
+
+    static OptionalLong smallestOf(Collection<DiskReport> disks) {
+        return disks.stream()
+                .flatMapToLong(one -> one.usableBytes().stream())
+                .map(bytes -> Math.max(LEAST_DISK_BYTES, bytes))
+                .min();
+    }
+
+    @Override
+    public void close() {
+        thread.shutdownNow();
+    }
+
+    private void look() {
+        try {
+            disk.survey();
+            DiskReport report = disk.report();
+            try (MachineView view = state.openView()) {
+                long nowMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+                disk.expectFullIn(forecast.next(nowMillis, roomBytes(report), boundedBytes(view, report)));
+            }
+        } catch (IOException | Refused e) {
+            LOG.debug("The data directory was not measured; the last values stay in use", e);
+        }
+    }
+
+    private static long roomBytes(DiskReport disk) {
+        return disk.freeBytes() - disk.minFreeBytes();
+    }
+
+    /** The size of the streams whose retention will stop their growth before this disk is full. */
+    static long boundedBytes(MachineView view, DiskReport disk) {
+        long total = view.allStreams().stream().mapToLong(StreamState::bytes).sum();
+        long room = roomBytes(disk);
+        long bounded = 0;
+        for (StreamState stream : view.streams()) {
+            int share = view.diskShare(stream.id());
+            double finalBytes = finalBytes(view, stream);
+            if (share != DiskShare.NONE
+                    && total
+                            <= SLACK
+                                    * DiskShare.limitBytes(
+                                            share, disk.usableBytes().orElse(0))) {
+                bounded += stream.bytes();
+            } else if (stream.bytes() <= SLACK * finalBytes && finalBytes - stream.bytes() < room) {
+                bounded += stream.bytes();
+                room -= (long) Math.max(0, finalBytes - stream.bytes());
+            }
+        }
+        return bounded;
+    }
+
+    /** The size at which the stream's limits will hold it, if it goes on growing as it has. */
+    private static double finalBytes(MachineView view, StreamState stream) {
+        Retention retention = stream.retention();
+        double bytes = retention.bytes() > 0 ? retention.bytes() : Double.POSITIVE_INFINITY;
+        List<BatchExtent> oldest = view.oldestBatches(stream, 1);
+        if (retention.ageMillis() > 0 && !oldest.isEmpty()) {
+            long ageMillis = Math.max(1, view.clockMillis() - oldest.get(0).stampMillis());
+            bytes = Math.min(bytes, (double) stream.bytes() * retention.ageMillis() / ageMillis);
+        }
+        return bytes;
+    }
+}

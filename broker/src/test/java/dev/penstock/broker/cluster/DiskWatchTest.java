@@ -1,0 +1,71 @@
+package dev.penstock.broker.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.penstock.broker.events.Events;
+import dev.penstock.broker.ports.DiskReport;
+import dev.penstock.broker.ports.LocalLog;
+import dev.penstock.storage.command.Command;
+import dev.penstock.storage.kv.InMemoryStore;
+import dev.penstock.storage.machine.Machine;
+import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.Retention;
+import java.util.List;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Which disk is the smallest, and which growth the forecast leaves out. The stream has grown for ten seconds. */
+class DiskWatchTest {
+
+    private final LocalLog log = new LocalLog(new Machine(new InMemoryStore()));
+    private long bytes;
+
+    @BeforeEach
+    void grow() {
+        Events events = Events.open(log);
+        events.insert(Events.ORDERS, 100);
+        log.advanceOnly(10_000);
+        events.insert(Events.ORDERS, 100);
+        try (MachineView view = log.openView()) {
+            bytes = view.stream(1).orElseThrow().bytes();
+        }
+    }
+
+    /** On a disk with room for twice the stream more. */
+    private long bounded(Retention retention, int share) {
+        log.submit(List.of(new Command.SetRetentionWithShare(new Command.SetRetention(1, retention), share)))
+                .join();
+        try (MachineView view = log.openView()) {
+            return DiskWatch.boundedBytes(view, new DiskReport(0, 2 * bytes, bytes, 0, false, OptionalLong.empty()));
+        }
+    }
+
+    @Test
+    void shouldCountOnADiskShareUntilGroupsHoldTheStreamAboveIt() {
+        assertThat(bounded(Retention.UNLIMITED, 0)).isZero();
+        assertThat(bounded(Retention.UNLIMITED, 70)).isEqualTo(bytes);
+        assertThat(bounded(Retention.UNLIMITED, 20)).isZero();
+    }
+
+    @Test
+    void shouldCountOnALimitOnlyIfItFitsTheDisk() {
+        assertThat(bounded(new Retention(0, 2 * bytes, 0), 0)).isEqualTo(bytes);
+        assertThat(bounded(new Retention(0, 4 * bytes, 0), 0)).isZero();
+        assertThat(bounded(new Retention(20_000, 0, 0), 0)).isEqualTo(bytes);
+        assertThat(bounded(new Retention(40_000, 0, 0), 0)).isZero();
+    }
+
+    @Test
+    void shouldTakeTheSmallestMeasuredDiskButNoneAsEmpty() {
+        long mib = 1 << 20;
+        DiskReport large = new DiskReport(900 * mib, 500 * mib, 300 * mib, 100 * mib, false, OptionalLong.empty());
+        DiskReport shared = new DiskReport(9_000 * mib, 200 * mib, 300 * mib, 100 * mib, false, OptionalLong.empty());
+        DiskReport unmeasured = new DiskReport(200 * mib, 150 * mib, -1, 100 * mib, false, OptionalLong.empty());
+        DiskReport filled = new DiskReport(900 * mib, mib, 30 * mib, 100 * mib, true, OptionalLong.empty());
+
+        assertThat(DiskWatch.smallestOf(List.of(unmeasured))).isEmpty();
+        assertThat(DiskWatch.smallestOf(List.of(large, shared, unmeasured))).hasValue(400 * mib);
+        assertThat(DiskWatch.smallestOf(List.of(large, filled))).hasValue(16 * mib);
+    }
+}
