@@ -319,6 +319,11 @@ public final class PenstockClient {
         return list("/v1/keys", "keys", KeyInfo.class);
     }
 
+    /** The key of this client. Only its id and its scopes are set. */
+    public KeyInfo me() {
+        return call("GET", "/v1/me", null, true, KeyInfo.class);
+    }
+
     /**
      * Creates a key. The client does not repeat this request: after {@link PenstockException#NO_ANSWER} there may be a
      * key whose secret nobody knows. Revoke it.

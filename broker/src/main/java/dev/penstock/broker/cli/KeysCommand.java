@@ -22,6 +22,7 @@ import picocli.CommandLine.Parameters;
         },
         subcommands = {
             KeysCommand.Ls.class,
+            KeysCommand.Me.class,
             KeysCommand.Create.class,
             KeysCommand.Rotate.class,
             KeysCommand.Revoke.class
@@ -78,6 +79,21 @@ final class KeysCommand extends ParentCommand {
         }
     }
 
+    @Command(name = "me", description = "Shows the id and the scopes of the key that this command uses.")
+    static final class Me extends ClientCommand implements Runnable {
+
+        @Override
+        public void run() {
+            KeyInfo key = session.client().me();
+            if (session.isJson()) {
+                session.out().println(key);
+            } else {
+                session.out().println("id      " + key.id());
+                session.out().println("scopes  " + String.join(" ", key.scopes()));
+            }
+        }
+    }
+
     @Command(
             name = "create",
             description = "Creates a key, and shows its secret once.",
@@ -96,7 +112,7 @@ final class KeysCommand extends ParentCommand {
                 split = ",",
                 required = true,
                 description =
-                        "admin, monitor, consume:GROUP, read:STREAM or send:QUEUE. * in a name stands for any characters."
+                        "admin, monitor, view, consume:GROUP, read:STREAM or send:QUEUE. * in a name stands for any characters."
                                 + " May be repeated.")
         private List<String> scopes = List.of();
 

@@ -17,9 +17,10 @@ public record KeySettings(
         @Setting(
                 key = "scopes",
                 doc = "What the key [may do](http-api.md#authentication).",
-                pattern = "admin|monitor|(consume|read|send)(:[A-Za-z0-9_*-]{1,100})?",
-                patternInWords = "admin, monitor, consume, read, send, or one of the last three with a pattern of names"
-                        + " such as consume:orders-*")
+                pattern = "admin|monitor|view|(consume|read|send)(:[A-Za-z0-9_*-]{1,100})?",
+                patternInWords =
+                        "admin, monitor, view, consume, read, send, or one of the last three with a pattern of names"
+                                + " such as consume:orders-*")
         List<String> scopes) {
 
     public KeySettings {

@@ -29,6 +29,9 @@ public final class KeyService {
     /** Enough time to give the new secret to all clients within a working day. */
     public static final long DEFAULT_OVERLAP_MILLIS = 12 * 3_600_000L;
 
+    /** A leader below this level cannot read a request that a node forwards for a key with the scope {@code view}. */
+    private static final int VIEW_FEATURE_LEVEL = 5;
+
     /** 256 bits. */
     private static final int SECRET_BYTES = 32;
 
@@ -79,6 +82,11 @@ public final class KeyService {
             if (configured.contains(chosen)) {
                 throw new Refused(
                         ErrorCode.KEY_EXISTS, "expected an id that no key has, but '" + chosen + "' is configured");
+            }
+            if (scopes.contains("view") && !state.hasFeatureLevel(VIEW_FEATURE_LEVEL)) {
+                throw new Refused(
+                        ErrorCode.UPGRADE_UNFINISHED,
+                        "the scope view can be used when the upgrade of the cluster is finished");
             }
             return issue(chosen, Command.PutKey.NEW, scopes, 0);
         } catch (Refused refused) {

@@ -58,7 +58,7 @@ class ConfigLoaderTest {
                                 + " to 'password'",
                         "12 source.password: expected {env: NAME} or {file: PATH}, because this secret must not be in"
                                 + " the file",
-                        "14 keys[0].scopes[1]: expected admin, monitor, consume, read, send, or"
+                        "14 keys[0].scopes[1]: expected admin, monitor, view, consume, read, send, or"
                                 + " one of the last three with a pattern of names such as consume:orders-*, but got 'root'",
                         "14 keys[0].secret: expected 16 to 256 printable characters without spaces, but the secret (in the"
                                 + " configuration file) is not of that form",

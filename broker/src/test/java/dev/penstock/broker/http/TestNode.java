@@ -112,6 +112,8 @@ public final class TestNode implements AutoCloseable {
             key("READER", "read"),
             key("SENDER", "send"),
             key("MONITOR", "monitor"),
+            key("VIEWER", "view"),
+            key("VIEWS-AND-CONSUMES-X", "view", "consume:x"),
             key("CONSUMES-X", "consume:x"),
             key("READS-X", "read:x"),
             key("SENDS-X", "send:x"),

@@ -103,23 +103,23 @@ public final class ApiRoutes {
                 route(
                                 "GET",
                                 "/v1/groups",
-                                Access.any(LISTS_COVERED, Scope.CONSUME),
+                                Access.any(LISTS_COVERED, Scope.CONSUME).orView(),
                                 form,
-                                new ListGroups(groups, ports.backfills(), readers))
+                                ViewFilter.groups(new ListGroups(groups, ports.backfills(), readers)))
                         .onLeader(Repeat.SAFE),
                 route(
                                 "GET",
                                 "/v1/groups/{group}",
-                                Access.group(),
+                                Access.group().orView(),
                                 form,
-                                new DescribeGroup(groups, ports.backfills(), readers))
+                                ViewFilter.groups(new DescribeGroup(groups, ports.backfills(), readers)))
                         .onLeader(Repeat.SAFE),
                 route(
                                 "GET",
                                 "/v1/groups/{group}/messages",
-                                Access.group(),
+                                Access.group().orView(),
                                 form,
-                                guard.around(new InspectMessages(groups, readers)))
+                                ViewFilter.messages(guard, new InspectMessages(groups, readers)))
                         .onLeader(Repeat.SAFE),
                 route("DELETE", "/v1/groups/{group}", Access.admin(), form, new DeleteGroup(groups))
                         .onLeader(Repeat.NEVER),
@@ -174,14 +174,19 @@ public final class ApiRoutes {
                                 exchange -> RetryNow.handle(
                                         exchange, GroupNames.ofGroup(exchange), groups.retries()::retryNow))
                         .onLeader(Repeat.NEVER),
-                route("GET", "/v1/groups/{group}/dead-letters", Access.group(), form, guard.around(deadLetters.list()))
+                route(
+                                "GET",
+                                "/v1/groups/{group}/dead-letters",
+                                Access.group().orView(),
+                                form,
+                                ViewFilter.messages(guard, deadLetters.list()))
                         .onLeader(Repeat.SAFE),
                 route(
                                 "GET",
                                 "/v1/groups/{group}/dead-letters/{dead_letter}",
-                                Access.group(),
+                                Access.group().orView(),
                                 form,
-                                guard.around(deadLetters.show()))
+                                ViewFilter.messages(guard, deadLetters.show()))
                         .onLeader(Repeat.SAFE),
                 route("DELETE", "/v1/groups/{group}/dead-letters", Access.admin(), form, deadLetters.purge())
                         .onLeader(Repeat.NEVER),
@@ -194,8 +199,13 @@ public final class ApiRoutes {
                         .onLeader(Repeat.SAFE),
                 route("POST", "/v1/groups/{group}/redrive", Access.admin(), form, deadLetters.redrive())
                         .onLeader(Repeat.NEVER),
-                route("GET", "/v1/streams", Access.any(LISTS_COVERED, Scope.READ), form, streams.all()),
-                route("GET", "/v1/streams/{stream}", Access.followedStream(), form, streams.one())
+                route(
+                        "GET",
+                        "/v1/streams",
+                        Access.any(LISTS_COVERED, Scope.READ).orView(),
+                        form,
+                        streams.all()),
+                route("GET", "/v1/streams/{stream}", Access.followedStream().orView(), form, streams.one())
                         .waiting(FollowStream::waitMillis),
                 route(
                         "POST",
@@ -233,9 +243,9 @@ public final class ApiRoutes {
                 route(
                                 "GET",
                                 "/v1/streams/{stream}/events/{event}/trace",
-                                Access.stream(),
+                                Access.stream().orView(),
                                 form,
-                                new TraceEvent(groups, readers))
+                                ViewFilter.trace(new TraceEvent(groups, readers)))
                         .onLeader(Repeat.SAFE),
                 route(
                                 "POST",

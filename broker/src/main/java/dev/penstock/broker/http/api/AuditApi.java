@@ -52,7 +52,8 @@ public final class AuditApi implements RouteHandler {
     public static Route route(
             AuditTrail trail, Supplier<Map<String, URI>> others, PeerClient peers, PeerHandlers handlers) {
         handlers.add(PEER_PATH, call -> respond(trail, call));
-        return Route.of("GET", "/v1/audit", Access.admin(), new ProblemForm(), new AuditApi(trail, others, peers));
+        return Route.of(
+                "GET", "/v1/audit", Access.admin().orView(), new ProblemForm(), new AuditApi(trail, others, peers));
     }
 
     private static CompletableFuture<byte[]> respond(AuditTrail trail, PeerCall call) {

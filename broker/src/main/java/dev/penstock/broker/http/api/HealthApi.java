@@ -42,7 +42,7 @@ final class HealthApi {
             return render(
                     "sources",
                     new NodeHealth.Health(found.checks().stream()
-                            .map(check -> identity.may(Scope.MONITOR) || identity.may(Scope.READ, check.name())
+                            .map(check -> identity.may(Scope.MONITOR) || identity.sees(Scope.READ, check.name())
                                     ? check
                                     : new NodeHealth.Check(check.name(), check.ok(), check.code(), ""))
                             .toList()));

@@ -7,6 +7,7 @@ import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.JsonMembers;
 import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.auth.ApiKey;
+import dev.penstock.broker.http.auth.Identity;
 import dev.penstock.broker.http.auth.Permission;
 import dev.penstock.broker.http.groups.ReaderPool;
 import dev.penstock.broker.http.route.Exchange;
@@ -37,6 +38,24 @@ final class KeyApi {
         this.configured =
                 configured.stream().sorted(Comparator.comparing(ApiKey::id)).toList();
         this.readers = readers;
+    }
+
+    /** {@code GET /v1/me}. */
+    static CompletableFuture<Response> me(Exchange exchange) {
+        exchange.request().onlyQuery();
+        Identity identity = exchange.identity();
+        return CompletableFuture.completedFuture(Response.of(200, Response.JSON, Json.bytes(out -> {
+            out.writeStartObject();
+            out.writeStringField("id", identity.keyId());
+            writeScopes(out, identity.permissions());
+            out.writeEndObject();
+        })));
+    }
+
+    private static void writeScopes(JsonGenerator out, Set<Permission> permissions) throws IOException {
+        out.writeObjectField(
+                "scopes",
+                permissions.stream().map(Permission::toString).sorted().toList());
     }
 
     /** {@code POST /v1/keys}: 201. */
@@ -134,9 +153,7 @@ final class KeyApi {
         out.writeStringField("id", key.id());
         out.writeStringField("origin", "configuration");
         out.writeStringField("state", "active");
-        out.writeObjectField(
-                "scopes",
-                key.permissions().stream().map(Permission::toString).sorted().toList());
+        writeScopes(out, key.permissions());
         out.writeEndObject();
     }
 

@@ -1,6 +1,7 @@
 package dev.penstock.broker.http.api;
 
 import dev.penstock.broker.http.auth.ApiKey;
+import dev.penstock.broker.http.auth.Scope;
 import dev.penstock.broker.http.groups.ReaderPool;
 import dev.penstock.broker.http.route.Access;
 import dev.penstock.broker.http.route.ErrorForm;
@@ -20,7 +21,9 @@ public final class KeyRoutes {
         ErrorForm form = new ProblemForm();
         KeyApi api = new KeyApi(keys, configured, readers);
         return List.of(
-                Route.of("GET", "/v1/keys", Access.admin(), form, api::list).onLeader(Repeat.SAFE),
+                Route.of("GET", "/v1/me", Access.any("it describes the key itself", Scope.values()), form, KeyApi::me),
+                Route.of("GET", "/v1/keys", Access.admin().orView(), form, api::list)
+                        .onLeader(Repeat.SAFE),
                 // A repeated creation or rotation would return a secret that is not valid any more.
                 Route.of("POST", "/v1/keys", Access.admin(), form, api::create).onLeaderThenHere(Repeat.NEVER),
                 Route.of("POST", "/v1/keys/{key}/rotate", Access.admin(), form, api::rotate)

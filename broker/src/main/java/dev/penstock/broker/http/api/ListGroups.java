@@ -35,7 +35,7 @@ final class ListGroups implements RouteHandler {
                             out.writeArrayFieldStart("groups");
                             for (GroupDescription group : all) {
                                 if (exchange.identity()
-                                        .may(Scope.CONSUME, group.group().name())) {
+                                        .sees(Scope.CONSUME, group.group().name())) {
                                     GroupResponses.writeDescribed(out, group, backfills);
                                 }
                             }

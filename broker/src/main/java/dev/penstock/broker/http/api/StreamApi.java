@@ -10,6 +10,7 @@ import dev.penstock.broker.http.JsonMembers;
 import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.auth.Scope;
 import dev.penstock.broker.http.groups.ReaderPool;
+import dev.penstock.broker.http.route.Access;
 import dev.penstock.broker.http.route.Exchange;
 import dev.penstock.broker.http.route.RouteHandler;
 import dev.penstock.broker.ports.AppliedState;
@@ -52,7 +53,14 @@ final class StreamApi {
     }
 
     RouteHandler one() {
-        return exchange -> FollowStream.isAsked(exchange.request()) ? follow.handle(exchange) : describe(exchange);
+        return exchange -> {
+            if (!FollowStream.isAsked(exchange.request())) {
+                return describe(exchange);
+            }
+            // The route lets in the scope view, which is enough for the description only.
+            Access.followedStream().check(exchange);
+            return follow.handle(exchange);
+        };
     }
 
     RouteHandler update() {
@@ -71,7 +79,7 @@ final class StreamApi {
                             out.writeStartObject();
                             out.writeArrayFieldStart("streams");
                             for (StreamState stream : view.streams()) {
-                                if (exchange.identity().may(Scope.READ, stream.name())) {
+                                if (exchange.identity().sees(Scope.READ, stream.name())) {
                                     write(out, stream, view.diskShare(stream.id()));
                                 }
                             }

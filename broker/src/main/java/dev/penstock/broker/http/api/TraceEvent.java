@@ -64,7 +64,7 @@ final class TraceEvent implements RouteHandler {
         out.writeEndObject();
         out.writeArrayFieldStart("groups");
         for (InGroup group : trace.groups()) {
-            if (identity.may(Scope.CONSUME, group.group())) {
+            if (identity.sees(Scope.CONSUME, group.group())) {
                 write(out, group, trace.wallMillis());
             }
         }

@@ -28,10 +28,10 @@ public final class WebhookRoutes {
         WebhookApi api = new WebhookApi(groups, backfills, webhooks, task, readers, defaultStream);
         FreshPublication fresh = new FreshPublication(backfills.filterCheck(), defaultStream);
         return List.of(
-                route("GET", "", api::list).onLeader(Repeat.SAFE),
+                viewed("", ViewFilter.webhooks(api::list)).onLeader(Repeat.SAFE),
                 // A repeated creation or rotation would not return the secret that is used.
                 route("POST", "", fresh.before(api::create)).onLeader(Repeat.NEVER),
-                route("GET", "/{webhook}", api::show).onLeader(Repeat.SAFE),
+                viewed("/{webhook}", ViewFilter.webhooks(api::show)).onLeader(Repeat.SAFE),
                 route("PATCH", "/{webhook}", api::update).onLeader(Repeat.SAFE),
                 route("DELETE", "/{webhook}", api::delete).onLeader(Repeat.NEVER),
                 route("POST", "/{webhook}/pause", exchange -> api.pause(exchange, true))
@@ -42,12 +42,17 @@ public final class WebhookRoutes {
                 route("POST", "/{webhook}/test", api::test)
                         .onLeader(Repeat.NEVER)
                         .waiting(api::testMillis),
-                route("GET", "/{webhook}/attempts", api::attempts).onLeader(Repeat.SAFE),
+                viewed("/{webhook}/attempts", ViewFilter.attempts(api::attempts))
+                        .onLeader(Repeat.SAFE),
                 route("POST", "/{webhook}/rotate-secret", api::rotate).onLeader(Repeat.NEVER),
                 route("POST", "/{webhook}/recover", api::recover).onLeader(Repeat.NEVER));
     }
 
     private static Route route(String method, String path, RouteHandler handler) {
         return Route.of(method, "/v1/webhooks" + path, Access.admin(), new ProblemForm(), handler);
+    }
+
+    private static Route viewed(String path, RouteHandler handler) {
+        return Route.of("GET", "/v1/webhooks" + path, Access.admin().orView(), new ProblemForm(), handler);
     }
 }

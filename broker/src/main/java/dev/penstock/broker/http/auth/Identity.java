@@ -22,6 +22,11 @@ public record Identity(String keyId, Set<Permission> permissions) {
                 || permissions.stream().anyMatch(permission -> permission.scope() == scope && permission.covers(name));
     }
 
+    /** Whether it may know of the object, though perhaps not of its contents. */
+    public boolean sees(Scope scope, String name) {
+        return has(Scope.VIEW) || may(scope, name);
+    }
+
     /** Whether it has the scope for all objects. */
     public boolean mayAll(Scope scope) {
         return has(Scope.ADMIN)

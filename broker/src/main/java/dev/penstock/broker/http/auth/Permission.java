@@ -4,7 +4,7 @@ import dev.penstock.storage.model.GroupName;
 import java.util.Arrays;
 
 /**
- * A permission of a key: {@code admin}, {@code monitor}, {@code consume:<group pattern>}, {@code read:<stream
+ * A permission of a key: {@code admin}, {@code monitor}, {@code view}, {@code consume:<group pattern>}, {@code read:<stream
  * pattern>}, {@code send:<queue pattern>}; without a pattern the latter three apply to all. In a pattern {@code *}
  * matches any characters, also none. A queue is named without its {@code .fifo}.
  *
@@ -19,7 +19,7 @@ public record Permission(Scope scope, String pattern) {
 
     /** Valid forms, for messages. */
     public static final String FORMS =
-            "admin, monitor, consume:<group>, read:<stream> or send:<queue>, where * in a name stands for any characters";
+            "admin, monitor, view, consume:<group>, read:<stream> or send:<queue>, where * in a name stands for any characters";
 
     public Permission {
         if (!isPattern(scope, pattern)) {

@@ -6,6 +6,8 @@ import java.util.Locale;
 public enum Scope {
     /** Read the state of the cluster and its metrics. */
     MONITOR(false),
+    /** See everything but the contents of rows and secrets, and change nothing. */
+    VIEW(false),
     /** Receive from groups and acknowledge messages. */
     CONSUME(true),
     /** Read streams. */

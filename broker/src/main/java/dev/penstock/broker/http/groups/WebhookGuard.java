@@ -32,9 +32,14 @@ public final class WebhookGuard {
 
     /** Throws {@link HttpFailure} (FORBIDDEN) if the group is a webhook's and the key lacks {@code admin}. */
     public void check(Identity identity, String group) {
-        if (!identity.may(Scope.ADMIN) && GroupName.isValid(group) && groups.isWebhook(group)) {
+        if (!admits(identity, group)) {
             throw forbidden(identity, group);
         }
+    }
+
+    /** False if the group is a webhook's and the key lacks {@code admin}. */
+    public boolean admits(Identity identity, String group) {
+        return identity.may(Scope.ADMIN) || !GroupName.isValid(group) || !groups.isWebhook(group);
     }
 
     /**

@@ -71,7 +71,7 @@ public sealed interface Access {
     }
 
     static Access monitor() {
-        return new AnyObject(Set.of(Scope.MONITOR), "the scope has no objects");
+        return new AnyObject(Set.of(Scope.MONITOR, Scope.VIEW), "the scope has no objects");
     }
 
     /** One of the scopes, of any object. What reads or changes an object named in the request is {@link #of}. */
@@ -97,6 +97,23 @@ public sealed interface Access {
     /** For an object that is named elsewhere, such as in the body. */
     static Access of(Subject subject, Scope... scopes) {
         return new NamedObject(Set.of(scopes), subject, false);
+    }
+
+    /**
+     * Also lets in the scope {@code view}. Only for a request that changes nothing, and whose handler gives such a key
+     * no contents of rows and no secrets.
+     */
+    default Access orView() {
+        if (this instanceof AnyObject any) {
+            return new AnyObject(withView(any.scopes()), any.why());
+        }
+        return this instanceof NamedObject named
+                ? new NamedObject(withView(named.scopes()), named.subject(), named.takesTokens())
+                : this;
+    }
+
+    private static Set<Scope> withView(Set<Scope> scopes) {
+        return Stream.concat(scopes.stream(), Stream.of(Scope.VIEW)).collect(Collectors.toSet());
     }
 
     default boolean isOpen() {
@@ -133,9 +150,10 @@ public sealed interface Access {
         }
     }
 
+    /** Does not propose {@code view}, which would give only a part of what was asked for. */
     private static HttpFailure lacks(Identity identity, Set<Scope> scopes, String object) {
         String wanted = Stream.of(Scope.values())
-                .filter(scopes::contains)
+                .filter(scope -> scope != Scope.VIEW && scopes.contains(scope))
                 .map(scope -> scope.word() + object)
                 .collect(Collectors.joining(" or "));
         return new HttpFailure(ErrorCode.FORBIDDEN, "the key '" + identity.keyId() + "' lacks the scope " + wanted);

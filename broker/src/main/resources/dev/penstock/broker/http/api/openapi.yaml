@@ -113,7 +113,7 @@ paths:
       operationId: listGroups
       tags: [groups]
       summary: List the groups that the key may consume.
-      security: [{ bearer: [consume] }]
+      security: [{ bearer: [consume] }, { bearer: [view] }]
       responses:
         '200':
           description: The groups, sorted by name.
@@ -138,7 +138,7 @@ paths:
       operationId: describeGroup
       tags: [groups]
       summary: Get the settings, progress and message counts of a group.
-      security: [{ bearer: [consume] }]
+      security: [{ bearer: [consume] }, { bearer: [view] }]
       responses:
         '200':
           description: The group.
@@ -547,7 +547,7 @@ paths:
       operationId: inspectMessages
       tags: [groups]
       summary: List the unacknowledged messages of a group and their states, without leasing them.
-      security: [{ bearer: [consume] }]
+      security: [{ bearer: [consume] }, { bearer: [view] }]
       parameters:
         - name: state
           in: query
@@ -636,7 +636,7 @@ paths:
       operationId: listDeadLetters
       tags: [dead letters]
       summary: List the dead letters of a group, sorted by number.
-      security: [{ bearer: [consume] }]
+      security: [{ bearer: [consume] }, { bearer: [view] }]
       parameters:
         - name: offset
           in: query
@@ -720,7 +720,7 @@ paths:
       operationId: showDeadLetter
       tags: [dead letters]
       summary: Get a dead letter with its event.
-      security: [{ bearer: [consume] }]
+      security: [{ bearer: [consume] }, { bearer: [view] }]
       responses:
         '200':
           description: The dead letter.
@@ -838,7 +838,7 @@ paths:
       operationId: listWebhooks
       tags: [webhooks]
       summary: List all webhooks, sorted by name.
-      security: [{ bearer: [admin] }]
+      security: [{ bearer: [admin] }, { bearer: [view] }]
       responses:
         '200':
           description: All webhooks.
@@ -942,7 +942,7 @@ paths:
       operationId: showWebhook
       tags: [webhooks]
       summary: Get a webhook. Secrets and the values of headers are never returned.
-      security: [{ bearer: [admin] }]
+      security: [{ bearer: [admin] }, { bearer: [view] }]
       responses:
         '200':
           description: The webhook.
@@ -1126,7 +1126,7 @@ paths:
       operationId: listWebhookAttempts
       tags: [webhooks]
       summary: List the last requests to the endpoint, newest first. Each new leader starts with an empty list.
-      security: [{ bearer: [admin] }]
+      security: [{ bearer: [admin] }, { bearer: [view] }]
       parameters:
         - name: event
           in: query
@@ -1237,7 +1237,7 @@ paths:
       operationId: listStreams
       tags: [streams]
       summary: List the streams that the key may read.
-      security: [{ bearer: [read] }]
+      security: [{ bearer: [read] }, { bearer: [view] }]
       responses:
         '200':
           description: The streams, as this node has them.
@@ -1270,7 +1270,7 @@ paths:
 
         `tables`, `actions` and `where` are those of a group's filter. Messages to queues are left out unless `actions` names `message`; with a
         token, the token's filter must name it. The server buffers 256 KiB, or one event, for a client that reads slowly.
-      security: [{ bearer: [read] }, { streamToken: [] }]
+      security: [{ bearer: [read] }, { streamToken: [] }, { bearer: [view] }]
       parameters:
         - name: offset
           in: query
@@ -1729,7 +1729,7 @@ paths:
       operationId: traceEvent
       tags: [streams]
       summary: 'Trace an event: its position at the source and in the log, and its state in each group that the key may see.'
-      security: [{ bearer: [read] }]
+      security: [{ bearer: [read] }, { bearer: [view] }]
       responses:
         '200':
           description: The event, its positions and its groups.
@@ -1844,12 +1844,34 @@ paths:
         '404': { $ref: '#/components/responses/UnknownStream' }
         '503': { $ref: '#/components/responses/Unavailable' }
 
+  /v1/me:
+    get:
+      operationId: describeOwnKey
+      tags: [keys]
+      summary: Show the id and the scopes of the key of this request.
+      security: [{ bearer: [monitor] }, { bearer: [view] }, { bearer: [consume] }, { bearer: [read] }, { bearer: [send] }, { bearer: [admin] }]
+      responses:
+        '200':
+          description: The key.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [id, scopes]
+                properties:
+                  id: { type: string }
+                  scopes: { type: array, items: { $ref: '#/components/schemas/Scope' } }
+              examples:
+                own:
+                  value: { id: orders-app, scopes: ['consume:orders-*', 'read:main'] }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+
   /v1/keys:
     get:
       operationId: listKeys
       tags: [keys]
       summary: List all keys of the configuration and of the cluster, without secrets.
-      security: [{ bearer: [admin] }]
+      security: [{ bearer: [admin] }, { bearer: [view] }]
       responses:
         '200':
           description: All keys.
@@ -1988,7 +2010,7 @@ paths:
       operationId: listAudit
       tags: [keys]
       summary: List administrative changes and denied requests of all nodes that respond, newest first.
-      security: [{ bearer: [admin] }]
+      security: [{ bearer: [admin] }, { bearer: [view] }]
       parameters:
         - name: limit
           in: query
@@ -2030,7 +2052,7 @@ paths:
       operationId: listSources
       tags: [sources]
       summary: List the sources, the databases that are read.
-      security: [{ bearer: [monitor] }]
+      security: [{ bearer: [monitor] }, { bearer: [view] }]
       responses:
         '200':
           description: All sources.
@@ -2133,7 +2155,7 @@ paths:
       tags: [sources]
       summary: Get the state of a source.
       description: The leader responds. Without a leader the response has what this node knows.
-      security: [{ bearer: [monitor] }]
+      security: [{ bearer: [monitor] }, { bearer: [view] }]
       responses:
         '200':
           description: The source.
@@ -2482,7 +2504,7 @@ paths:
       operationId: listBackfills
       tags: [sources]
       summary: List the backfills of a source, including those that have ended.
-      security: [{ bearer: [monitor] }]
+      security: [{ bearer: [monitor] }, { bearer: [view] }]
       responses:
         '200':
           description: Sorted by number. At least the last 128 that have ended are kept.
@@ -2508,7 +2530,7 @@ paths:
       operationId: describeBackfill
       tags: [sources]
       summary: Get the progress of a backfill.
-      security: [{ bearer: [monitor] }]
+      security: [{ bearer: [monitor] }, { bearer: [view] }]
       responses:
         '200':
           description: The backfill.
@@ -2603,7 +2625,7 @@ paths:
       operationId: describeCluster
       tags: [node]
       summary: Get the state of nodes and sources, also without a leader.
-      security: [{ bearer: [monitor] }]
+      security: [{ bearer: [monitor] }, { bearer: [view] }]
       responses:
         '200':
           description: The cluster, as this node knows it.
@@ -2707,7 +2729,7 @@ paths:
       operationId: sources
       tags: [node]
       summary: Check that changes arrive from all sources. This is separate from the readiness of the node.
-      description: '`detail` is empty and `coverage` is missing unless the key has `monitor`, or `read` for the stream.'
+      description: '`detail` is empty and `coverage` is missing unless the key has `monitor`, `view`, or `read` for the stream.'
       security: []
       responses:
         '200':
@@ -2730,7 +2752,7 @@ paths:
       operationId: metrics
       tags: [node]
       summary: Metrics for Prometheus. With `metrics.public` no key is needed.
-      security: [{ bearer: [monitor] }]
+      security: [{ bearer: [monitor] }, { bearer: [view] }]
       responses:
         '200':
           description: Metrics in the text format of Prometheus.
@@ -2748,7 +2770,7 @@ paths:
       operationId: document
       tags: [node]
       summary: This document as YAML.
-      security: [{ bearer: [monitor] }, { bearer: [consume] }, { bearer: [read] }, { bearer: [send] }, { bearer: [admin] }]
+      security: [{ bearer: [monitor] }, { bearer: [view] }, { bearer: [consume] }, { bearer: [read] }, { bearer: [send] }, { bearer: [admin] }]
       responses:
         '200':
           description: The document.
@@ -2765,7 +2787,7 @@ paths:
       operationId: documentAsJson
       tags: [node]
       summary: This document as JSON.
-      security: [{ bearer: [monitor] }, { bearer: [consume] }, { bearer: [read] }, { bearer: [send] }, { bearer: [admin] }]
+      security: [{ bearer: [monitor] }, { bearer: [view] }, { bearer: [consume] }, { bearer: [read] }, { bearer: [send] }, { bearer: [admin] }]
       responses:
         '200':
           description: The document.
@@ -3521,6 +3543,7 @@ components:
         group: { type: [string, 'null'], description: 'Present if only one group or webhook gets the rows: its name, or null if it was deleted.' }
         recipients: { $ref: '#/components/schemas/BackfillRecipients' }
         backfills: { type: array, items: { type: object }, description: 'Only when a pattern is started: the backfill of each table, in this same form. The other members describe the first.' }
+        withheld: { $ref: '#/components/schemas/Withheld' }
 
     BackfillRecipients:
       type: object
@@ -3578,6 +3601,7 @@ components:
               blocked_by: { $ref: '#/components/schemas/Unsettled' }
               reason: { type: string }
               died_at: { $ref: '#/components/schemas/Time' }
+              withheld: { $ref: '#/components/schemas/Withheld' }
 
     Start:
       description: 'A position in the log. As an object: the first event to deliver.'
@@ -3703,6 +3727,7 @@ components:
         filter_failures: { type: integer, minimum: 0,
             description: 'Events that were delivered because the filter failed on them, since the leader started. Each of `missing_columns` counts as one.' }
         oldest_unsettled_age: { type: number, minimum: 0, description: Age of the oldest unacknowledged message in seconds. }
+        withheld: { $ref: '#/components/schemas/Withheld' }
     DescribedGroup:
       allOf:
         - $ref: '#/components/schemas/Group'
@@ -3760,6 +3785,7 @@ components:
         delayed: { type: integer, minimum: 0, description: Events that wait for their next attempt. }
         dead_letters: { type: integer, minimum: 0 }
         secret: { type: string, description: 'Signing secret, if this request has created it.' }
+        withheld: { $ref: '#/components/schemas/Withheld' }
     WebhookAttempt:
       type: object
       required: [at, events, delivery_count, failed, status, failure, took, body]
@@ -3773,6 +3799,7 @@ components:
         took: { $ref: '#/components/schemas/Duration' }
         headers: { $ref: '#/components/schemas/WebhookResponseHeaders' }
         body: { type: string, description: The first bytes of the response. }
+        withheld: { $ref: '#/components/schemas/Withheld' }
 
     Message:
       type: object
@@ -3811,6 +3838,7 @@ components:
         ends_in: { $ref: '#/components/schemas/Duration', description: 'Remaining time of the lease or of the delay, by the clock of the cluster.' }
         ends_at: { $ref: '#/components/schemas/Time', description: 'End of that time, estimated by the clock of the leader.' }
         event: { $ref: '#/components/schemas/Event' }
+        withheld: { $ref: '#/components/schemas/Withheld' }
     ParkedKey:
       type: object
       required: [key_hash, table, offset, id, why]
@@ -3822,6 +3850,7 @@ components:
         why: { enum: [key, other_key, truncate, table, nothing, unknown], description: 'What the key waits for, as in a trace.' }
         blocked_by: { $ref: '#/components/schemas/Unsettled' }
         event: { $ref: '#/components/schemas/Event' }
+        withheld: { $ref: '#/components/schemas/Withheld' }
     DeadLetter:
       type: object
       required: [dead_letter, offset, id, table, action, state, reason, delivery_count, first_delivered_at, last_delivered_at, died_at]
@@ -3838,6 +3867,7 @@ components:
         last_delivered_at: { $ref: '#/components/schemas/Time' }
         died_at: { $ref: '#/components/schemas/Time' }
         event: { $ref: '#/components/schemas/Event' }
+        withheld: { $ref: '#/components/schemas/Withheld' }
     Dropped:
       type: object
       required: [dropped, next]
@@ -3864,7 +3894,9 @@ components:
             disk_share: { type: integer, minimum: 1, maximum: 90, description: In percent of the smallest disk. }
 
     Scope: { type: string,
-        description: '`admin`, `monitor`, `consume:<group>`, `read:<stream>` or `send:<queue>`; `*` in a name stands for any characters.' }
+        description: '`admin`, `monitor`, `view`, `consume:<group>`, `read:<stream>` or `send:<queue>`; `*` in a name stands for any characters.' }
+    Withheld: { type: array, items: { type: string },
+        description: 'Members that a key with only the scope `view` does not get, even if they are otherwise required. Of `url` it gets the origin.' }
     Key:
       type: object
       required: [id, origin, state, scopes]

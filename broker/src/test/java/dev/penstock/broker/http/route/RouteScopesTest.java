@@ -28,6 +28,7 @@ class RouteScopesTest {
 
     private static final Map<Scope, String> KEY_OF_ALL = new EnumMap<>(Map.of(
             Scope.MONITOR, "MONITOR",
+            Scope.VIEW, "VIEWER",
             Scope.CONSUME, "CONSUMER",
             Scope.READ, "READER",
             Scope.SEND, "SENDER",
@@ -107,7 +108,8 @@ class RouteScopesTest {
         if (ofObject) {
             tests.add(expect(route, "its scope of other objects", bearer("OTHERS"), 403));
         } else if (wanted.stream().anyMatch(KEY_OF_X::containsKey)
-                && !route.path().startsWith("/openapi")) {
+                && !route.path().startsWith("/openapi")
+                && !route.path().equals("/v1/me")) {
             tests.add(showsNothingOfX(route));
         }
         return tests;

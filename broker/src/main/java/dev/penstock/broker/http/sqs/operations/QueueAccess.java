@@ -30,21 +30,22 @@ final class QueueAccess {
 
     /** For keys that may receive or send. */
     static Access see() {
-        return Access.of(QueueAccess::ofUrl, Scope.CONSUME, Scope.SEND);
+        return Access.of(QueueAccess::ofUrl, Scope.CONSUME, Scope.SEND, Scope.VIEW);
     }
 
     /** {@link #see} for operations with a {@code QueueName}. */
     static Access seeNamed() {
-        return Access.of(exchange -> names(exchange, "QueueName", Queues::groupOf), Scope.CONSUME, Scope.SEND);
+        return Access.of(
+                exchange -> names(exchange, "QueueName", Queues::groupOf), Scope.CONSUME, Scope.SEND, Scope.VIEW);
     }
 
     static Access list() {
-        return Access.any("the list leaves out what the key does not cover", Scope.CONSUME, Scope.SEND);
+        return Access.any("the list leaves out what the key does not cover", Scope.CONSUME, Scope.SEND, Scope.VIEW);
     }
 
     static boolean mayList(Identity identity, GroupDescription queue) {
         String name = queue.group().name();
-        return identity.may(Scope.CONSUME, name) || identity.may(Scope.SEND, name);
+        return identity.sees(Scope.CONSUME, name) || identity.may(Scope.SEND, name);
     }
 
     private static List<String> ofUrl(Exchange exchange) {

@@ -71,8 +71,12 @@ public final class SqsRoutes {
                 operation("GetQueueUrl", QueueAccess.seeNamed(), new GetQueueUrl(queues), Repeat.SAFE),
                 operation("ListQueues", QueueAccess.list(), new ListQueues(queues, groups, readers), Repeat.SAFE),
                 operation("GetQueueAttributes", QueueAccess.see(), new GetQueueAttributes(queues), Repeat.SAFE),
-                consumer("ListQueueTags", new ListQueueTags(queues), Repeat.SAFE),
-                consumer("ListDeadLetterSourceQueues", new ListDeadLetterSourceQueues(queues), Repeat.SAFE),
+                operation("ListQueueTags", QueueAccess.consume().orView(), new ListQueueTags(queues), Repeat.SAFE),
+                operation(
+                        "ListDeadLetterSourceQueues",
+                        QueueAccess.consume().orView(),
+                        new ListDeadLetterSourceQueues(queues),
+                        Repeat.SAFE),
                 operator("SetQueueAttributes", new SetQueueAttributes(queues, groups), Repeat.SAFE),
                 operator("TagQueue", new TagQueue(queues, groups), Repeat.SAFE),
                 operator("UntagQueue", new UntagQueue(queues, groups), Repeat.SAFE),
@@ -93,7 +97,7 @@ public final class SqsRoutes {
         return List.of(
                 // Repeated after it was done, it would find itself running.
                 operator("StartMessageMoveTask", moves::start, Repeat.NEVER),
-                operator("ListMessageMoveTasks", moves::list, Repeat.SAFE),
+                operation("ListMessageMoveTasks", Access.admin().orView(), moves::list, Repeat.SAFE),
                 operator("CancelMessageMoveTask", moves::cancel, Repeat.NEVER));
     }
 
