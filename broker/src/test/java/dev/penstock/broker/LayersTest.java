@@ -73,6 +73,8 @@ class LayersTest {
                 .that()
                 .resideInAnyPackage(
                         "dev.penstock.broker.plan..",
+                        "dev.penstock.broker.alerts..",
+                        "dev.penstock.broker.status..",
                         "dev.penstock.broker.ports..",
                         "dev.penstock.broker.events..",
                         "dev.penstock.broker.deliver..",

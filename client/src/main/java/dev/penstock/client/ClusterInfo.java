@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param leader id of the leader; null while there is none
  * @param featureLevel feature level of the cluster; lower than that of a node until an upgrade is finished
  * @param skippedEntries entries of the Raft log that operators skipped, because no node could apply them
+ * @param node id of the node that has answered; null for 0.1.0
+ * @param mayFail number of further members that can fail while the cluster still serves; null for 0.1.0
  */
 public record ClusterInfo(
         String clusterId,
@@ -18,7 +20,9 @@ public record ClusterInfo(
         List<Node> nodes,
         List<Source> sources,
         int featureLevel,
-        List<SkippedEntry> skippedEntries) {
+        List<SkippedEntry> skippedEntries,
+        @Nullable String node,
+        @Nullable Integer mayFail) {
 
     public ClusterInfo {
         // The first release says neither.
@@ -26,6 +30,18 @@ public record ClusterInfo(
         skippedEntries = List.copyOf(Objects.requireNonNullElse(skippedEntries, List.of()));
         nodes = List.copyOf(nodes);
         sources = List.copyOf(sources);
+    }
+
+    /** As version 0.1.0 reports it. */
+    public ClusterInfo(
+            String clusterId,
+            @Nullable String leader,
+            long term,
+            List<Node> nodes,
+            List<Source> sources,
+            int featureLevel,
+            List<SkippedEntry> skippedEntries) {
+        this(clusterId, leader, term, nodes, sources, featureLevel, skippedEntries, null, null);
     }
 
     /** Of the first feature level. */
@@ -44,6 +60,9 @@ public record ClusterInfo(
      * @param featureLevel feature level of its version; null while it does not respond
      * @param version of its program; null while it does not respond, and for 0.1.0
      * @param commit that its program was built from; null if the version is
+     * @param inStep whether it follows the leader closely enough to count for the majority; null if 0.1.0 has answered
+     * @param lagEntries committed entries of the Raft log that it has not applied; null while it does not respond
+     * @param disk null while it does not respond, and for 0.1.0
      */
     public record Node(
             String id,
@@ -56,7 +75,40 @@ public record ClusterInfo(
             @Nullable Digest digest,
             @Nullable Integer featureLevel,
             @Nullable String version,
-            @Nullable String commit) {
+            @Nullable String commit,
+            @Nullable Boolean inStep,
+            @Nullable Long lagEntries,
+            @Nullable Disk disk) {
+
+        /** Of which lag and disk are not known. */
+        public Node(
+                String id,
+                String http,
+                String role,
+                long term,
+                long appliedIndex,
+                long commitIndex,
+                String logEndOffset,
+                @Nullable Digest digest,
+                @Nullable Integer featureLevel,
+                @Nullable String version,
+                @Nullable String commit) {
+            this(
+                    id,
+                    http,
+                    role,
+                    term,
+                    appliedIndex,
+                    commitIndex,
+                    logEndOffset,
+                    digest,
+                    featureLevel,
+                    version,
+                    commit,
+                    null,
+                    null,
+                    null);
+        }
 
         /** Of a version of which only the feature level is known. */
         public Node(
@@ -85,6 +137,16 @@ public record ClusterInfo(
             this(id, http, role, term, appliedIndex, commitIndex, logEndOffset, digest, null);
         }
     }
+
+    /**
+     * The disk of a node's data directory.
+     *
+     * @param totalBytes 0 if it is unknown
+     * @param minFreeBytes {@code storage.min_free}
+     * @param full whether it has no room for new events
+     * @param stalled whether it has finished no write for some seconds
+     */
+    public record Disk(long freeBytes, long totalBytes, long minFreeBytes, boolean full, boolean stalled) {}
 
     /** Chained digest of the log up to an offset: equal on all nodes. */
     public record Digest(String offset, String value) {}

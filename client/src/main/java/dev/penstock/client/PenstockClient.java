@@ -378,6 +378,10 @@ public final class PenstockClient {
         return get("/v1/cluster", ClusterInfo.class);
     }
 
+    public Alerts alerts() {
+        return new Alerts(this);
+    }
+
     /**
      * Finishes an upgrade: the cluster then uses the new features, and no node can return to the old version. Refused
      * until all nodes run the new version; the message names the others.
@@ -448,7 +452,7 @@ public final class PenstockClient {
         return result;
     }
 
-    private static String groupPath(String group, String action) {
+    static String groupPath(String group, String action) {
         return "/v1/groups/" + encoded(group) + action;
     }
 

@@ -161,7 +161,7 @@ public final class Node implements AutoCloseable {
         NodeServices services = new NodeServices(config, directory, disk, network, open);
         FailedEntries failedEntries =
                 new FailedEntries(directory, config.cluster().id());
-        SkipPeers.serve(network.handlers(), failedEntries, services.report::status);
+        SkipPeers.serve(network.handlers(), failedEntries, services.report::statusLines);
         openHttp(network, services);
 
         // All that follows needs disk space. Until there is enough, probes find a live node that names the reason.
@@ -173,7 +173,7 @@ public final class Node implements AutoCloseable {
         RaftNode started = openRaft(directory, disk, identity, failedEntries, network);
         raft = started;
         services.attach(started, directory.formedAtLevel());
-        ClusterPeers.serve(network.handlers(), started, services.report::status);
+        ClusterPeers.serve(network.handlers(), started, services.report::statusLines);
         JoinRequests joins = new JoinRequests(network.client(), network.urls());
         joins.serve(network.handlers(), started, services.upgrade);
         services.ports.attach(started);

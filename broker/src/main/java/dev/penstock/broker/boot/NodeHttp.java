@@ -150,7 +150,7 @@ final class NodeHttp implements AutoCloseable {
                         services.retention,
                         services.report,
                         services.upgrade,
-                        services.report,
+                        services.report.health(),
                         services.metrics::scrape,
                         config.metrics().isPublic(),
                         stream),

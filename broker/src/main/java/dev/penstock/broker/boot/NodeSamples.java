@@ -1,9 +1,11 @@
 package dev.penstock.broker.boot;
 
+import dev.penstock.broker.alerts.Alert;
 import dev.penstock.broker.cluster.UpgradeTask;
 import dev.penstock.broker.groups.GroupDescription;
 import dev.penstock.broker.groups.GroupService;
 import dev.penstock.broker.http.HttpCounters;
+import dev.penstock.broker.http.api.NodeHealth;
 import dev.penstock.broker.leader.SourceReaders;
 import dev.penstock.broker.metrics.Samples;
 import dev.penstock.broker.ports.LeaderView.Leadership;
@@ -43,6 +45,7 @@ final class NodeSamples {
     private volatile @Nullable BackfillService backfillService;
     private volatile @Nullable RaftNode raft;
     private volatile @Nullable UpgradeTask upgrade;
+    private volatile @Nullable NodeHealth health;
 
     NodeSamples(RaftPorts ports, HttpCounters counters, Path dataDirectory, DiskGuard disk, Clock clock) {
         this.ports = ports;
@@ -63,9 +66,25 @@ final class NodeSamples {
         raft = node;
     }
 
+    void attach(NodeHealth checks) {
+        health = checks;
+    }
+
     Samples samples() {
         return new Samples(
-                this::raft, this::sources, this::streams, this::groups, this::http, this::freeDiskBytes, disk::isFull);
+                this::raft,
+                this::sources,
+                this::streams,
+                this::groups,
+                this::http,
+                this::freeDiskBytes,
+                disk::isFull,
+                this::alerts);
+    }
+
+    private List<Alert> alerts() {
+        NodeHealth checks = health;
+        return checks == null ? List.of() : checks.alerts().list().alerts();
     }
 
     private Samples.Raft raft() {

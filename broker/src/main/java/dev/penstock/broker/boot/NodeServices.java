@@ -2,6 +2,8 @@ package dev.penstock.broker.boot;
 
 import dev.penstock.broker.Build;
 import dev.penstock.broker.cluster.NodeReport;
+import dev.penstock.broker.cluster.OwnStatus;
+import dev.penstock.broker.cluster.StateSurveyor;
 import dev.penstock.broker.cluster.UpgradeTask;
 import dev.penstock.broker.config.NodeConfig;
 import dev.penstock.broker.deliver.ReceiptHandles;
@@ -73,6 +75,7 @@ final class NodeServices {
     final NodeWebhooks webhooks;
     final SendService sending;
     private final NodeSamples samples;
+    private final OwnStatus status;
 
     NodeServices(NodeConfig config, DataDirectory directory, DiskGuard disk, NodeNetwork network, OpenParts open)
             throws StartRefused {
@@ -96,10 +99,10 @@ final class NodeServices {
         keyCatchUp = new KeyCatchUp(keyRing, ports, ports, network.peers()::applied);
         keys = new KeyService(submitter, ports, ports, masterKey, NodeSettings.keyIds(config));
 
-        report = open.add(
-                "status",
-                new NodeReport(
-                        config, ports, ports, network.peers(), sources, readers, backfills, disk, keyRing::problem));
+        groups = openGroups(config, submitter, batches, network, open);
+        webhooks = NodeWebhooks.open(config, ports, groups, masterKey, network, metrics.webhooks(), open);
+        status = open.add("status", openStatus(config, disk, network));
+        report = open.add("alerts", new NodeReport(config, ports, network.peers(), status));
         upgrade = new UpgradeTask(
                 submitter,
                 ports,
@@ -108,8 +111,6 @@ final class NodeServices {
                 report::statusOfAll,
                 config.cluster().finalizeUpgradeMillis());
 
-        groups = openGroups(config, submitter, batches, network, open);
-        webhooks = NodeWebhooks.open(config, ports, groups, masterKey, network, metrics.webhooks(), open);
         sending = openSending(batches, open);
         audit = open.add(
                 "audit trail",
@@ -123,6 +124,20 @@ final class NodeServices {
                         new PostgresDatabases(),
                         tasks::followed));
         samples.attach(groups, readers, backfills, upgrade);
+        samples.attach(report.health());
+        report.start();
+    }
+
+    private OwnStatus openStatus(NodeConfig config, DiskGuard disk, NodeNetwork network) {
+        StateSurveyor.LeaderKnowledge leader = new StateSurveyor.LeaderKnowledge(
+                backfills::missing,
+                groups::filterFailures,
+                webhooks.task()::attempts,
+                webhooks.service()::isUnreadable);
+        StateSurveyor surveyor = new StateSurveyor(ports, leader, Clock.systemUTC(), OwnStatus::nowMillis);
+        return new OwnStatus(
+                config,
+                new OwnStatus.Parts(ports, sources, readers, disk, network.counters(), keyRing::problem, surveyor));
     }
 
     private static NodeMetrics openMetrics(NodeConfig config, NodeSamples samples) {
@@ -165,7 +180,7 @@ final class NodeServices {
     /** Raft runs: requests are served from now on. */
     void attach(RaftNode raft, int formedAtLevel) {
         raft.features().explainBy(upgrade::remedy);
-        report.attach(raft, formedAtLevel);
+        status.attach(raft, formedAtLevel);
         samples.attach(raft);
     }
 }

@@ -41,6 +41,22 @@ final class GroupChangeCommands {
         }
     }
 
+    @Command(name = "accept-loss", description = "Ends the alert about messages that retention has deleted.")
+    static final class AcceptLoss extends ClientCommand.OfGroup implements Runnable {
+
+        @Override
+        public void run() {
+            long accepted = session.client().alerts().acceptLoss(group);
+            session.out()
+                    .println(
+                            session.isJson()
+                                    ? "{\"accepted\":" + accepted + "}"
+                                    : accepted == 0
+                                            ? group + " has lost no messages"
+                                            : "accepted that " + group + " has lost up to " + accepted + " messages");
+        }
+    }
+
     @Command(
             name = "retry-now",
             description = "Ends the delays of the messages that wait after a failed delivery.",

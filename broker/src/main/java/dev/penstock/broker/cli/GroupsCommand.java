@@ -26,6 +26,7 @@ import picocli.CommandLine.Parameters;
             GroupChangeCommands.Pause.class,
             GroupChangeCommands.Resume.class,
             GroupChangeCommands.RetryNow.class,
+            GroupChangeCommands.AcceptLoss.class,
             GroupsCommand.Seek.class,
             GroupsCommand.Remove.class
         })

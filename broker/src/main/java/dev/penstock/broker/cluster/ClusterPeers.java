@@ -5,11 +5,13 @@ import dev.penstock.broker.http.peer.PeerHandlers;
 import dev.penstock.broker.raft.DigestWatch;
 import dev.penstock.broker.raft.RaftNode;
 import dev.penstock.broker.raft.StateMark;
+import dev.penstock.broker.status.NodeStatus;
 import java.net.URI;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -48,7 +50,7 @@ public final class ClusterPeers {
 
     // ---- answering ----
 
-    /** @param status of this node; may wait for the disk, so not on the caller's thread */
+    /** @param status of this node; must not block */
     public static void serve(
             PeerHandlers handlers, RaftNode raft, Supplier<CompletableFuture<Map<String, String>>> status) {
         handlers.add(MARKS, call -> CompletableFuture.completedFuture(KeyValueLines.encodeMarks(raft.marks())));
@@ -57,16 +59,23 @@ public final class ClusterPeers {
 
     // ---- asking ----
 
-    /** Status lines of each other node that answers within two seconds. */
-    CompletableFuture<Map<String, Map<String, String>>> status() {
-        Map<String, CompletableFuture<Map<String, String>>> asked = new HashMap<>();
+    /** The status of each other node that answers within two seconds. */
+    CompletableFuture<Map<String, NodeStatus>> status() {
+        Map<String, CompletableFuture<Optional<NodeStatus>>> asked = new HashMap<>();
         others().keySet().forEach(peer -> asked.put(peer, status(peer)));
         return CompletableFuture.allOf(asked.values().toArray(CompletableFuture[]::new))
                 .thenApply(done -> {
-                    Map<String, Map<String, String>> responses = new HashMap<>();
-                    asked.forEach((peer, lines) -> responses.put(peer, lines.join()));
+                    Map<String, NodeStatus> responses = new HashMap<>();
+                    asked.forEach((peer, answer) -> answer.join().ifPresent(status -> responses.put(peer, status)));
                     return responses;
                 });
+    }
+
+    /** The status of one node, empty if it does not answer within two seconds. */
+    CompletableFuture<Optional<NodeStatus>> status(String peer) {
+        return statusLines(peer)
+                .thenApply(lines -> Optional.of(StatusLines.read(lines)))
+                .exceptionally(noStatus -> Optional.empty());
     }
 
     /** HTTP addresses of all members by node id. */
@@ -82,7 +91,7 @@ public final class ClusterPeers {
     }
 
     /** Status lines of one node, empty if it does not answer within two seconds. */
-    CompletableFuture<Map<String, String>> status(String peer) {
+    CompletableFuture<Map<String, String>> statusLines(String peer) {
         URI address = others().get(peer);
         return address == null
                 ? CompletableFuture.completedFuture(Map.of())
@@ -93,7 +102,7 @@ public final class ClusterPeers {
 
     /** The index up to which one node has applied the log; fails if it does not answer within two seconds. */
     public CompletableFuture<Long> applied(String peer) {
-        return status(peer).thenApply(lines -> Long.parseLong(KeyValueLines.required(lines, "applied")));
+        return statusLines(peer).thenApply(lines -> Long.parseLong(KeyValueLines.required(lines, StatusLines.APPLIED)));
     }
 
     // ---- digests ----

@@ -1,5 +1,6 @@
 package dev.penstock.broker.cluster;
 
+import dev.penstock.broker.status.NodeStatus;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -16,22 +17,19 @@ import org.slf4j.LoggerFactory;
  */
 final class DiskPressureTransfer {
 
-    /** Status line: whether the node has space for events. */
-    static final String ROOM = "room";
-
     private static final Logger LOG = LoggerFactory.getLogger(DiskPressureTransfer.class);
 
     private final BooleanSupplier leadsWithoutRoom;
-    private final Supplier<CompletableFuture<Map<String, Map<String, String>>>> others;
+    private final Supplier<CompletableFuture<Map<String, NodeStatus>>> others;
     private final Function<Set<String>, CompletableFuture<Boolean>> handOver;
 
     /**
-     * @param others status lines of the other nodes that answer
+     * @param others status of the other nodes that answer
      * @param handOver leadership to one of these nodes; false if that did not work
      */
     DiskPressureTransfer(
             BooleanSupplier leadsWithoutRoom,
-            Supplier<CompletableFuture<Map<String, Map<String, String>>>> others,
+            Supplier<CompletableFuture<Map<String, NodeStatus>>> others,
             Function<Set<String>, CompletableFuture<Boolean>> handOver) {
         this.leadsWithoutRoom = leadsWithoutRoom;
         this.others = others;
@@ -49,9 +47,9 @@ final class DiskPressureTransfer {
         });
     }
 
-    private CompletableFuture<Boolean> handOver(Map<String, Map<String, String>> responses) {
+    private CompletableFuture<Boolean> handOver(Map<String, NodeStatus> responses) {
         Set<String> roomy = responses.entrySet().stream()
-                .filter(node -> Boolean.parseBoolean(node.getValue().get(ROOM)))
+                .filter(node -> node.getValue().hasRoom())
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
         if (roomy.isEmpty()) {

@@ -111,11 +111,42 @@ final class KeyValueLines {
         return marks;
     }
 
+    /** The lines whose keys have this prefix, by the rest of the key, in their order. */
+    static Map<String, String> withPrefix(Map<String, String> lines, String prefix) {
+        Map<String, String> found = new LinkedHashMap<>();
+        lines.forEach((key, value) -> {
+            if (key.startsWith(prefix)) {
+                found.put(key.substring(prefix.length()), value);
+            }
+        });
+        return found;
+    }
+
+    static String numbers(long... values) {
+        return Arrays.stream(values).mapToObj(Long::toString).collect(Collectors.joining(","));
+    }
+
+    static long[] numbers(String line, int atLeast) {
+        return parted(line, atLeast).stream()
+                .limit(atLeast)
+                .mapToLong(Long::parseLong)
+                .toArray();
+    }
+
     /** Joins names with commas. They are encoded, so the text contains no {@code |}. */
     static String joined(List<String> names) {
         return names.stream()
                 .map(name -> URLEncoder.encode(name, StandardCharsets.UTF_8))
                 .collect(Collectors.joining(","));
+    }
+
+    /** The same for a known number of values. A later version may add more. */
+    static List<String> parted(String joined, int atLeast) {
+        List<String> values = parted(joined);
+        if (values.size() < atLeast) {
+            throw new IllegalArgumentException("expected " + atLeast + " values from a peer, but got " + values.size());
+        }
+        return values;
     }
 
     static List<String> parted(String joined) {

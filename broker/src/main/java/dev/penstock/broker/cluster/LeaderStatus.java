@@ -1,6 +1,7 @@
 package dev.penstock.broker.cluster;
 
-import java.util.Map;
+import dev.penstock.broker.status.NodeStatus;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -15,22 +16,22 @@ final class LeaderStatus {
 
     private static final long REMEMBERED_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private final Function<String, CompletableFuture<Map<String, String>>> ask;
+    private final Function<String, CompletableFuture<Optional<NodeStatus>>> ask;
     private final LongSupplier nanoTime;
     private String leader = "";
     private long askedNanos;
-    private @Nullable CompletableFuture<Map<String, String>> response;
+    private @Nullable CompletableFuture<Optional<NodeStatus>> response;
 
     /** @param ask returns the status of a node by its id; never fails */
-    LeaderStatus(Function<String, CompletableFuture<Map<String, String>>> ask, LongSupplier nanoTime) {
+    LeaderStatus(Function<String, CompletableFuture<Optional<NodeStatus>>> ask, LongSupplier nanoTime) {
         this.ask = ask;
         this.nanoTime = nanoTime;
     }
 
-    /** Status lines of the leader, empty if it does not respond. */
-    synchronized CompletableFuture<Map<String, String>> of(String leaderId) {
+    /** The status of the leader, empty if it does not respond. */
+    synchronized CompletableFuture<Optional<NodeStatus>> of(String leaderId) {
         long now = nanoTime.getAsLong();
-        CompletableFuture<Map<String, String>> known = response;
+        CompletableFuture<Optional<NodeStatus>> known = response;
         if (known == null || !leader.equals(leaderId) || now - askedNanos >= REMEMBERED_NANOS) {
             known = ask.apply(leaderId);
             response = known;

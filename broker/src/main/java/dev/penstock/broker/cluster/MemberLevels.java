@@ -1,5 +1,6 @@
 package dev.penstock.broker.cluster;
 
+import dev.penstock.broker.status.NodeStatus;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -7,7 +8,7 @@ import java.util.Map;
 import java.util.TreeSet;
 
 /**
- * Which feature levels the members of the cluster know, by their status lines ({@link KeyValueLines}). One that does not answer may
+ * Which feature levels the members of the cluster know, by their status. One that does not answer may
  * come back with the program that it had, and at a level above its own a node stops for good: nothing is known while it is
  * silent.
  *
@@ -19,14 +20,6 @@ import java.util.TreeSet;
  */
 record MemberLevels(int common, List<String> older, List<String> silent, int formedAt, long upMillis) {
 
-    /** Lines of a node; one of the first release has none of them. */
-    static final String LEVEL = "level";
-
-    static final String FORMED_AT = "formed_at_level";
-    static final String UP = "up_ms";
-
-    private static final String FIRST = "1";
-
     MemberLevels {
         older = List.copyOf(older);
         silent = List.copyOf(silent);
@@ -34,35 +27,31 @@ record MemberLevels(int common, List<String> older, List<String> silent, int for
 
     /**
      * @param members node ids
-     * @param lines by node id; none, or empty ones, of a node that does not answer
+     * @param statuses by node id, of the nodes that answer
      * @param newest level that this node's program knows
      */
-    static MemberLevels of(Collection<String> members, Map<String, Map<String, String>> lines, int newest) {
+    static MemberLevels of(Collection<String> members, Map<String, NodeStatus> statuses, int newest) {
         List<String> older = new ArrayList<>();
         List<String> silent = new ArrayList<>();
         int common = newest;
         int formedAt = newest;
         long upMillis = Long.MAX_VALUE;
         for (String member : new TreeSet<>(members)) {
-            Map<String, String> said = lines.getOrDefault(member, Map.of());
-            if (said.isEmpty()) {
+            NodeStatus said = statuses.get(member);
+            if (said == null) {
                 silent.add(member);
                 continue;
             }
-            int level = levelOf(said);
+            int level = said.program().featureLevel();
             if (level < newest) {
                 older.add(member);
             }
             common = Math.min(common, level);
-            formedAt = Math.min(formedAt, Integer.parseInt(said.getOrDefault(FORMED_AT, FIRST)));
-            upMillis = Math.min(upMillis, Long.parseLong(said.getOrDefault(UP, "0")));
+            formedAt = Math.min(formedAt, said.program().formedAtLevel());
+            upMillis = Math.min(upMillis, said.program().upMillis());
         }
         boolean known = silent.isEmpty() && !members.isEmpty();
         return new MemberLevels(known ? common : 0, older, silent, formedAt, upMillis);
-    }
-
-    static int levelOf(Map<String, String> said) {
-        return Integer.parseInt(said.getOrDefault(LEVEL, FIRST));
     }
 
     /**

@@ -9,13 +9,11 @@ import dev.penstock.broker.raft.skip.FailedEntries;
 import dev.penstock.broker.raft.skip.FailedEntries.Skip;
 import dev.penstock.broker.raft.skip.SkipDecisions;
 import dev.penstock.broker.raft.skip.SkipReport;
-import dev.penstock.storage.model.SkippedEntry;
 import java.net.URI;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -35,7 +33,7 @@ public final class SkipPeers implements SkipDecisions.Peers {
     private static final Logger LOG = LoggerFactory.getLogger(SkipPeers.class);
     private static final String SKIPS = "/internal/skips";
     private static final String WANTED = "wanted.";
-    private static final String SKIPPED = "skipped.";
+    private static final String SKIPPED = StatusLines.SKIPPED;
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private final PeerClient client;
@@ -48,7 +46,7 @@ public final class SkipPeers implements SkipDecisions.Peers {
 
     // ---- answering ----
 
-    /** @param status lines of this node, with {@link #lines} in them; none before it takes part */
+    /** @param status lines of this node, which name the entries that it has skipped; none before it takes part */
     public static void serve(
             PeerHandlers handlers, FailedEntries failed, Supplier<CompletableFuture<Map<String, String>>> status) {
         handlers.add(SKIPS, call -> status.get().thenApply(lines -> KeyValueLines.encode(respond(failed, lines))));
@@ -66,17 +64,6 @@ public final class SkipPeers implements SkipDecisions.Peers {
             throw new IllegalStateException(e.getMessage(), e);
         }
         return lines;
-    }
-
-    /** Status lines for the entries that this node has skipped. */
-    static Map<String, String> lines(List<SkippedEntry> entries) {
-        Map<String, String> lines = new LinkedHashMap<>();
-        entries.forEach(entry -> lines.put(SKIPPED + entry.index(), Long.toString(entry.term())));
-        return lines;
-    }
-
-    static Set<EntryId> skipped(Map<String, String> lines) {
-        return entries(lines, SKIPPED);
     }
 
     // ---- asking ----
@@ -104,7 +91,10 @@ public final class SkipPeers implements SkipDecisions.Peers {
 
     private static SkipReport report(Map<String, String> lines) {
         return new SkipReport(
-                true, entries(lines, WANTED), skipped(lines), Long.parseLong(lines.getOrDefault("applied", "-1")));
+                true,
+                entries(lines, WANTED),
+                entries(lines, SKIPPED),
+                Long.parseLong(lines.getOrDefault(StatusLines.APPLIED, "-1")));
     }
 
     private static Set<EntryId> entries(Map<String, String> lines, String prefix) {

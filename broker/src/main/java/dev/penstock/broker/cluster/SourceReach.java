@@ -26,6 +26,7 @@ import java.util.stream.Collectors;
  */
 final class SourceReach {
 
+    private static final String ROOM = "room";
     private static final String REACH = "/internal/reach";
     private static final String SOURCE = "source.";
     private static final int CONNECT_MILLIS = 2_000;
@@ -108,7 +109,7 @@ final class SourceReach {
 
     static byte[] encode(Reach reach) {
         Map<String, String> lines = new LinkedHashMap<>();
-        lines.put(DiskPressureTransfer.ROOM, Boolean.toString(reach.room()));
+        lines.put(ROOM, Boolean.toString(reach.room()));
         reach.sources().forEach(source -> lines.put(SOURCE + source, "reached"));
         return KeyValueLines.encode(lines);
     }
@@ -116,7 +117,7 @@ final class SourceReach {
     static Reach decode(byte[] bytes) {
         Map<String, String> lines = KeyValueLines.decode(bytes);
         return new Reach(
-                Boolean.parseBoolean(lines.get(DiskPressureTransfer.ROOM)),
+                Boolean.parseBoolean(lines.get(ROOM)),
                 lines.keySet().stream()
                         .filter(key -> key.startsWith(SOURCE))
                         .map(key -> key.substring(SOURCE.length()))

@@ -8,6 +8,7 @@ import dev.penstock.broker.ports.ErrorCode;
 import dev.penstock.broker.ports.LeaderView;
 import dev.penstock.broker.ports.LeaderView.Leadership;
 import dev.penstock.broker.ports.Refused;
+import dev.penstock.broker.status.NodeStatus;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.CommandCodec;
 import java.util.ArrayList;
@@ -36,7 +37,7 @@ public final class UpgradeTask implements ClusterUpgrade {
     private final LeaderView leader;
     private final AppliedState state;
     private final Supplier<Set<String>> members;
-    private final Supplier<CompletableFuture<Map<String, Map<String, String>>>> status;
+    private final Supplier<CompletableFuture<Map<String, NodeStatus>>> status;
     private final long afterMillis;
 
     private final AtomicBoolean asking = new AtomicBoolean();
@@ -50,7 +51,7 @@ public final class UpgradeTask implements ClusterUpgrade {
 
     /**
      * @param members node ids of the members, as Raft knows them
-     * @param status lines of all nodes that answer, this one too
+     * @param status of all nodes that answer, this one too
      * @param afterMillis how long all members run before the level rises by itself
      */
     public UpgradeTask(
@@ -58,7 +59,7 @@ public final class UpgradeTask implements ClusterUpgrade {
             LeaderView leader,
             AppliedState state,
             Supplier<Set<String>> members,
-            Supplier<CompletableFuture<Map<String, Map<String, String>>>> status,
+            Supplier<CompletableFuture<Map<String, NodeStatus>>> status,
             long afterMillis) {
         this.submitter = submitter;
         this.leader = leader;
@@ -91,8 +92,8 @@ public final class UpgradeTask implements ClusterUpgrade {
     private CompletableFuture<MemberLevels> ask() {
         try {
             Set<String> asked = members.get();
-            return status.get().thenApply(lines -> {
-                MemberLevels levels = MemberLevels.of(asked, lines, CommandCodec.FEATURE_LEVEL);
+            return status.get().thenApply(statuses -> {
+                MemberLevels levels = MemberLevels.of(asked, statuses, CommandCodec.FEATURE_LEVEL);
                 seen = levels;
                 return levels;
             });

@@ -74,7 +74,7 @@ final class GroupDescriptions {
         return new GroupDescription(
                 view.appliedIndex(),
                 group,
-                view.attributes(group),
+                AcceptedLoss.without(view.attributes(group)),
                 stream.name(),
                 GroupDelivery.of(view, group),
                 lowWatermark,

@@ -362,6 +362,11 @@ public final class GroupService implements AutoCloseable {
         return trace.of(stream, event);
     }
 
+    /** Events that this node has delivered to the group since its start because the filter failed on them. */
+    public long filterFailures(int groupId) {
+        return delivery.filterFailures().of(groupId);
+    }
+
     public DeadLetterService deadLetters() {
         return deadLetters;
     }

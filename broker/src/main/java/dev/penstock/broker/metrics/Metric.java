@@ -14,6 +14,13 @@ enum Metric {
             "version",
             "commit",
             "feature_level"),
+    ALERT(
+            "penstock_alert",
+            Type.GAUGE,
+            "1 for each alert of `GET /v1/alerts`. The runbook has a section for each code.",
+            "code",
+            "severity",
+            "subject"),
     RAFT_LEADER("penstock_raft_leader", Type.GAUGE, "1 on the leader that is ready, else 0."),
     RAFT_LEADER_KNOWN("penstock_raft_leader_known", Type.GAUGE, "1 while this node knows a leader."),
     RAFT_TERM("penstock_raft_term", Type.GAUGE, "Raft's term. It rises with each election."),

@@ -1,6 +1,7 @@
 package dev.penstock.broker.metrics;
 
 import dev.penstock.broker.Build;
+import dev.penstock.broker.alerts.Alert;
 import dev.penstock.broker.webhooks.WebhookObserver;
 import dev.penstock.storage.command.CommandCodec;
 import io.micrometer.core.instrument.Counter;
@@ -222,6 +223,7 @@ public final class NodeMetrics implements AutoCloseable {
     public synchronized String scrape() {
         raft = sample(samples.raft(), raft);
         rows(Metric.MEMBER_BEHIND, "member", raft.behind(), member -> member, member -> 1);
+        sampleAlerts(sample(samples.alerts(), List.of()));
         sampleHttp();
         freeDiskBytes = sample(samples.freeDiskBytes()::getAsLong, freeDiskBytes);
         sampleSources(sample(samples.sources(), List.of()));
@@ -238,6 +240,23 @@ public final class NodeMetrics implements AutoCloseable {
             LOG.warn("A part of the metrics could not be read: {}", e.toString());
             return otherwise;
         }
+    }
+
+    private void sampleAlerts(List<Alert> alerts) {
+        rows(
+                Metric.ALERT,
+                alerts.stream()
+                        .map(alert -> Tags.of(
+                                "code",
+                                alert.code(),
+                                "severity",
+                                alert.severity().word(),
+                                "subject",
+                                alert.subject().name()))
+                        // A group may have the name of the cluster.
+                        .distinct()
+                        .<MultiGauge.Row<?>>map(tags -> MultiGauge.Row.of(tags, 1))
+                        .toList());
     }
 
     private void sampleHttp() {
@@ -320,14 +339,21 @@ public final class NodeMetrics implements AutoCloseable {
     /** Replaces all rows of a labelled gauge, so that old ones disappear. */
     private <T> void rows(
             Metric metric, String label, List<T> items, Function<T, String> name, ToDoubleFunction<T> value) {
-        MultiGauge gauge = labelled.computeIfAbsent(
+        rows(
                 metric,
-                of -> MultiGauge.builder(of.meterName()).description(of.doc()).register(registry));
-        gauge.register(
                 items.stream()
-                        .map(item -> MultiGauge.Row.of(Tags.of(label, name.apply(item)), value.applyAsDouble(item)))
-                        .toList(),
-                true);
+                        .<MultiGauge.Row<?>>map(
+                                item -> MultiGauge.Row.of(Tags.of(label, name.apply(item)), value.applyAsDouble(item)))
+                        .toList());
+    }
+
+    private void rows(Metric metric, List<MultiGauge.Row<?>> rows) {
+        labelled.computeIfAbsent(
+                        metric,
+                        of -> MultiGauge.builder(of.meterName())
+                                .description(of.doc())
+                                .register(registry))
+                .register(rows, true);
     }
 
     static Duration[] millis(long... numbers) {

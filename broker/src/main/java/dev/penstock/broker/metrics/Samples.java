@@ -1,5 +1,6 @@
 package dev.penstock.broker.metrics;
 
+import dev.penstock.broker.alerts.Alert;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
@@ -20,7 +21,8 @@ public record Samples(
         Supplier<List<Group>> groups,
         Supplier<Http> http,
         LongSupplier freeDiskBytes,
-        BooleanSupplier diskFull) {
+        BooleanSupplier diskFull,
+        Supplier<List<Alert>> alerts) {
 
     /**
      * @param leads true if this node is the leader, and ready

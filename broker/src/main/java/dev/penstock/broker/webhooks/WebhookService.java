@@ -373,6 +373,11 @@ public final class WebhookService {
                 pausedUntil > wallClock.millis() ? pausedUntil : 0);
     }
 
+    /** Whether this leader sends nothing to the webhook, because it cannot open its secrets. */
+    public boolean isUnreadable(String name) {
+        return unreadable.contains(name);
+    }
+
     /** The timeout of a webhook's requests, as far as this node has applied it; 0 if it knows no such webhook. */
     public long timeoutMillis(String name) {
         try (MachineView view = state.openView()) {

@@ -2,6 +2,8 @@ package dev.penstock.broker.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.penstock.broker.status.NodeStatus;
+import dev.penstock.broker.status.Statuses;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -11,12 +13,13 @@ import org.junit.jupiter.api.Test;
 
 class DiskPressureTransferTest {
 
-    private static final Map<String, String> ROOM = Map.of("room", "true");
-    private static final Map<String, String> NO_ROOM = Map.of("room", "false");
+    private static final NodeStatus ROOM = Statuses.follower().build();
+    private static final NodeStatus NO_ROOM = Statuses.follower().free(0).build();
+    private static final NodeStatus FIRST_RELEASE = StatusLines.read(Map.of("role", "FOLLOWER"));
 
     private final List<Set<String>> handedOver = new ArrayList<>();
 
-    private void look(boolean leadsWithoutRoom, Map<String, Map<String, String>> others) {
+    private void look(boolean leadsWithoutRoom, Map<String, NodeStatus> others) {
         new DiskPressureTransfer(() -> leadsWithoutRoom, () -> CompletableFuture.completedFuture(others), nodes -> {
                     handedOver.add(nodes);
                     return CompletableFuture.completedFuture(true);
@@ -26,15 +29,15 @@ class DiskPressureTransferTest {
 
     @Test
     void shouldHandOverToNodesWithRoomOnly() {
-        // a node that does not answer, or is of an earlier version, says nothing of its room
-        look(true, Map.of("n2", NO_ROOM, "n3", ROOM, "n4", Map.of()));
+        // a node of an earlier version says nothing of its room
+        look(true, Map.of("n2", NO_ROOM, "n3", ROOM, "n4", FIRST_RELEASE));
 
         assertThat(handedOver).containsExactly(Set.of("n3"));
     }
 
     @Test
     void shouldGoOnLeadingIfNobodyHasMoreRoom() {
-        look(true, Map.of("n2", NO_ROOM, "n3", Map.of()));
+        look(true, Map.of("n2", NO_ROOM, "n3", FIRST_RELEASE));
         look(false, Map.of("n2", ROOM, "n3", ROOM));
 
         assertThat(handedOver).isEmpty();

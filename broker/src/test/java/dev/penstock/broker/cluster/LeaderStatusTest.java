@@ -2,9 +2,10 @@ package dev.penstock.broker.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.penstock.broker.status.Statuses;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -17,7 +18,8 @@ class LeaderStatusTest {
     private final LeaderStatus lines = new LeaderStatus(
             node -> {
                 asked.add(node);
-                return CompletableFuture.completedFuture(Map.of("role", "LEADER"));
+                return CompletableFuture.completedFuture(
+                        Optional.of(Statuses.leader().build()));
             },
             nanos::get);
 
@@ -25,7 +27,8 @@ class LeaderStatusTest {
     void shouldAskTheLeaderOnceASecondHoweverManyAskHere() {
         // when
         for (int i = 0; i < 100; i++) {
-            assertThat(lines.of("n2")).isCompletedWithValue(Map.of("role", "LEADER"));
+            assertThat(lines.of("n2"))
+                    .isCompletedWithValue(Optional.of(Statuses.leader().build()));
         }
 
         // then

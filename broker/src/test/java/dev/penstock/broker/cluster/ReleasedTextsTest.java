@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.broker.raft.StateMark;
 import dev.penstock.broker.raft.start.PeerReport;
+import dev.penstock.broker.status.SourceProgress;
 import dev.penstock.storage.codec.GoldenFile;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -47,7 +48,7 @@ class ReleasedTextsTest {
     @Test
     void shouldWriteAndReadTheReleasedStatusOfASource() {
         String released = "streaming|table_not_covered|0/1F0|0/200|4096|2|public.a%7Cb,x.%22T+1%22|no | or comma";
-        SourceLine line = new SourceLine(
+        SourceProgress line = new SourceProgress(
                 "streaming",
                 "table_not_covered",
                 "0/1F0",
@@ -57,7 +58,7 @@ class ReleasedTextsTest {
                 List.of("public.a|b", "x.\"T 1\""),
                 "no | or comma");
 
-        assertThat(line.encode()).isEqualTo(released);
+        assertThat(SourceLine.encode(line)).isEqualTo(released);
         assertThat(SourceLine.decode(released)).isEqualTo(line);
     }
 

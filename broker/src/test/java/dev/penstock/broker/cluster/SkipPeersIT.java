@@ -10,7 +10,6 @@ import dev.penstock.broker.raft.skip.EntryId;
 import dev.penstock.broker.raft.skip.FailedEntries;
 import dev.penstock.broker.raft.skip.SkipReport;
 import dev.penstock.replicator.SourceConfig;
-import dev.penstock.storage.model.SkippedEntry;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
@@ -61,7 +60,7 @@ class SkipPeersIT {
                             "n2", new SkipReport(true, Set.of(new EntryId(7, 4711)), Set.of(new EntryId(5, 12)), -1)));
 
             status.put("applied", "5000");
-            status.putAll(SkipPeers.lines(List.of(new SkippedEntry(2, 3, 9))));
+            status.put("skipped.3", "2");
             assertThat(peers.reports())
                     .isEqualTo(Map.of(
                             "n2",

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.penstock.broker.ports.ErrorCode;
 import dev.penstock.broker.ports.LocalLog;
 import dev.penstock.broker.ports.Refused;
+import dev.penstock.broker.status.NodeStatus;
+import dev.penstock.broker.status.Statuses;
 import dev.penstock.storage.command.CommandCodec;
 import dev.penstock.storage.kv.InMemoryStore;
 import dev.penstock.storage.machine.Machine;
@@ -22,27 +24,24 @@ class UpgradeTaskTest {
     private static final long AFTER_MILLIS = 1_000;
 
     /** A node of the first release says nothing of levels. */
-    private static final Map<String, String> OLD = Map.of("role", "FOLLOWER");
+    private static final NodeStatus OLD = StatusLines.read(Map.of("role", "FOLLOWER"));
 
     private final LocalLog log = new LocalLog(new Machine(new InMemoryStore()));
-    private final Map<String, Map<String, String>> lines = new HashMap<>(Map.of("n1", upgraded(0), "n2", upgraded(0)));
+    private final Map<String, NodeStatus> statuses = new HashMap<>(Map.of("n1", upgraded(0), "n2", upgraded(0)));
     private final UpgradeTask task = new UpgradeTask(
             log,
             log,
             log,
             () -> Set.of("n1", "n2", "n3"),
-            () -> CompletableFuture.completedFuture(lines),
+            () -> CompletableFuture.completedFuture(statuses),
             AFTER_MILLIS);
 
-    private static Map<String, String> upgraded(long upMillis) {
+    private static NodeStatus upgraded(long upMillis) {
         return node(NEWEST, 1, upMillis);
     }
 
-    private static Map<String, String> node(int level, int formedAt, long upMillis) {
-        return Map.of(
-                MemberLevels.LEVEL, Integer.toString(level),
-                MemberLevels.FORMED_AT, Integer.toString(formedAt),
-                MemberLevels.UP, Long.toString(upMillis));
+    private static NodeStatus node(int level, int formedAt, long upMillis) {
+        return Statuses.follower().level(level, formedAt, upMillis).build();
     }
 
     private String refusal() {
@@ -59,12 +58,12 @@ class UpgradeTaskTest {
     @Test
     void shouldFinishAtAnOperatorsWordOnceAllMembersAreNew() {
         assertThat(task.remedy()).startsWith("finish the upgrade");
-        lines.put("n3", OLD);
+        statuses.put("n3", OLD);
         assertThat(refusal()).contains("an older version runs on n3");
         assertThat(task.behind()).containsExactly("n3");
         assertThat(log.featureLevel()).isEqualTo(1);
 
-        lines.put("n3", upgraded(0));
+        statuses.put("n3", upgraded(0));
 
         assertThat(task.finish()).isCompletedWithValue(NEWEST);
         assertThat(log.hasFeatureLevel(NEWEST)).isTrue();
@@ -77,11 +76,9 @@ class UpgradeTaskTest {
     @Test
     void shouldWaitForAMemberThatIsDown() {
         assertThat(refusal()).contains("n3 cannot be asked");
-        lines.put("n3", Map.of());
-        assertThat(refusal()).contains("n3 cannot be asked");
 
-        lines.put("n1", node(NEWEST, NEWEST, AFTER_MILLIS));
-        lines.put("n2", node(NEWEST, NEWEST, AFTER_MILLIS));
+        statuses.put("n1", node(NEWEST, NEWEST, AFTER_MILLIS));
+        statuses.put("n2", node(NEWEST, NEWEST, AFTER_MILLIS));
         task.look();
 
         assertThat(task.behind()).containsExactly("n3");
@@ -90,13 +87,13 @@ class UpgradeTaskTest {
 
     @Test
     void shouldFinishByItselfWhenAllHaveRunForTheTimeGiven() {
-        lines.put("n1", upgraded(AFTER_MILLIS));
-        lines.put("n2", upgraded(AFTER_MILLIS));
-        lines.put("n3", upgraded(AFTER_MILLIS - 1));
+        statuses.put("n1", upgraded(AFTER_MILLIS));
+        statuses.put("n2", upgraded(AFTER_MILLIS));
+        statuses.put("n3", upgraded(AFTER_MILLIS - 1));
         task.look();
         assertThat(log.featureLevel()).isEqualTo(1);
 
-        lines.put("n3", upgraded(AFTER_MILLIS));
+        statuses.put("n3", upgraded(AFTER_MILLIS));
         task.look();
 
         assertThat(log.featureLevel()).isEqualTo(NEWEST);
@@ -104,8 +101,8 @@ class UpgradeTaskTest {
 
     @Test
     void shouldGiveANewClusterTheNewestLevelAtOnce() {
-        lines.replaceAll((node, said) -> node(NEWEST, NEWEST, 0));
-        lines.put("n3", node(NEWEST, NEWEST, 0));
+        statuses.replaceAll((node, said) -> node(NEWEST, NEWEST, 0));
+        statuses.put("n3", node(NEWEST, NEWEST, 0));
 
         task.look();
 
@@ -115,7 +112,7 @@ class UpgradeTaskTest {
     @Test
     void shouldNotTakeInANodeThatWouldStop() {
         assertThat(task.admit(1)).isEmpty();
-        lines.put("n3", upgraded(0));
+        statuses.put("n3", upgraded(0));
         assertThat(refusal()).contains("is joining");
 
         task.joined(1);

@@ -1,6 +1,9 @@
 package dev.penstock.broker.http;
 
-import dev.penstock.broker.Build;
+import dev.penstock.broker.alerts.Alert;
+import dev.penstock.broker.alerts.AlertList;
+import dev.penstock.broker.alerts.Severity;
+import dev.penstock.broker.alerts.Subject;
 import dev.penstock.broker.events.EventReader;
 import dev.penstock.broker.events.EventSearch;
 import dev.penstock.broker.events.EventSelector;
@@ -60,6 +63,7 @@ import dev.penstock.broker.sources.BackfillService;
 import dev.penstock.broker.sources.ClusterSources;
 import dev.penstock.broker.sources.FakeDatabases;
 import dev.penstock.broker.sources.SourceService;
+import dev.penstock.broker.status.Statuses;
 import dev.penstock.broker.webhooks.ServedWebhooks;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.flow.AcceptedGap;
@@ -84,7 +88,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -438,20 +442,17 @@ public final class TestNode implements AutoCloseable {
         public CompletableFuture<Cluster> report() {
             return CompletableFuture.completedFuture(new Cluster(
                     "c-1",
+                    "n1",
                     Optional.of("n1"),
                     3,
                     1,
+                    0,
                     List.of(new Node(
                             "n1",
                             "http://127.0.0.1:7801",
-                            Role.LEADER,
-                            3,
-                            120,
-                            121,
-                            4_711,
-                            Optional.of(new Digest(4_700, "00ff")),
-                            OptionalInt.of(2),
-                            Optional.of(new Build("0.2.0", "1a2b3c4d")))),
+                            Optional.of(Statuses.leader().build()),
+                            true,
+                            OptionalLong.of(0))),
                     List.of(new Source(
                             "main", "streaming", "ok", "0/16B3748", "0/16B3750", 8, "", List.of("public.items"))),
                     List.of(new SkippedEntry(2, 77))));
@@ -460,8 +461,25 @@ public final class TestNode implements AutoCloseable {
 
     private static final class FixedHealth implements NodeHealth {
         @Override
-        public Health ready() {
-            return new Health(List.of(new Check("leader", true, "ok", "n1 leads")));
+        public CompletableFuture<Health> ready() {
+            return CompletableFuture.completedFuture(new Health(List.of(new Check("leader", true, "ok", "n1 leads"))));
+        }
+
+        @Override
+        public NodeAlerts alerts() {
+            return new NodeAlerts(
+                    "n2",
+                    new AlertList(
+                            "n1",
+                            List.of(
+                                    alert("node_unreachable", Subject.Kind.NODE, "n3"),
+                                    alert("dead_letters", Subject.Kind.GROUP, "x"),
+                                    alert("source_retrying", Subject.Kind.SOURCE, "main"))));
+        }
+
+        private static Alert alert(String code, Subject.Kind kind, String name) {
+            return new Alert(
+                    code, Severity.WARNING, new Subject(kind, name), Statuses.NOW_MILLIS, "Its cause.", "Its fix.");
         }
 
         @Override

@@ -32,7 +32,8 @@ class MeasuredSubmitterTest {
                     List::of,
                     () -> new Samples.Http(Map.of(), Map.of(), 0, 0, 0, 0, 0, 0, 0, 0),
                     () -> 0,
-                    () -> false));
+                    () -> false,
+                    List::of));
     private final CommandSubmitter measured = new MeasuredSubmitter(
             new CommandSubmitter() {
                 @Override

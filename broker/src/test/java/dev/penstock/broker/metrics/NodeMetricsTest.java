@@ -3,6 +3,9 @@ package dev.penstock.broker.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.broker.Build;
+import dev.penstock.broker.alerts.Alert;
+import dev.penstock.broker.alerts.Severity;
+import dev.penstock.broker.alerts.Subject;
 import dev.penstock.broker.metrics.NodeMetrics.Lane;
 import dev.penstock.storage.command.CommandCodec;
 import java.util.ArrayList;
@@ -22,6 +25,7 @@ class NodeMetricsTest {
     private final List<Samples.Source> sources = new ArrayList<>();
     private final List<Samples.Stream> streams = new ArrayList<>();
     private final List<Samples.Group> groups = new ArrayList<>();
+    private final List<Alert> alerts = new ArrayList<>(List.of(alert(Subject.Kind.NODE, "n3")));
     private final NodeMetrics metrics = new NodeMetrics(
             "c1",
             "n1",
@@ -33,7 +37,8 @@ class NodeMetricsTest {
                     () -> groups,
                     () -> http,
                     () -> 1_000_000,
-                    () -> diskFull));
+                    () -> diskFull,
+                    () -> alerts));
 
     @AfterEach
     void close() {
@@ -42,6 +47,25 @@ class NodeMetricsTest {
 
     private List<String> lines() {
         return metrics.scrape().lines().filter(line -> !line.startsWith("#")).toList();
+    }
+
+    private static Alert alert(Subject.Kind kind, String name) {
+        return new Alert("some_code", Severity.WARNING, new Subject(kind, name), 0, "Its cause.", "Its fix.");
+    }
+
+    @Test
+    void shouldShowEachAlertOnceWhileItLasts() {
+        alerts.add(alert(Subject.Kind.GROUP, "c1"));
+        alerts.add(alert(Subject.Kind.CLUSTER, "c1"));
+        assertThat(lines())
+                .filteredOn(line -> line.startsWith("penstock_alert"))
+                .containsExactlyInAnyOrder(
+                        "penstock_alert{code=\"some_code\",severity=\"warning\",subject=\"n3\"} 1.0",
+                        "penstock_alert{code=\"some_code\",severity=\"warning\",subject=\"c1\"} 1.0");
+
+        alerts.clear();
+
+        assertThat(lines()).noneMatch(line -> line.startsWith("penstock_alert"));
     }
 
     @Test
@@ -255,7 +279,8 @@ class NodeMetricsTest {
                         },
                         () -> http,
                         () -> 1,
-                        () -> false));
+                        () -> false,
+                        List::of));
         try (partly) {
             assertThat(partly.scrape()).contains("penstock_raft_term 4.0").contains("penstock_http_connections 7.0");
         }

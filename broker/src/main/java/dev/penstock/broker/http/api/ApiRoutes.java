@@ -79,7 +79,7 @@ public final class ApiRoutes {
         SearchEvents search = new SearchEvents(ports.search(), growth, readers);
         WebhookGuard guard = new WebhookGuard(groups);
         DeadLetterApi deadLetters = new DeadLetterApi(groups, readers);
-        HealthApi health = new HealthApi(ports.health(), readers);
+        HealthApi health = new HealthApi(ports.health());
         FilterCheck check = ports.backfills().filterCheck();
         FreshPublication fresh = new FreshPublication(check, ports.defaultStream());
         TestFilter testFilter = new TestFilter(ports.filters(), check, readers, ports.defaultStream());
@@ -164,6 +164,13 @@ public final class ApiRoutes {
                                 guard.around(AcknowledgeMessages.extend(groups)))
                         .onLeader(Repeat.NEVER)
                         .withBatchBody(),
+                route(
+                                "POST",
+                                "/v1/groups/{group}/accept-loss",
+                                Access.admin(),
+                                form,
+                                new AcceptLoss(groups, ports.state()))
+                        .onLeader(Repeat.SAFE),
                 route("POST", "/v1/groups/{group}/seek", Access.admin(), form, new SeekGroup(groups))
                         .onLeader(Repeat.NEVER),
                 route(
@@ -254,6 +261,12 @@ public final class ApiRoutes {
                                 form,
                                 fresh.before(testFilter))
                         .onLeaderIfAny(),
+                route(
+                        "GET",
+                        "/v1/alerts",
+                        Access.any(LISTS_COVERED, Scope.MONITOR, Scope.CONSUME, Scope.READ),
+                        form,
+                        new AlertApi(ports.health())),
                 route("GET", "/v1/cluster", Access.monitor(), form, new ClusterApi(ports.cluster())),
                 // Idempotent.
                 route(

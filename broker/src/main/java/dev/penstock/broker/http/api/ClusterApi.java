@@ -1,14 +1,11 @@
 package dev.penstock.broker.http.api;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.penstock.broker.Build;
-import dev.penstock.broker.events.Offsets;
 import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.route.Exchange;
 import dev.penstock.broker.http.route.RouteHandler;
 import java.io.IOException;
-import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 
 /** {@code GET /v1/cluster}. */
@@ -30,6 +27,7 @@ final class ClusterApi implements RouteHandler {
     private static void write(JsonGenerator out, ClusterReport.Cluster cluster) throws IOException {
         out.writeStartObject();
         out.writeStringField("cluster_id", cluster.clusterId());
+        out.writeStringField("node", cluster.self());
         out.writeFieldName("leader");
         if (cluster.leader().isPresent()) {
             out.writeString(cluster.leader().get());
@@ -38,9 +36,10 @@ final class ClusterApi implements RouteHandler {
         }
         out.writeNumberField("term", cluster.term());
         out.writeNumberField("feature_level", cluster.featureLevel());
+        out.writeNumberField("may_fail", cluster.mayFail());
         out.writeArrayFieldStart("nodes");
         for (ClusterReport.Node node : cluster.nodes()) {
-            write(out, node);
+            NodeJson.write(out, node);
         }
         out.writeEndArray();
         out.writeArrayFieldStart("sources");
@@ -56,33 +55,6 @@ final class ClusterApi implements RouteHandler {
             out.writeEndObject();
         }
         out.writeEndArray();
-        out.writeEndObject();
-    }
-
-    private static void write(JsonGenerator out, ClusterReport.Node node) throws IOException {
-        out.writeStartObject();
-        out.writeStringField("id", node.id());
-        out.writeStringField("http", node.http());
-        out.writeStringField("role", node.role().name().toLowerCase(Locale.ROOT));
-        out.writeNumberField("term", node.term());
-        out.writeNumberField("applied_index", node.appliedIndex());
-        out.writeNumberField("commit_index", node.commitIndex());
-        out.writeStringField("log_end_offset", Offsets.format(node.logEndOffset()));
-        if (node.digest().isPresent()) {
-            out.writeObjectFieldStart("digest");
-            out.writeStringField("offset", Offsets.format(node.digest().get().offset()));
-            out.writeStringField("value", node.digest().get().value());
-            out.writeEndObject();
-        } else {
-            out.writeNullField("digest");
-        }
-        if (node.featureLevel().isPresent()) {
-            out.writeNumberField("feature_level", node.featureLevel().getAsInt());
-        } else {
-            out.writeNullField("feature_level");
-        }
-        out.writeStringField("version", node.build().map(Build::version).orElse(null));
-        out.writeStringField("commit", node.build().map(Build::commit).orElse(null));
         out.writeEndObject();
     }
 

@@ -1,25 +1,29 @@
 package dev.penstock.broker.http.api;
 
-import dev.penstock.broker.Build;
+import dev.penstock.broker.status.NodeStatus;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
-/** The cluster as this node knows it, also without a leader. {@code broker.boot} implements it; never blocks. */
+/** The cluster as this node knows it, also without a leader. {@code broker.cluster} implements it; never blocks. */
 public interface ClusterReport {
 
     CompletableFuture<Cluster> report();
 
     /**
+     * @param self id of the node that reports
      * @param leader node id; empty while there is none
      * @param featureLevel what all members know, as this node has applied it
+     * @param mayFail number of further members that can fail while the cluster still serves
      */
     record Cluster(
             String clusterId,
+            String self,
             Optional<String> leader,
             long term,
             int featureLevel,
+            int mayFail,
             List<Node> nodes,
             List<Source> sources,
             List<SkippedEntry> skippedEntries) {
@@ -33,34 +37,13 @@ public interface ClusterReport {
     /** An entry of the Raft log that no node could apply, and that operators had the cluster skip. */
     record SkippedEntry(long term, long index) {}
 
-    enum Role {
-        LEADER,
-        FOLLOWER,
-        CANDIDATE,
-        DOWN
-    }
-
     /**
      * @param http scheme, host and port of its HTTP address
-     * @param logEndOffset offset after the last event
-     * @param digest empty while unknown
-     * @param featureLevel of its program; empty while it is not reachable
-     * @param build empty while it is not reachable, and for version 0.1.0, which does not report it
+     * @param status empty while it does not answer
+     * @param inStep whether it follows the leader closely enough to count for the majority
+     * @param lagEntries committed entries that it has not applied
      */
-    record Node(
-            String id,
-            String http,
-            Role role,
-            long term,
-            long appliedIndex,
-            long commitIndex,
-            long logEndOffset,
-            Optional<Digest> digest,
-            OptionalInt featureLevel,
-            Optional<Build> build) {}
-
-    /** The chained digest of the log up to {@code offset}. */
-    record Digest(long offset, String value) {}
+    record Node(String id, String http, Optional<NodeStatus> status, boolean inStep, OptionalLong lagEntries) {}
 
     /**
      * @param state such as {@code streaming}, {@code stopped}

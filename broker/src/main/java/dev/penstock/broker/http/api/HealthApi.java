@@ -5,7 +5,6 @@ import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.auth.Identity;
 import dev.penstock.broker.http.auth.Scope;
-import dev.penstock.broker.http.groups.ReaderPool;
 import dev.penstock.broker.http.route.RouteHandler;
 import java.io.IOException;
 import java.util.List;
@@ -16,11 +15,9 @@ import java.util.concurrent.CompletableFuture;
 final class HealthApi {
 
     private final NodeHealth health;
-    private final ReaderPool readers;
 
-    HealthApi(NodeHealth health, ReaderPool readers) {
+    HealthApi(NodeHealth health) {
         this.health = health;
-        this.readers = readers;
     }
 
     /** Always 200. */
@@ -29,7 +26,7 @@ final class HealthApi {
     }
 
     RouteHandler ready() {
-        return exchange -> readers.read(health::ready).thenApply(found -> render("checks", found));
+        return exchange -> health.ready().thenApply(found -> render("checks", found));
     }
 
     /**

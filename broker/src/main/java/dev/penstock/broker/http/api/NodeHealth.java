@@ -1,5 +1,6 @@
 package dev.penstock.broker.http.api;
 
+import dev.penstock.broker.alerts.AlertList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -7,16 +8,21 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Health checks. {@code broker.boot} implements them; may read the store. Details are for people and contain no
+ * Health checks and alerts. {@code broker.cluster} implements them, and never blocks. Details are for people and contain no
  * secrets.
  */
 public interface NodeHealth {
 
     /** Whether the node can serve: opened, a leader known, and its log applied. */
-    Health ready();
+    CompletableFuture<Health> ready();
 
     /** One check per source of the cluster; another node may have to be asked. */
     CompletableFuture<Health> sources();
+
+    NodeAlerts alerts();
+
+    /** @param node id of this node */
+    record NodeAlerts(String node, AlertList list) {}
 
     record Health(List<Check> checks) {
         public Health {

@@ -243,6 +243,37 @@ paths:
         '409': { $ref: '#/components/responses/Changed' }
         '503': { $ref: '#/components/responses/Unavailable' }
 
+  /v1/groups/{group}/accept-loss:
+    parameters: [{ $ref: '#/components/parameters/Group' }]
+    post:
+      operationId: acceptLoss
+      tags: [groups]
+      summary: End the alert `messages_lost` of a group or webhook, until it loses another message.
+      security: [{ bearer: [admin] }]
+      requestBody: { $ref: '#/components/requestBodies/Nothing' }
+      responses:
+        '200':
+          description: The loss is accepted.
+          headers: { penstock-log-index: { $ref: '#/components/headers/LogIndex' } }
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [accepted]
+                properties:
+                  accepted: { type: integer, minimum: 0, description: Upper bound of the messages that the group has lost in all. }
+              examples:
+                nothing:
+                  value: { accepted: 0 }
+        '400': { $ref: '#/components/responses/Invalid' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '404': { $ref: '#/components/responses/UnknownGroup' }
+        '409':
+          description: The upgrade is not finished, or other requests changed the group again and again. Nothing was applied.
+          content: { application/problem+json: { schema: { $ref: '#/components/schemas/Problem' } } }
+        '503': { $ref: '#/components/responses/Unavailable' }
+
   /v1/groups/{group}/resume:
     parameters: [{ $ref: '#/components/parameters/Group' }]
     post:
@@ -2620,6 +2651,34 @@ paths:
         '404': { $ref: '#/components/responses/UnknownBackfill' }
         '503': { $ref: '#/components/responses/Unavailable' }
 
+  /v1/alerts:
+    get:
+      operationId: listAlerts
+      tags: [node]
+      summary: List the alerts, the most urgent ones first, also without a leader.
+      description: The scope `monitor` sees all alerts, `consume` those of its groups, and `read` those of its streams and sources.
+      security: [{ bearer: [monitor] }, { bearer: [consume] }, { bearer: [read] }]
+      responses:
+        '200':
+          description: The alerts.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [node, evaluated_by, alerts]
+                properties:
+                  node: { type: string, description: The node that has answered. }
+                  evaluated_by: { type: string, description: 'The leader, or the node that has answered if it gets no alerts from a leader.' }
+                  alerts: { type: array, items: { $ref: '#/components/schemas/Alert' } }
+              examples:
+                listed:
+                  value: { node: n2, evaluated_by: n1, alerts: [{ code: source_paused, severity: info, subject: main, subject_kind: source,
+                      since: '2026-11-21T10:00:00Z', summary: 'An operator has paused source main, so Postgres retains all WAL for its slot.',
+                      fix: 'Run `penstock sources resume main` before the disk of Postgres is full.' }] }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+
   /v1/cluster:
     get:
       operationId: describeCluster
@@ -3933,11 +3992,24 @@ components:
         scopes: { type: array, minItems: 1, maxItems: 100, items: { $ref: '#/components/schemas/Scope' } }
         previous_valid_for: { $ref: '#/components/schemas/Duration', description: Time for which the old secret stays valid. }
 
+    Alert:
+      type: object
+      required: [code, severity, subject, subject_kind, since, summary, fix]
+      properties:
+        code: { type: string, description: 'Stable, for programs. The runbook has a section for each code, and later versions add codes.' }
+        severity: { enum: [critical, warning, info] }
+        subject: { type: string, description: Name of what the alert is about. }
+        subject_kind: { enum: [cluster, node, source, stream, group, webhook] }
+        since: { type: string, format: date-time }
+        summary: { type: string, description: One sentence with the cause. }
+        fix: { type: string, description: What to do. Commands and SQL stand between backticks. }
     Cluster:
       type: object
       required: [cluster_id, leader, term, feature_level, nodes, sources]
       properties:
         cluster_id: { type: string }
+        node: { type: string, description: The node that has answered. }
+        may_fail: { type: integer, minimum: 0, description: Number of further members that can fail while the cluster still serves. }
         leader: { type: [string, 'null'] }
         term: { type: integer, minimum: 0 }
         feature_level: { type: integer, minimum: 1, description: 'Feature level that all members support. If a node has a higher one, an upgrade is not finished.' }
@@ -3972,6 +4044,32 @@ components:
               feature_level: { type: [integer, 'null'], description: Feature level of the node's version; null while the node does not respond. }
               version: { type: [string, 'null'], description: 'Version of the program. It is null while the node does not respond, and for 0.1.0.' }
               commit: { type: [string, 'null'], description: 'First eight digits of the commit that the program was built from, or `unknown`. It is null if `version` is.' }
+              in_step: { type: boolean, description: Whether the node follows the leader closely enough to count for the majority. }
+              lag_entries: { type: [integer, 'null'], description: Committed entries that the node has not applied; null while it does not respond. }
+              uptime_seconds: { type: [integer, 'null'] }
+              disk:
+                type: [object, 'null']
+                description: 'The disk of the data directory. Like the members below, it is null while the node does not respond, and for 0.1.0.'
+                required: [free_bytes, total_bytes, min_free_bytes, full, stalled]
+                properties:
+                  free_bytes: { type: integer }
+                  total_bytes: { type: integer }
+                  min_free_bytes: { type: integer }
+                  full: { type: boolean }
+                  stalled: { type: boolean }
+              raft_certificate_expires_at: { type: [string, 'null'], format: date-time }
+              http_certificate_expires_at: { type: [string, 'null'], format: date-time }
+              peers: { type: [array, 'null'], items: { type: string }, description: The nodes in the node's configuration. }
+              members: { type: [array, 'null'], items: { type: string }, description: 'The voters of Raft, as the node knows them.' }
+              streams:
+                type: array
+                items:
+                  type: object
+                  required: [name, end_offset, digest]
+                  properties:
+                    name: { $ref: '#/components/schemas/Name' }
+                    end_offset: { $ref: '#/components/schemas/Offset' }
+                    digest: { type: string, description: Equal on all nodes that have the same `end_offset`. }
         sources:
           type: array
           items:

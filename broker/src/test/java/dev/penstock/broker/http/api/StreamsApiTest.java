@@ -190,16 +190,28 @@ class StreamsApiTest extends OnTestNode {
 
     @Test
     void shouldReportTheCluster() throws IOException {
-        assertThat(get("/v1/cluster").text())
-                .isEqualTo(
-                        "{\"cluster_id\":\"c-1\",\"leader\":\"n1\",\"term\":3,\"feature_level\":1,\"nodes\":[{\"id\":\"n1\","
-                                + "\"http\":\"http://127.0.0.1:7801\",\"role\":\"leader\",\"term\":3,\"applied_index\":120,"
-                                + "\"commit_index\":121,\"log_end_offset\":\"0000000000004711\","
-                                + "\"digest\":{\"offset\":\"0000000000004700\",\"value\":\"00ff\"},\"feature_level\":2,"
-                                + "\"version\":\"0.2.0\",\"commit\":\"1a2b3c4d\"}],\"sources\":[{"
-                                + "\"name\":\"main\",\"state\":\"streaming\",\"code\":\"ok\",\"confirmed_lsn\":\"0/16B3748\","
-                                + "\"durable_lsn\":\"0/16B3750\",\"lag_bytes\":8,\"uncovered\":[\"public.items\"]}],"
-                                + "\"skipped_entries\":[{\"term\":2,\"index\":77}]}");
+        assertThat(get("/v1/cluster").text()).isEqualTo("""
+                {"cluster_id":"c-1","node":"n1","leader":"n1","term":3,"feature_level":1,"may_fail":0,"nodes":[{"id":"n1",\
+                "http":"http://127.0.0.1:7801","role":"leader","term":3,"applied_index":120,"commit_index":120,\
+                "log_end_offset":"0000000000004711","digest":{"offset":"0000000000004711","value":"00ff"},\
+                "feature_level":5,"version":"0.2.0","commit":"1a2b3c4d","in_step":true,"lag_entries":0,"uptime_seconds":60,\
+                "disk":{"free_bytes":64424509440,"total_bytes":107374182400,"min_free_bytes":1073741824,"full":false,\
+                "stalled":false},"raft_certificate_expires_at":null,"http_certificate_expires_at":null,\
+                "peers":["n1","n2","n3"],"members":["n1","n2","n3"],\
+                "streams":[{"name":"main","end_offset":"0000000000004711","digest":"00ff"}]}],\
+                "sources":[{"name":"main","state":"streaming","code":"ok","confirmed_lsn":"0/16B3748",\
+                "durable_lsn":"0/16B3750","lag_bytes":8,"uncovered":["public.items"]}],\
+                "skipped_entries":[{"term":2,"index":77}]}""");
+    }
+
+    @Test
+    void shouldListTheAlertsWithoutALeader() throws IOException {
+        node.leader.leaderless();
+
+        assertThat(get("/v1/alerts").text()).startsWith("""
+                {"node":"n2","evaluated_by":"n1","alerts":[{"code":"node_unreachable","severity":"warning","subject":"n3",\
+                "subject_kind":"node","since":"2026-11-21T10:00:00Z","summary":"Its cause.","fix":"Its fix."},""");
+        assertThat(get("/v1/alerts?code=x").status()).isEqualTo(400);
     }
 
     @Test

@@ -93,6 +93,24 @@ class RouteScopesTest {
         return tests;
     }
 
+    /** The key of other objects has {@code monitor} too, which sees every alert. */
+    @Test
+    void shouldShowEachKeyTheAlertsOfItsOwnObjects() throws IOException {
+        try (RawClient client = node.connect()) {
+            assertThat(client.call("GET", "/v1/alerts", bearer("MONITOR"), "").text())
+                    .contains("\"n3\"", "\"x\"", "\"main\"");
+            assertThat(client.call("GET", "/v1/alerts", bearer("CONSUMES-X"), "")
+                            .text())
+                    .contains("\"x\"")
+                    .doesNotContain("\"n3\"", "\"main\"");
+            assertThat(client.call("GET", "/v1/alerts", bearer("READER"), "").text())
+                    .contains("\"main\"")
+                    .doesNotContain("\"n3\"", "\"x\"");
+            assertThat(client.call("GET", "/v1/alerts", bearer("READS-X"), "").text())
+                    .endsWith("\"alerts\":[]}");
+        }
+    }
+
     private static List<DynamicTest> scopes(Route route) {
         Set<Scope> wanted = wanted(route);
         boolean ofObject = route.access() instanceof Access.NamedObject;
@@ -109,7 +127,8 @@ class RouteScopesTest {
             tests.add(expect(route, "its scope of other objects", bearer("OTHERS"), 403));
         } else if (wanted.stream().anyMatch(KEY_OF_X::containsKey)
                 && !route.path().startsWith("/openapi")
-                && !route.path().equals("/v1/me")) {
+                && !route.path().equals("/v1/me")
+                && !route.path().equals("/v1/alerts")) {
             tests.add(showsNothingOfX(route));
         }
         return tests;

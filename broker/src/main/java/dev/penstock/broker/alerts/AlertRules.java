@@ -1,0 +1,27 @@
+package dev.penstock.broker.alerts;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** The one place that decides what is wrong with a cluster. Pure. */
+public final class AlertRules {
+
+    private AlertRules() {}
+
+    /** All conditions that hold now. Their number does not grow with the number of groups. */
+    public static List<Finding> evaluate(ClusterView view, StateSurvey state) {
+        List<Finding> findings = new ArrayList<>(ClusterRules.evaluate(view));
+        findings.addAll(MemberRules.evaluate(view));
+        findings.addAll(NodeRules.evaluate(view));
+        findings.addAll(SourceRules.evaluate(view, state));
+        findings.addAll(GroupRules.evaluate(view, state));
+        return findings;
+    }
+
+    /** Whether a node counts for the majority, by what it reports now and by the alerts that are raised. */
+    public static boolean isInStep(ClusterView view, AlertList raised, String node) {
+        return MemberRules.isInStep(view, node)
+                && MemberRules.OUT_OF_STEP.stream()
+                        .noneMatch(code -> raised.find(code, node).isPresent());
+    }
+}

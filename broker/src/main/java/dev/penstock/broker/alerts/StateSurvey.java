@@ -1,0 +1,76 @@
+package dev.penstock.broker.alerts;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The streams, backfills and groups of the applied state that the rules must look at.
+ *
+ * @param unlimitedStreams names of the streams that keep every event
+ * @param failedBackfills each one is the newest backfill of its table
+ * @param groups those with something to report, in order of name
+ */
+public record StateSurvey(List<String> unlimitedStreams, List<FailedBackfill> failedBackfills, List<Group> groups) {
+
+    public static final StateSurvey EMPTY = new StateSurvey(List.of(), List.of(), List.of());
+
+    /** A group that has not got past an event of this age is reported. */
+    public static final long WAITING_MILLIS = TimeUnit.HOURS.toMillis(1);
+
+    public StateSurvey {
+        unlimitedStreams = List.copyOf(unlimitedStreams);
+        failedBackfills = List.copyOf(failedBackfills);
+        groups = List.copyOf(groups);
+    }
+
+    public record FailedBackfill(String source, String table, String reason, long failedWallMillis) {}
+
+    /**
+     * @param lost messages that retention has deleted since an operator last accepted the loss, at most
+     * @param lostWallMillis time of the last loss
+     * @param missing tables and columns that the group needs and its source does not publish
+     * @param filterFailures events on which its filter failed within the last seconds
+     * @param waits whether it has not got past an event that is older than {@link #WAITING_MILLIS}
+     * @param endpoint empty unless the group is a webhook's
+     */
+    public record Group(
+            String name,
+            String stream,
+            long lost,
+            long lostWallMillis,
+            long deadLetters,
+            List<String> missing,
+            long filterFailures,
+            boolean waits,
+            Optional<Endpoint> endpoint) {
+
+        public Group {
+            missing = List.copyOf(missing);
+        }
+
+        public boolean hasSomethingToReport() {
+            return lost > 0
+                    || deadLetters > 0
+                    || !missing.isEmpty()
+                    || filterFailures > 0
+                    || waits
+                    || endpoint.filter(one ->
+                                    !one.disabled().isEmpty() || !one.failure().isEmpty())
+                            .isPresent();
+        }
+
+        Subject subject() {
+            return new Subject(endpoint.isPresent() ? Subject.Kind.WEBHOOK : Subject.Kind.GROUP, name);
+        }
+    }
+
+    /**
+     * The texts have no address and nothing of a response's body, because keys without {@code admin} read them.
+     *
+     * @param disabled why the cluster has disabled the webhook; empty if it has not
+     * @param failure why its messages are not delivered now; empty if they are
+     * @param sinceWallMillis since when it is disabled, or fails; 0 if that is unknown
+     */
+    public record Endpoint(String disabled, String failure, long sinceWallMillis) {}
+}

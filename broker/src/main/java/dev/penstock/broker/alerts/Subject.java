@@ -1,0 +1,28 @@
+package dev.penstock.broker.alerts;
+
+import java.util.Locale;
+
+/** What an alert is about. */
+public record Subject(Kind kind, String name) {
+
+    public enum Kind {
+        CLUSTER,
+        NODE,
+        SOURCE,
+        STREAM,
+        GROUP,
+        WEBHOOK;
+
+        public String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    static Subject node(String id) {
+        return new Subject(Kind.NODE, id);
+    }
+
+    static Subject source(String name) {
+        return new Subject(Kind.SOURCE, name);
+    }
+}

@@ -1,0 +1,93 @@
+package dev.penstock.broker.cluster;
+
+import dev.penstock.broker.alerts.StateSurvey;
+import dev.penstock.broker.ports.DiskReport;
+import dev.penstock.broker.status.DiskSpeed;
+import dev.penstock.broker.status.SourceMeasures;
+import dev.penstock.broker.status.SourceProgress;
+import dev.penstock.broker.status.SourceReport;
+import dev.penstock.replicator.flow.SourceStatus;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/** Makes the reports of the sources that this node reads as the leader. Thread-safe, never blocks. */
+final class SourceReports {
+
+    /** Maximum for each source: enough to see the problem, and short enough for a response. */
+    private static final int MOST_MISSING = 100;
+
+    /** By source: since when this node has waited for Postgres' first report of the slot. */
+    private final Map<String, Long> unseenSinceMillis = new HashMap<>();
+
+    synchronized Map<String, SourceReport> of(
+            List<SourceStatus> sources, StateSurvey survey, DiskReport disk, DiskSpeed speed, long wallMillis) {
+        unseenSinceMillis
+                .keySet()
+                .retainAll(sources.stream()
+                        .filter(source -> source.seenMillis() == 0)
+                        .map(SourceStatus::source)
+                        .toList());
+        Map<String, SourceReport> reports = new LinkedHashMap<>();
+        for (SourceStatus source : sources) {
+            reports.put(
+                    source.source(),
+                    new SourceReport(
+                            progress(source, disk, speed),
+                            measures(source, wallMillis),
+                            missing(survey, source.source())));
+        }
+        return reports;
+    }
+
+    /** A source finds out only with its next change that the disk takes none, so the disk decides here. */
+    private static SourceProgress progress(SourceStatus source, DiskReport disk, DiskSpeed speed) {
+        String code = source.code();
+        String detail = source.detail();
+        if (code.equals(SourceProgress.OK) && speed.stalled()) {
+            code = "disk_stalled";
+            detail = "the disk of the leader finishes no writes";
+        } else if (code.equals(SourceProgress.OK) && disk.full()) {
+            code = "disk_full";
+            detail = disk.shortage();
+        }
+        return new SourceProgress(
+                source.state().name().toLowerCase(Locale.ROOT),
+                code,
+                source.confirmed().toString(),
+                source.durable().toString(),
+                source.lagBytes(),
+                source.coverage().tables().size(),
+                source.coverage().uncovered(),
+                detail.replace('\n', ' '));
+    }
+
+    private SourceMeasures measures(SourceStatus source, long wallMillis) {
+        long seenMillis = source.seenMillis() == 0
+                ? unseenSinceMillis.computeIfAbsent(source.source(), unused -> wallMillis)
+                : source.seenMillis();
+        long lagMillis =
+                source.lastCommitMicros() == 0 ? -1 : Math.max(0, wallMillis - source.lastCommitMicros() / 1_000);
+        return new SourceMeasures(
+                source.caughtUp() ? 0 : lagMillis,
+                source.retainedWalBytes(),
+                source.safeWalBytes(),
+                Math.max(0, wallMillis - seenMillis),
+                source.largestEventBytes());
+    }
+
+    private static Map<String, List<String>> missing(StateSurvey survey, String source) {
+        Map<String, List<String>> byGroup = new LinkedHashMap<>();
+        int left = MOST_MISSING;
+        for (StateSurvey.Group group : survey.groups()) {
+            if (left > 0 && !group.missing().isEmpty() && group.stream().equals(source)) {
+                List<String> names = group.missing().stream().limit(left).toList();
+                byGroup.put(group.name(), names);
+                left -= names.size();
+            }
+        }
+        return byGroup;
+    }
+}

@@ -1,0 +1,35 @@
+package dev.penstock.broker.status;
+
+import dev.penstock.broker.ports.DiskReport;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * What a node says of itself at one moment.
+ *
+ * @param hasRoom whether its disk has space for new events
+ * @param sources by name; only a leader reads sources
+ * @param details empty for nodes of version 0.1.0, which do not report them
+ */
+public record NodeStatus(
+        Progress raft,
+        Program program,
+        boolean hasRoom,
+        LogSummary log,
+        Map<String, SourceReport> sources,
+        Optional<Details> details) {
+
+    public NodeStatus {
+        sources = Collections.unmodifiableMap(new TreeMap<>(sources));
+    }
+
+    public Optional<DiskReport> disk() {
+        return details.map(Details::disk);
+    }
+
+    public Optional<MemberView> membership() {
+        return details.map(Details::membership);
+    }
+}
