@@ -93,75 +93,12 @@ final class InitCommand implements Callable<Integer> {
         Optional<PlannedSource> source =
                 PlannedSource.of(databaseUrl, tables, Optional.ofNullable(slot), Optional.ofNullable(publication));
         ClusterPlan plan = ClusterPlan.create(addresses, dataDirectory, source, new SecureRandom());
-        Map<Path, String> files = new LinkedHashMap<>();
-        plan.files().forEach((name, text) -> files.put(directory.resolve(name), text));
-        write(files);
+        List<Path> files = NewFiles.write(directory, plan.files());
         PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
         PrintWriter err = Objects.requireNonNull(spec).commandLine().getErr();
-        files.keySet().forEach(out::println);
+        files.forEach(out::println);
         out.flush();
         plan.nextSteps(directory).forEach(err::println);
         return ExitCode.OK;
-    }
-
-    /** Writes all files or none, and replaces none. */
-    private void write(Map<Path, String> files) {
-        for (Path file : files.keySet()) {
-            if (Files.exists(file)) {
-                throw existing(file);
-            }
-        }
-        makeDirectories(files.keySet());
-        List<Path> written = new ArrayList<>();
-        try {
-            for (Map.Entry<Path, String> file : files.entrySet()) {
-                // Created with its mode, so that others can never read it.
-                Files.createFile(
-                        file.getKey(),
-                        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-                written.add(file.getKey());
-                Files.writeString(file.getKey(), file.getValue());
-            }
-        } catch (FileAlreadyExistsException e) {
-            removeAll(written);
-            throw existing(Path.of(e.getFile()));
-        } catch (IOException e) {
-            removeAll(written);
-            throw notWritable(e);
-        }
-    }
-
-    private void makeDirectories(Set<Path> files) {
-        try {
-            for (Path file : files) {
-                Files.createDirectories(file.resolveSibling(""));
-            }
-        } catch (IOException e) {
-            throw notWritable(e);
-        }
-    }
-
-    private CommandFailed notWritable(IOException e) {
-        return new CommandFailed(
-                ExitCode.FAILURE,
-                "cannot write to " + directory + " (" + e.getClass().getSimpleName() + ")",
-                "make it a writable directory, or choose another with --dir");
-    }
-
-    private static CommandFailed existing(Path file) {
-        return new CommandFailed(
-                ExitCode.CONFLICT,
-                file + " already exists, and may be the only copy of a cluster's secrets; nothing was written",
-                "choose another directory with --dir, or move it away");
-    }
-
-    private static void removeAll(List<Path> files) {
-        for (Path file : files) {
-            try {
-                Files.deleteIfExists(file);
-            } catch (IOException e) {
-                throw new CommandFailed(ExitCode.FAILURE, "cannot remove " + file + " again", "remove it by hand");
-            }
-        }
     }
 }
