@@ -382,6 +382,11 @@ public final class PenstockClient {
         return new Alerts(this);
     }
 
+    /** Members of the cluster, to list and to change. */
+    public Members members() {
+        return new Members(this);
+    }
+
     /**
      * Finishes an upgrade: the cluster then uses the new features, and no node can return to the old version. Refused
      * until all nodes run the new version; the message names the others.

@@ -1,5 +1,6 @@
 package dev.penstock.broker.boot;
 
+import dev.penstock.broker.cluster.ChangeSteps;
 import dev.penstock.broker.cluster.ClusterPeers;
 import dev.penstock.broker.cluster.ClusterWatch;
 import dev.penstock.broker.cluster.DiskWatch;
@@ -174,7 +175,7 @@ public final class Node implements AutoCloseable {
         raft = started;
         services.attach(started, directory.formedAtLevel());
         ClusterPeers.serve(network.handlers(), started, services.report::statusLines);
-        JoinRequests joins = new JoinRequests(network.client(), network.urls());
+        JoinRequests joins = new JoinRequests(config.cluster().id(), network.client(), network.urls());
         joins.serve(network.handlers(), started, services.upgrade);
         services.ports.attach(started);
         requireKeysOpen(services.keyRing);
@@ -234,6 +235,15 @@ public final class Node implements AutoCloseable {
         // Closed before Raft, which hands the leadership over.
         open.add("the leader's own leases", () -> handover.prepare().get());
         ClusterWatch watch = open.add("cluster watch", new ClusterWatch(started, network.peers(), disk, handover));
+        ChangeSteps steps = new ChangeSteps(
+                config.cluster().id(),
+                started,
+                network.urls(),
+                network.introductions(),
+                services.report,
+                handover,
+                services.upgrade);
+        services.members.attach(steps::members, steps);
         watch.watchDigests();
         watch.watchRoom();
         watch.watchUpgrade(services.ports, services.upgrade);

@@ -10,6 +10,7 @@ import dev.penstock.broker.http.api.ApiRoutes;
 import dev.penstock.broker.http.api.AuditApi;
 import dev.penstock.broker.http.api.KeyRoutes;
 import dev.penstock.broker.http.api.LeaderWarnings;
+import dev.penstock.broker.http.api.MemberRoutes;
 import dev.penstock.broker.http.api.SourceRoutes;
 import dev.penstock.broker.http.api.WebhookRoutes;
 import dev.penstock.broker.http.auth.Authenticator;
@@ -164,6 +165,7 @@ final class NodeHttp implements AutoCloseable {
                 services.backfills,
                 readers));
         routes.add(AuditApi.route(services.audit, network.peers()::others, network.client(), network.handlers()));
+        routes.addAll(MemberRoutes.of(services.members));
         routes.addAll(KeyRoutes.of(services.keys, NodeSettings.keys(config), readers));
         routes.addAll(WebhookRoutes.of(
                 groups, services.backfills, services.webhooks.service(), services.webhooks.task(), readers, stream));

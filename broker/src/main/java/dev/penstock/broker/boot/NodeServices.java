@@ -1,6 +1,7 @@
 package dev.penstock.broker.boot;
 
 import dev.penstock.broker.Build;
+import dev.penstock.broker.cluster.MemberChanges;
 import dev.penstock.broker.cluster.NodeReport;
 import dev.penstock.broker.cluster.OwnStatus;
 import dev.penstock.broker.cluster.StateSurveyor;
@@ -71,6 +72,10 @@ final class NodeServices {
     final AuditTrail audit;
     final NodeReport report;
     final UpgradeTask upgrade;
+    final MemberChanges members = new MemberChanges(
+            task -> new DaemonThreads("penstock-member-change").newThread(task).start(),
+            System::nanoTime,
+            MemberChanges.WAIT_MILLIS);
     final GroupService groups;
     final NodeWebhooks webhooks;
     final SendService sending;

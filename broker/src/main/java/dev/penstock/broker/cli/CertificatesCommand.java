@@ -56,14 +56,7 @@ final class CertificatesCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        for (String node : nodes) {
-            if (!node.matches(IdentitySettings.ID)) {
-                throw new CommandFailed(
-                        ExitCode.USAGE,
-                        "expected ids of nodes, such as n1, but got '" + node + "'",
-                        "see 'node.id' of each node");
-            }
-        }
+        nodes.forEach(CertificatesCommand::checkId);
         Instant now = Instant.now();
         Map<String, String> files = new LinkedHashMap<>();
         CertificateFiles certificates = new CertificateFiles(authority(now, files), now);
@@ -76,6 +69,15 @@ final class CertificatesCommand implements Callable<Integer> {
         });
         out.flush();
         return ExitCode.OK;
+    }
+
+    static void checkId(String node) {
+        if (!node.matches(IdentitySettings.ID)) {
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    "expected ids of nodes, such as n1, but got '" + node + "'",
+                    "see 'node.id' of each node");
+        }
     }
 
     /** @param files receives the files of a new authority */

@@ -15,8 +15,18 @@ import picocli.CommandLine.Mixin;
 /** Shows each node of the cluster. */
 @Command(
         name = "cluster",
-        description = "Shows role and progress of each node.",
-        subcommands = {ClusterCommand.FinalizeUpgrade.class, SkipEntryCommand.class, RecoverCommand.class})
+        description = "Shows the members of the cluster, and changes them.",
+        subcommands = {
+            PrepareNodeCommand.class,
+            MemberCommands.Add.class,
+            MemberCommands.Replace.class,
+            MemberCommands.Remove.class,
+            MemberCommands.TransferLeader.class,
+            MemberCommands.Peers.class,
+            ClusterCommand.FinalizeUpgrade.class,
+            SkipEntryCommand.class,
+            RecoverCommand.class
+        })
 final class ClusterCommand extends ClientCommand implements Callable<Integer> {
 
     @Override

@@ -154,15 +154,16 @@ record ClusterPlan(
     private String peers() {
         StringBuilder yaml = new StringBuilder();
         for (int node = 0; node < http.size(); node++) {
-            yaml.append("  - { id: ")
-                    .append(id(node))
-                    .append(", http: ")
-                    .append(quoted(http.get(node).toString()))
-                    .append(", raft: ")
-                    .append(quoted(NodeAddresses.raftOf(http.get(node)).toString()))
-                    .append(" }\n");
+            Address own = http.get(node);
+            yaml.append(peer(id(node), own.toString(), NodeAddresses.raftOf(own).toString()))
+                    .append('\n');
         }
         return yaml.toString();
+    }
+
+    /** An entry of {@code peers}. */
+    static String peer(String id, String http, String raft) {
+        return "  - { id: " + id + ", http: " + quoted(http) + ", raft: " + quoted(raft) + " }";
     }
 
     private String sourceYaml() {
@@ -231,7 +232,7 @@ record ClusterPlan(
     }
 
     /** Path for a shell, where {@code .} searches a name without a slash in PATH. */
-    private static String shown(Path path) {
+    static String shown(Path path) {
         Path plain = path.normalize();
         if (plain.toString().isEmpty()) {
             return ".";

@@ -42,6 +42,18 @@ final class NodeAddresses {
         return addresses;
     }
 
+    /** The HTTP address of one further node. */
+    static Address one(String node) {
+        try {
+            return of(List.of(node)).get(0);
+        } catch (CommandFailed e) {
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    "expected a host or host:port that other nodes can connect to, but got '" + node + "'",
+                    "--address d.example");
+        }
+    }
+
     static Address raftOf(Address http) {
         return new Address(http.host(), http.port() + RAFT_DISTANCE);
     }

@@ -1,5 +1,6 @@
 package dev.penstock.broker.cli;
 
+import dev.penstock.broker.boot.RecoveryCheck;
 import dev.penstock.broker.raft.disk.NodeIdentity;
 import dev.penstock.broker.raft.start.SoleMember;
 import java.util.Objects;
@@ -15,7 +16,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = {
             "Makes this node, which must be stopped, the only member of its cluster. It keeps its data.",
-            "Use it only if a majority of the nodes is lost for good."
+            "Use it only if a majority of the nodes is lost for good. It is refused while it can reach a majority."
         },
         footer = {
             "",
@@ -36,6 +37,13 @@ final class RecoverCommand implements Runnable {
     @Override
     public void run() {
         node.change((config, directory) -> {
+            RecoveryCheck.workingMajority(config, directory).ifPresent(evidence -> {
+                throw new CommandFailed(
+                        ExitCode.CONFLICT,
+                        evidence + "; a recovery would make two clusters, so nothing was changed",
+                        "start this node again, and replace lost nodes with ./penstock cluster replace-node; to give up"
+                                + " the nodes that answer, stop them first");
+            });
             consent.require(
                     node.option(),
                     "the cluster will continue with the data of this node alone: what only the other nodes have is lost,"
@@ -45,8 +53,8 @@ final class RecoverCommand implements Runnable {
             Objects.requireNonNull(spec)
                     .commandLine()
                     .getErr()
-                    .println("node " + alone.nodeId() + " is the only member of its cluster: start it, then the other"
-                            + " nodes, each with an empty data directory and --join");
+                    .println("node " + alone.nodeId() + " is the only member of its cluster: start it, then add the"
+                            + " other nodes again, each with an empty data directory (docs/members.md)");
         });
     }
 }

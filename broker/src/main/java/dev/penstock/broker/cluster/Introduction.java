@@ -12,18 +12,22 @@ import java.util.Optional;
  *
  * @param level the highest feature level of its program
  * @param address from its own configuration
+ * @param takesPart false until it has started Raft
  * @param joining its directory is new, and it has not been a member yet
  * @param membersIndex Raft index of the newest configuration that it knows to be committed; -1 if there is none, or Raft does not
  *     run
  * @param members peer ids in that configuration
+ * @param leader node id of the leader that it knows
  */
 record Introduction(
         PeerReport report,
         int level,
         Optional<NodeAddress> address,
+        boolean takesPart,
         boolean joining,
         long membersIndex,
-        List<String> members) {
+        List<String> members,
+        Optional<String> leader) {
 
     Introduction {
         members = List.copyOf(members);
@@ -49,9 +53,11 @@ record Introduction(
             lines.put("http", own.http());
             lines.put("raft", own.raft());
         });
+        lines.put("takes_part", Boolean.toString(takesPart));
         lines.put("joining", Boolean.toString(joining));
         lines.put("members_index", Long.toString(membersIndex));
         lines.put("members", KeyValueLines.joined(members));
+        leader.ifPresent(node -> lines.put("leader", node));
         return KeyValueLines.encode(lines);
     }
 
@@ -62,8 +68,10 @@ record Introduction(
                 Integer.parseInt(lines.getOrDefault("level", "1")),
                 Optional.ofNullable(lines.get("raft"))
                         .map(raft -> new NodeAddress(KeyValueLines.required(lines, "http"), raft)),
+                Boolean.parseBoolean(lines.getOrDefault("takes_part", "true")),
                 Boolean.parseBoolean(lines.get("joining")),
                 Long.parseLong(lines.getOrDefault("members_index", "-1")),
-                KeyValueLines.parted(lines.getOrDefault("members", "")));
+                KeyValueLines.parted(lines.getOrDefault("members", "")),
+                Optional.ofNullable(lines.get("leader")));
     }
 }

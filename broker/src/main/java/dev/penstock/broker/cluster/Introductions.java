@@ -2,6 +2,7 @@ package dev.penstock.broker.cluster;
 
 import dev.penstock.broker.http.peer.PeerClient;
 import dev.penstock.broker.http.peer.PeerHandlers;
+import dev.penstock.broker.raft.RaftNode;
 import dev.penstock.broker.raft.members.Member;
 import dev.penstock.broker.raft.members.Membership;
 import dev.penstock.broker.raft.start.PeerProbe;
@@ -14,7 +15,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 
 /** Asks other nodes who they are, and tells them who this one is, also before Raft has started. Thread-safe. */
 public final class Introductions {
@@ -24,8 +24,9 @@ public final class Introductions {
 
     private final PeerClient client;
     private final MemberUrls urls;
-    private volatile Supplier<Membership> committed = () -> Membership.NONE;
-    private volatile BooleanSupplier joining = () -> false;
+    private volatile Optional<Running> running = Optional.empty();
+
+    private record Running(RaftNode raft, BooleanSupplier joining) {}
 
     public Introductions(PeerClient client, MemberUrls urls) {
         this.client = client;
@@ -37,22 +38,24 @@ public final class Introductions {
                 IDENTITY, call -> CompletableFuture.completedFuture(own(startup).encode()));
     }
 
-    /** Adds what a node knows once Raft runs. Neither of the two may block. */
-    void attach(Supplier<Membership> committedMembers, BooleanSupplier isJoining) {
-        joining = isJoining;
-        committed = committedMembers;
+    /** Adds what a node knows once Raft runs. */
+    void attach(RaftNode raft, BooleanSupplier joining) {
+        running = Optional.of(new Running(raft, joining));
     }
 
     private Introduction own(Startup startup) {
-        Membership members = committed.get();
+        Optional<Running> node = running;
+        Membership members = node.map(own -> own.raft().members().committed()).orElse(Membership.NONE);
         return new Introduction(
                 startup.report(),
                 CommandCodec.FEATURE_LEVEL,
                 Optional.ofNullable(
                         urls.book().configured().get(startup.report().nodeId())),
-                joining.getAsBoolean(),
+                node.isPresent(),
+                node.filter(own -> own.joining().getAsBoolean()).isPresent(),
                 members.index(),
-                members.all().stream().map(Member::peerId).toList());
+                members.all().stream().map(Member::peerId).toList(),
+                node.flatMap(own -> own.raft().leaderView().leadership().leader()));
     }
 
     /** Asks the nodes in {@code peers}, with which a new node forms its cluster. */

@@ -38,10 +38,12 @@ public final class JoinRequests {
 
     private static final long RETRY_MILLIS = 1_000;
 
+    private final String clusterId;
     private final PeerClient client;
     private final MemberUrls urls;
 
-    public JoinRequests(PeerClient client, MemberUrls urls) {
+    public JoinRequests(String clusterId, PeerClient client, MemberUrls urls) {
+        this.clusterId = clusterId;
         this.client = client;
         this.urls = urls;
     }
@@ -58,6 +60,10 @@ public final class JoinRequests {
             Map<String, String> request, RaftNode raft, UpgradeTask upgrade) {
         if (!raft.leaderView().leadership().leads()) {
             return CompletableFuture.completedFuture(notLeader(raft));
+        }
+        if (!request.getOrDefault("cluster", clusterId).equals(clusterId)) {
+            return CompletableFuture.completedFuture(
+                    outcome("failed", "this is the cluster " + clusterId + ", not " + request.get("cluster")));
         }
         Member member = applicant(request);
         if (raft.members().latest().votes(member.peerId())) {
@@ -140,6 +146,7 @@ public final class JoinRequests {
     private byte[] request(NodeIdentity identity) {
         NodeAddress own = Objects.requireNonNull(urls.book().configured().get(identity.nodeId()));
         Map<String, String> lines = new LinkedHashMap<>();
+        lines.put("cluster", clusterId);
         lines.put("node", identity.nodeId());
         lines.put("peer", identity.peerUuid().toString());
         lines.put("raft", own.raft());

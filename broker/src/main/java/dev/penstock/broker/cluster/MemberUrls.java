@@ -36,6 +36,11 @@ public record MemberUrls(MemberBook book, boolean tls) {
         return URI.create((tls ? "https://" : "http://") + hostAndPort);
     }
 
+    /** False for a host that no URL can have, such as {@code a..b}. */
+    static boolean isUsable(String hostAndPort) {
+        return URI.create("http://" + hostAndPort).getHost() != null;
+    }
+
     private Map<String, URI> urls(Map<String, NodeAddress> addresses) {
         Map<String, URI> urls = new TreeMap<>();
         addresses.forEach((node, address) -> urls.put(node, at(http(address))));

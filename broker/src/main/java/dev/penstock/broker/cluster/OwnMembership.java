@@ -75,7 +75,7 @@ public final class OwnMembership implements AutoCloseable {
 
     /** @param join asks the leader to add this node if it is new; empty if the node waits for an operator's command */
     public void start(RaftNode raft, Optional<JoinRequests> join) {
-        introductions.attach(raft.members()::committed, () -> joining);
+        introductions.attach(raft, () -> joining);
         raft.members().explainClosingBy(() -> awaitRemoval(raft));
         var unused = threads.scheduleWithFixedDelay(() -> RepeatedTask.run(() -> look(raft)), 0, 1, TimeUnit.SECONDS);
         if (joining && join.isPresent()) {

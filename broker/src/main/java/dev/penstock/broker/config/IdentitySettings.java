@@ -35,6 +35,9 @@ public record IdentitySettings(
                 fallback = "false")
         boolean join) {
 
+    /** Most nodes of a cluster. */
+    public static final int MAX_NODES = 7;
+
     /** Syntax of node ids. */
     public static final String ID = "[a-z][a-z0-9-]{0,30}";
 }

@@ -22,7 +22,7 @@ final class NodeChecks {
     private static final Pattern CLUSTER_SECRET = Pattern.compile("[!-~]{32,256}");
 
     /** More voters make every entry slower, and hardly increase availability. */
-    private static final int MAX_PEERS = 7;
+    private static final int MAX_PEERS = IdentitySettings.MAX_NODES;
 
     private final BoundValues bound;
     private final ConfigProblems problems;

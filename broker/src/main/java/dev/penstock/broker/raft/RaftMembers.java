@@ -81,6 +81,13 @@ public final class RaftMembers {
         return running.get() != null || !latest.previous().isEmpty() || !isCommitted(latest);
     }
 
+    /** Throws {@link Refused} while {@link #isChanging}. */
+    public void requireNoChange() {
+        if (isChanging()) {
+            throw anotherChange();
+        }
+    }
+
     /** The address at which this node reaches the Raft port of a peer. */
     String raftAddress(RaftPeer peer) {
         RaftPeer recorded = division.getRaftConf().getPeer(peer.getId());

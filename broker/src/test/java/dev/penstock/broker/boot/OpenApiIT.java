@@ -339,6 +339,7 @@ class OpenApiIT {
                 && example.status() == 204) {
             live.put("main", streamWithoutASource());
         }
+        live.putAll(path.startsWith("/v1/cluster/") ? MemberExamples.prepare(cluster, example.name()) : Map.of());
         if (path.startsWith("/v1/keys")) {
             String id = KEY + "-" + ++keys;
             expect(201, send("POST", "/v1/keys", ADMIN, "{\"id\":\"" + id + "\",\"scopes\":[\"consume:orders-*\"]}"));

@@ -205,6 +205,27 @@ final class QueueCluster implements AutoCloseable {
         nodes.put(node, Node.open(configs.get(node)));
     }
 
+    /** Starts a further node, from 3 on, that waits to be added. Returns its HTTP address. */
+    String startNewcomer(int node) throws Exception {
+        List<Integer> ports = FreePorts.several(2);
+        NodeConfig first = configs.get(0);
+        String own = "127.0.0.1:" + ports.get(0);
+        String raft = "127.0.0.1:" + ports.get(1);
+        String id = "n" + (node + 1);
+        Path file = directory.resolve("n1/" + id + ".yaml");
+        Files.writeString(
+                file,
+                Files.readString(directory.resolve("n1/penstock.yaml"))
+                        .replace("  id: n1\n  data_dir: data", "  id: " + id + "\n  data_dir: " + id + "\n  join: true")
+                        .replace("bind: '" + first.http().bind(), "bind: '" + own)
+                        .replace("bind: '" + first.raft().bind(), "bind: '" + raft)
+                        .replace(
+                                "peers:\n",
+                                "peers:\n  - { id: %s, http: '%s', raft: '%s' }\n".formatted(id, own, raft)));
+        nodes.put(node, Node.open(ConfigLoader.load(file, Map.of()).config()));
+        return own;
+    }
+
     void stopPostgres() throws IOException {
         postgres.close();
     }

@@ -16,7 +16,14 @@ class IntroductionTest {
     private static final PeerReport REPORT =
             new PeerReport(PeerReport.State.FORMED, "c1", "n1", ID, Map.of("n1", ID), ID);
     private static final Introduction AT_40 = new Introduction(
-            REPORT, 5, Optional.of(new NodeAddress("[::1]:7800", "[::1]:7900")), false, 40, List.of("n1-a", "n2-b"));
+            REPORT,
+            5,
+            Optional.of(new NodeAddress("[::1]:7800", "[::1]:7900")),
+            true,
+            false,
+            40,
+            List.of("n1-a", "n2-b"),
+            Optional.of("n2"));
 
     @Test
     void shouldBeReadByThisVersionAndAsAReportByTheReleases() {

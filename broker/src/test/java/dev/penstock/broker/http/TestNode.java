@@ -14,6 +14,7 @@ import dev.penstock.broker.http.api.AuditApi;
 import dev.penstock.broker.http.api.ClusterReport;
 import dev.penstock.broker.http.api.KeyRoutes;
 import dev.penstock.broker.http.api.LeaderWarnings;
+import dev.penstock.broker.http.api.MemberRoutes;
 import dev.penstock.broker.http.api.NodeHealth;
 import dev.penstock.broker.http.api.SourceRoutes;
 import dev.penstock.broker.http.api.WebhookRoutes;
@@ -129,6 +130,7 @@ public final class TestNode implements AutoCloseable {
 
     private static final byte[] CLUSTER_SECRET = "a secret of the test cluster".getBytes(StandardCharsets.UTF_8);
 
+    public final FakeMembers memberControl = new FakeMembers();
     public final String id;
     public final InMemoryGroups groups;
     public final FakeLeader leader = new FakeLeader();
@@ -287,6 +289,7 @@ public final class TestNode implements AutoCloseable {
         trailDirectory = Files.createTempDirectory("penstock-audit");
         trail = new AuditTrail(id, trailDirectory, Clock.systemUTC());
         routes.add(AuditApi.route(trail, () -> peers, peerClient, peerHandlers));
+        routes.addAll(MemberRoutes.of(memberControl));
         routes.addAll(KeyRoutes.of(keys, KEYS, readers));
         routes.addAll(WebhookRoutes.of(webhooks.groups, backfills, webhooks.service, webhooks.task, readers, "main"));
         routes.addAll(

@@ -2701,6 +2701,159 @@ paths:
         '403': { $ref: '#/components/responses/Forbidden' }
         '503': { $ref: '#/components/responses/Unavailable' }
 
+  /v1/cluster/nodes:
+    get:
+      operationId: listMembers
+      tags: [node]
+      summary: List the members of the cluster with their addresses, also without a leader.
+      security: [{ bearer: [monitor] }, { bearer: [view] }]
+      responses:
+        '200':
+          description: The members.
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/Members' }
+              examples:
+                listed:
+                  value: { state: done, leader: n1, members: [{ id: n1, peer_id: n1-5f0c21aa, http: 'a.example:7800', raft: 'a.example:7900' }] }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+    post:
+      operationId: addNode
+      tags: [node]
+      summary: 'Add a node that runs with an empty data directory and `node.join: true`.'
+      security: [{ bearer: [admin] }]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [id, http]
+              properties:
+                id: { $ref: '#/components/schemas/NodeId' }
+                http: { type: string, description: Host and HTTP port of the new node. }
+            examples:
+              added:
+                value: { id: n4, http: 'd.example:7800' }
+      responses:
+        '200':
+          description: The change is done.
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/Members' }
+              examples:
+                added:
+                  value: { state: done, leader: n1, members: [{ id: n4, peer_id: n4-5f0c21aa, http: 'd.example:7800', raft: 'd.example:7900' }] }
+        '202': { $ref: '#/components/responses/MemberChangeRunning' }
+        '400': { $ref: '#/components/responses/Invalid' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '409': { $ref: '#/components/responses/MemberChangeRefused' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+
+  /v1/cluster/nodes/{node}/replace:
+    parameters:
+      - $ref: '#/components/parameters/Node'
+    post:
+      operationId: replaceNode
+      tags: [node]
+      summary: Add a node and remove this member in one step. The cluster needs at least three members.
+      security: [{ bearer: [admin] }]
+      requestBody:
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties:
+                id: { $ref: '#/components/schemas/NodeId', description: 'Id of the new node. Default: that of the member.' }
+                http: { type: string, description: 'Host and HTTP port of the new node. Default: those of the member.' }
+            examples:
+              replaced:
+                value: { id: n5, http: 'e.example:7800' }
+      responses:
+        '200':
+          description: The change is done.
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/Members' }
+              examples:
+                replaced:
+                  value: { state: done, leader: n1, members: [{ id: n5, peer_id: n5-5f0c21aa, http: 'e.example:7800', raft: 'e.example:7900' }] }
+        '202': { $ref: '#/components/responses/MemberChangeRunning' }
+        '400': { $ref: '#/components/responses/Invalid' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '404': { $ref: '#/components/responses/UnknownNode' }
+        '409': { $ref: '#/components/responses/MemberChangeRefused' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+
+  /v1/cluster/nodes/{node}:
+    parameters:
+      - $ref: '#/components/parameters/Node'
+    delete:
+      operationId: removeNode
+      tags: [node]
+      summary: Remove a member, unless the others would have no working majority. The node stops.
+      security: [{ bearer: [admin] }]
+      responses:
+        '200':
+          description: The change is done.
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/Members' }
+              examples:
+                removed:
+                  value: { state: done, leader: n1, members: [{ id: n1, peer_id: n1-5f0c21aa, http: 'a.example:7800', raft: 'a.example:7900' }] }
+        '202': { $ref: '#/components/responses/MemberChangeRunning' }
+        '400': { $ref: '#/components/responses/Invalid' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '404': { $ref: '#/components/responses/UnknownNode' }
+        '409': { $ref: '#/components/responses/MemberChangeRefused' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+
+  /v1/cluster/transfer-leader:
+    post:
+      operationId: transferLeader
+      tags: [node]
+      summary: Make a member the leader. It is no error if it leads already.
+      security: [{ bearer: [admin] }]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [to]
+              properties:
+                to: { $ref: '#/components/schemas/NodeId' }
+            examples:
+              transferred:
+                value: { to: n2 }
+              unknown_node:
+                value: { to: n9 }
+      responses:
+        '200':
+          description: The change is done.
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/Members' }
+              examples:
+                transferred:
+                  value: { state: done, leader: n2, members: [{ id: n2, peer_id: n2-5f0c21aa, http: 'b.example:7800', raft: 'b.example:7900' }] }
+        '202': { $ref: '#/components/responses/MemberChangeRunning' }
+        '400': { $ref: '#/components/responses/Invalid' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '404': { $ref: '#/components/responses/UnknownNode' }
+        '409': { $ref: '#/components/responses/MemberChangeRefused' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+
   /v1/cluster/finalize-upgrade:
     post:
       operationId: finalizeUpgrade
@@ -3077,6 +3230,12 @@ components:
       required: true
       schema: { $ref: '#/components/schemas/KeyId' }
       examples: { usual: { value: orders-app }, unknown_key: { value: no-such-key } }
+    Node:
+      name: node
+      in: path
+      required: true
+      schema: { $ref: '#/components/schemas/NodeId' }
+      examples: { usual: { value: n4 }, removed: { value: n5 }, unknown_node: { value: n9 } }
     Webhook:
       name: webhook
       in: path
@@ -3225,6 +3384,21 @@ components:
             unknown_backfill:
               value: { type: 'urn:penstock:problem:unknown-backfill', title: No such backfill, status: 404, code: UNKNOWN_BACKFILL,
                   detail: "source 'main' has no backfill 999999", request_id: 9f0c }
+    UnknownNode:
+      description: No member has this id.
+      content:
+        application/problem+json:
+          schema: { $ref: '#/components/schemas/Problem' }
+          examples:
+            unknown_node:
+              value: { type: 'urn:penstock:problem:unknown-node', title: No such member of the cluster, status: 404, code: UNKNOWN_NODE,
+                  detail: "'n9' is not a member; the members are n1, n2, n3", request_id: 9f0c }
+    MemberChangeRunning:
+      description: The change has not ended after 12 seconds, and goes on. Send the same request again to wait for it.
+      content: { application/json: { schema: { $ref: '#/components/schemas/Members' } } }
+    MemberChangeRefused:
+      description: The change is not safe or not possible, another one is running, or the upgrade is not finished. Nothing was changed.
+      content: { application/problem+json: { schema: { $ref: '#/components/schemas/Problem' } } }
     UpgradeUnfinished:
       description: A member runs an older version, or does not respond.
       content:
@@ -4003,6 +4177,23 @@ components:
         since: { type: string, format: date-time }
         summary: { type: string, description: One sentence with the cause. }
         fix: { type: string, description: What to do. Commands and SQL stand between backticks. }
+    NodeId: { type: string, pattern: '^[a-z][a-z0-9-]{0,30}$' }
+    Members:
+      type: object
+      required: [state, leader, members]
+      properties:
+        state: { enum: [done, running], description: Whether a change of members is running. }
+        leader: { type: [string, 'null'] }
+        members:
+          type: array
+          items:
+            type: object
+            required: [id, peer_id, http, raft]
+            properties:
+              id: { $ref: '#/components/schemas/NodeId' }
+              peer_id: { type: string, description: Changes when the node is replaced under the same id. }
+              http: { type: string, description: Host and HTTP port. }
+              raft: { type: string, description: Host and Raft port. }
     Cluster:
       type: object
       required: [cluster_id, leader, term, feature_level, nodes, sources]
