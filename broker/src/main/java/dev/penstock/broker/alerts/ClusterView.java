@@ -2,6 +2,7 @@ package dev.penstock.broker.alerts;
 
 import dev.penstock.broker.ports.LeaderView.Role;
 import dev.penstock.broker.status.NodeStatus;
+import dev.penstock.broker.status.Progress;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -60,12 +61,25 @@ public record ClusterView(String clusterId, String self, long wallMillis, int fe
         return leader().flatMap(this::status);
     }
 
-    /** True also if only the followers of the leader answer. */
+    /** A leader and its term. */
+    public record Led(String leader, long term) {}
+
+    /** The {@link #leader}, or the one that its followers name if only they answer. */
+    public Optional<Led> led() {
+        Optional<String> answering = leader();
+        return nodes.entrySet().stream()
+                .flatMap(node -> {
+                    Progress raft = node.getValue().status().raft();
+                    Optional<String> named = answering.isPresent()
+                            ? answering.filter(node.getKey()::equals)
+                            : raft.leader().filter(id -> !nodes.containsKey(id));
+                    return named.map(id -> new Led(id, raft.term())).stream();
+                })
+                .max(Comparator.comparingLong(Led::term));
+    }
+
     boolean hasLeader() {
-        return leader().isPresent()
-                || nodes.values().stream()
-                        .flatMap(node -> node.status().raft().leader().stream())
-                        .anyMatch(leader -> !nodes.containsKey(leader));
+        return led().isPresent();
     }
 
     /** Raft's voters as the leader knows them, else as this node does. A node that has no log yet takes its peers. */

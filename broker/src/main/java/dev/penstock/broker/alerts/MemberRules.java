@@ -64,7 +64,8 @@ final class MemberRules {
                 "Node " + id + " does not answer " + view.self() + " on its HTTP port"
                         + (inRaft ? ", although it responds in Raft." : ": it is down, starting or cut off."),
                 "Start " + id + " or repair its network; its `/health/ready` and its log say why it does not take part."
-                        + " If it is lost for good, replace it.");
+                        + " If its data is lost, start it with an empty directory and run `penstock cluster replace-node "
+                        + id + "`.");
     }
 
     private static Optional<Finding> stalled(String id, NodeStatus node) {

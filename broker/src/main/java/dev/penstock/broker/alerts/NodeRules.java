@@ -29,8 +29,9 @@ final class NodeRules {
     /** More than one a second. */
     private static final long MANY_DENIED = HttpReport.WINDOW_SECONDS;
 
-    private static final String FREE_SPACE = "Enlarge the disk, or keep fewer events with"
-            + " `penstock streams retention STREAM --bytes SIZE`; `penstock streams` shows their sizes.";
+    static final String FREE_SPACE =
+            "Enlarge the disk, or run `penstock streams retention STREAM --disk-share 70`, which"
+                    + " deletes acknowledged events. With `--bytes SIZE` it deletes unacknowledged ones too.";
 
     private NodeRules() {}
 

@@ -30,13 +30,14 @@ final class SourceRules {
 
     private static final long BACKFILL_SHOWN_MILLIS = TimeUnit.DAYS.toMillis(1);
 
+    private static final int DISK_SHARE_LEVEL = 5;
     private static final Set<String> LARGE_EVENT_CODES = Set.of("event_too_large", "event_not_convertible");
 
     private SourceRules() {}
 
     static List<Finding> evaluate(ClusterView view, StateSurvey state) {
         List<Finding> findings = new ArrayList<>(failedBackfills(view, state));
-        state.unlimitedStreams().forEach(stream -> findings.add(unlimited(stream)));
+        state.unlimitedStreams().forEach(stream -> findings.add(unlimited(view, stream)));
         view.leaderStatus().ifPresent(leader -> {
             leader.sources().forEach((name, source) -> findings.addAll(of(name, source)));
             leader.log().sources().keySet().stream()
@@ -92,7 +93,7 @@ final class SourceRules {
                 AlertCode.SOURCE_RETRYING,
                 subject,
                 "Source " + name + " is not read" + cause(progress),
-                retry(name, progress)));
+                retry(progress)));
     }
 
     private static String cause(SourceProgress progress) {
@@ -106,17 +107,15 @@ final class SourceRules {
             return "Run `penstock sources resume " + name + "`, which records the gap.";
         }
         return LARGE_EVENT_CODES.contains(progress.code())
-                ? "Run the SQL that `penstock sources show " + name + "` prints, then " + acceptGap + "."
+                ? "Run the SQL that `penstock sources ls` prints, then " + acceptGap + "."
                 : "Fix the cause, then run `penstock sources resync " + name
                         + " --yes` to continue and read all rows again," + " or " + acceptGap
                         + " to continue without the missing changes.";
     }
 
-    private static String retry(String name, SourceProgress progress) {
+    private static String retry(SourceProgress progress) {
         return switch (progress.code()) {
-            case "disk_full" ->
-                "Free disk space on the nodes, for example with `penstock streams retention " + name
-                        + " --bytes SIZE`; the source then continues by itself.";
+            case "disk_full" -> NodeRules.FREE_SPACE + " The source then continues by itself.";
             case "slot_in_use" ->
                 "Stop the other program that reads the slot, because the changes that it takes are"
                         + " missing here: `SELECT slot_name, active_pid FROM pg_replication_slots`.";
@@ -138,13 +137,13 @@ final class SourceRules {
         long lagBytes = source.progress().lagBytes();
         long lagMillis = source.measures().lagMillis();
         return lagMillis > LAG_MILLIS && lagBytes > LAG_BYTES
-                ? Optional.of(new Finding(
-                        AlertCode.SOURCE_LAGGING,
-                        Subject.source(name),
-                        "Source " + name + " is " + Words.duration(lagMillis) + " and " + Words.bytes(lagBytes)
-                                + " of WAL behind its database.",
-                        "Wait if it is catching up; `penstock sources show " + name
-                                + "` shows the lag. If the lag grows," + " check the leader's disk and processor."))
+                ? Optional.of(
+                        new Finding(
+                                AlertCode.SOURCE_LAGGING,
+                                Subject.source(name),
+                                "Source " + name + " is " + Words.duration(lagMillis) + " and " + Words.bytes(lagBytes)
+                                        + " of WAL behind its database.",
+                                "Wait if it is catching up; `penstock sources ls` shows the lag. If the lag grows, check the leader's disk and processor."))
                 : Optional.empty();
     }
 
@@ -231,11 +230,13 @@ final class SourceRules {
                 "Connect a database with `penstock sources add NAME URL`.");
     }
 
-    private static Finding unlimited(String stream) {
+    private static Finding unlimited(ClusterView view, String stream) {
         return new Finding(
                 AlertCode.RETENTION_UNLIMITED,
                 new Subject(Subject.Kind.STREAM, stream),
                 "Stream " + stream + " keeps every event, so it grows until the disk is full.",
-                "Run `penstock streams retention " + stream + " --time 7d`.");
+                (view.featureLevel() < DISK_SHARE_LEVEL ? "Finish the upgrade, then run" : "Run")
+                        + " `penstock streams retention " + stream
+                        + " --disk-share 70`, which deletes only acknowledged events.");
     }
 }

@@ -15,8 +15,8 @@ final class Lines {
     static final int WIDTH = 80;
 
     /** What a user may copy stays on one line: a command, text in quotes, and any word. */
-    private static final Pattern UNBROKEN =
-            Pattern.compile("(?:\\./)?penstock [a-z][^;,]{0,55}(?:[;,](?= )|$)|(?:(?<!\\w)'[^']*+'|\"[^\"]*+\"|\\S)++");
+    private static final Pattern UNBROKEN = Pattern.compile(
+            "(?:\\./)?penstock [a-z][^;,]{0,55}(?:[;,](?= )|$)|(?:`[^`]*+`|(?<!\\w)'[^']*+'|\"[^\"]*+\"|\\S)++");
 
     private static final Set<UnicodeScript> WIDE_SCRIPTS =
             Set.of(UnicodeScript.HAN, UnicodeScript.HIRAGANA, UnicodeScript.KATAKANA, UnicodeScript.HANGUL);

@@ -11,7 +11,9 @@ import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -63,8 +65,12 @@ final class Session {
         @Option(names = "--token-file", paramLabel = "FILE", description = "File with the key; '-' is standard input.")
         private @Nullable Path tokenFile;
 
+        /** Standard input can be read only once. */
         String token() {
-            return token.isEmpty() && tokenFile != null ? PasswordFile.read(tokenFile) : token;
+            if (token.isEmpty() && tokenFile != null) {
+                token = PasswordFile.read(tokenFile);
+            }
+            return token;
         }
 
         @Option(
@@ -140,9 +146,30 @@ final class Session {
         return client(target());
     }
 
+    /** A client for some of {@link #urls}. */
+    PenstockClient clientOf(String urls) {
+        return client(new Target(urls, target().token()));
+    }
+
+    /** One client for each URL, which tries each request once. */
+    Map<String, PenstockClient> clientOfEachUrl(Duration answerTimeout) {
+        Target all = target();
+        ClientOptions usual = options();
+        ClientOptions once = new ClientOptions(usual.connectTimeout(), answerTimeout, Duration.ZERO, usual.tls());
+        Map<String, PenstockClient> clients = new LinkedHashMap<>();
+        for (String url : all.url().split(",", -1)) {
+            clients.put(url.strip(), client(new Target(url, all.token()), once));
+        }
+        return clients;
+    }
+
     private PenstockClient client(Target target) {
+        return client(target, options());
+    }
+
+    private static PenstockClient client(Target target, ClientOptions options) {
         try {
-            return new PenstockClient(urls(target.url()), target.token(), options());
+            return new PenstockClient(urls(target.url()), target.token(), options);
         } catch (IllegalArgumentException e) {
             throw new CommandFailed(ExitCode.USAGE, String.valueOf(e.getMessage()), "");
         }

@@ -1,5 +1,9 @@
 package dev.penstock.broker.cli;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.client.Alert;
 import dev.penstock.client.Backfill;
 import dev.penstock.client.ClusterInfo;
 import dev.penstock.client.GroupInfo;
@@ -11,7 +15,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -20,63 +24,81 @@ import picocli.CommandLine.Option;
 /** Shows the state of the cluster, also as exit code. */
 @Command(
         name = "status",
-        description = "Shows the state of the cluster and its problems.",
+        description = "Shows the state of the cluster and its alerts.",
         footer = {
             "",
-            "Exit codes: 0 no problem, 1 a node is down, or a source or one of its tables is not read, 6 there is no leader."
+            "It asks the nodes at all URLs, and prefers the view of a majority.",
+            "Exit codes: 0 all members are in step and no alert is a warning or critical, 1 otherwise, 6 no leader is known."
         })
 final class StatusCommand extends ClientCommand implements Callable<Integer> {
-
-    /** Codes that /health/sources reports as healthy too. Only operators pause sources. */
-    private static final Set<String> WELL = Set.of("ok", "paused");
 
     /** Width of the word with which each line begins. */
     static final int INDENT = 9;
 
     private static final int MOST_BACKFILLS = 5;
 
-    /** Limit that keeps the output on one screen. */
+    /** Limits that keep the output short. */
     private static final int MOST_GROUPS = 20;
 
-    @Option(names = "--all", description = "Show all groups. Default: the 20 most urgent ones.")
+    private static final int MOST_ALERTS = 20;
+
+    @Option(names = "--all", description = "Show all alerts and groups. Default: the 20 most urgent of each.")
     private boolean all;
 
     @Override
-    public Integer call() {
-        PrintWriter out = Lines.wrapping(session.out(), INDENT);
-        PenstockClient client = session.client();
-        ClusterInfo cluster = client.cluster();
-        String leader = cluster.leader();
+    public Integer call() throws JsonProcessingException {
+        NodeAnswers answers = AskedNodes.of(session);
         if (session.isJson()) {
-            session.out().println(client.json("/v1/cluster"));
-            return exitCode(cluster);
+            session.out().println(json(answers));
+            return answers.exitCode();
         }
-        long up = cluster.nodes().stream()
-                .filter(node -> !node.role().equals("down"))
-                .count();
-        out.println("cluster  " + cluster.clusterId() + ": " + up + " of "
-                + cluster.nodes().size() + " nodes up, "
-                + (leader == null ? "NO LEADER" : "leader " + leader) + ", term " + cluster.term());
-        cluster.nodes().stream()
-                .filter(node -> node.role().equals("down"))
-                .forEach(node -> out.println(
-                        "node     " + node.id() + ": down; " + node.http() + "/health/ready or its log says why"));
-        ClusterCommand.upgrade(cluster).ifPresent(out::println);
-        ClusterCommand.skipped(cluster).forEach(out::println);
+        PrintWriter out = Lines.wrapping(session.out(), INDENT);
+        NodeAnswer preferred = answers.preferred();
+        StatusText.cluster(answers).forEach(out::println);
+        ClusterCommand.upgrade(preferred.cluster()).ifPresent(out::println);
+        ClusterCommand.skipped(preferred.cluster()).forEach(out::println);
+        StatusText.alerts(preferred.alerts(), all ? Integer.MAX_VALUE : MOST_ALERTS)
+                .forEach(out::println);
+        printSourcesAndGroups(out, preferred);
+        if (answers.needsAction()) {
+            session.err().println("next: docs/runbook.md says what to do");
+        }
+        return answers.exitCode();
+    }
+
+    private static String json(NodeAnswers answers) throws JsonProcessingException {
+        NodeAnswer preferred = answers.preferred();
+        if (answers.answers().size() + answers.failures().size() == 1) {
+            return preferred.json();
+        }
+        ObjectNode json = NodeAnswer.JSON.readValue(preferred.json(), ObjectNode.class);
+        ArrayNode views = json.putArray("views");
+        for (NodeAnswer one : answers.answers()) {
+            views.addObject()
+                    .put("url", one.url())
+                    .put("node", one.cluster().node())
+                    .put("leader", one.cluster().leader())
+                    .put("term", one.cluster().term())
+                    .put("agrees", one.agreesWith(preferred));
+        }
+        answers.failures()
+                .forEach((url, reason) -> views.addObject().put("url", url).put("error", reason));
+        return json.toString();
+    }
+
+    /** Only the leader knows groups and backfills. A node that cannot ask it still has a status. */
+    private void printSourcesAndGroups(PrintWriter out, NodeAnswer preferred) {
+        ClusterInfo cluster = preferred.cluster();
+        boolean reachesLeader = cluster.nodes().stream()
+                .anyMatch(node ->
+                        node.id().equals(cluster.leader()) && !node.role().equals("down"));
+        boolean serves = reachesLeader
+                && cluster.nodes().stream()
+                        .noneMatch(node -> node.id().equals(cluster.node()) && !NodeAnswers.isInStep(node));
+        PenstockClient client = session.clientOf(preferred.url());
         for (ClusterInfo.Source source : cluster.sources()) {
-            String code = source.code().isEmpty() || source.code().equals("ok") ? "" : " (" + source.code() + ")";
-            out.println("source   " + source.name() + ": " + source.state() + code + ", lag "
-                    + Quantities.lag(source.state(), source.lagBytes()) + ", confirmed " + source.confirmedLsn());
-            if (source.detail() != null
-                    && !source.detail().isEmpty()
-                    && !source.code().equals("paused")) {
-                out.println("         " + source.detail());
-            }
-            if (!source.uncovered().isEmpty()) {
-                out.println("         no longer in the publication, so that changes are missing: "
-                        + String.join(", ", source.uncovered()));
-            }
-            if (leader != null) {
+            printSource(out, source, preferred.alerts());
+            if (serves) {
                 failedBackfills(client, source.name())
                         .forEach(one -> out.println("         backfill " + one.id() + " of " + one.table()
                                 + " failed, rows are missing: " + one.reason()));
@@ -85,15 +107,33 @@ final class StatusCommand extends ClientCommand implements Callable<Integer> {
         if (cluster.sources().isEmpty()) {
             out.println("source   none configured");
         }
-        if (leader == null) {
-            out.println("groups   unknown without a leader");
-        } else {
-            printGroups(out, client.groups());
-            if (!areWell(cluster.sources())) {
-                session.err().println("next: docs/runbook.md says what to do");
-            }
+        if (!serves) {
+            out.println("groups   unknown " + (preferred.hasLeader() ? "to " + preferred.name() : "without a leader"));
+            return;
         }
-        return exitCode(cluster);
+        try {
+            printGroups(out, client.groups());
+        } catch (PenstockException e) {
+            out.println("groups   unknown: " + e.detail());
+        }
+    }
+
+    private static void printSource(PrintWriter out, ClusterInfo.Source source, List<Alert> alerts) {
+        String code = source.code().isEmpty() || source.code().equals("ok") ? "" : " (" + source.code() + ")";
+        out.println("source   " + source.name() + ": " + source.state() + code + ", lag "
+                + Quantities.lag(source.state(), source.lagBytes()) + ", confirmed " + source.confirmedLsn());
+        String detail = Objects.requireNonNullElse(source.detail(), "");
+        if (!detail.isEmpty()
+                && !source.code().equals("paused")
+                && alerts.stream()
+                        .noneMatch(alert -> alert.subject().equals(source.name())
+                                && alert.summary().contains(detail))) {
+            out.println("         " + detail);
+        }
+        if (!source.uncovered().isEmpty()) {
+            out.println("         no longer in the publication, so that changes are missing: "
+                    + String.join(", ", source.uncovered()));
+        }
     }
 
     /** Backfills that failed within the last day, unless a later one of the same table runs or succeeded. */
@@ -112,20 +152,6 @@ final class StatusCommand extends ClientCommand implements Callable<Integer> {
                         && Instant.parse(one.changedAt()).isAfter(since))
                 .limit(MOST_BACKFILLS)
                 .toList();
-    }
-
-    private static int exitCode(ClusterInfo cluster) {
-        if (cluster.leader() == null) {
-            return ExitCode.UNAVAILABLE;
-        }
-        boolean allUp = cluster.nodes().stream().noneMatch(node -> node.role().equals("down"));
-        return allUp && areWell(cluster.sources()) ? ExitCode.OK : ExitCode.FAILURE;
-    }
-
-    private static boolean areWell(List<ClusterInfo.Source> sources) {
-        return sources.stream()
-                .allMatch(source ->
-                        WELL.contains(source.code()) && source.uncovered().isEmpty());
     }
 
     /** Groups with missing tables or columns first, then those with the oldest unacknowledged event. */

@@ -41,7 +41,7 @@ final class ClusterDescription {
             Map<String, URI> addresses,
             Optional<String> configuredSource) {
         // A node that has lost the leader in Raft still learns from the others that the cluster serves.
-        Optional<String> leader = view.leader().or(leadership::leader);
+        Optional<String> leader = view.led().map(ClusterView.Led::leader).or(leadership::leader);
         List<Node> nodes = new ArrayList<>();
         addresses.forEach((id, address) -> nodes.add(node(view, alerts, id, address)));
         List<String> voters = view.voters();
@@ -51,16 +51,19 @@ final class ClusterDescription {
         LogSummary log = view.status(view.self()).map(NodeStatus::log).orElse(LogSummary.EMPTY);
         Map<String, SourceReport> read =
                 leader.flatMap(view::status).map(NodeStatus::sources).orElse(Map.of());
+        String unread = leader.filter(id -> view.status(id).isEmpty())
+                .map(id -> "its state is unknown, because the leader " + id + " does not answer " + view.self())
+                .orElse(NOBODY_READS);
         return new Cluster(
                 view.clusterId(),
                 view.self(),
                 leader,
-                view.leaderStatus().map(status -> status.raft().term()).orElse(leadership.term()),
+                view.led().map(ClusterView.Led::term).orElse(leadership.term()),
                 view.featureLevel(),
                 (int) Math.max(0, inStep - ClusterView.majorityOf(voters.size())),
                 nodes,
                 sourceNames(configuredSource, log).stream()
-                        .map(name -> source(name, read.get(name), log))
+                        .map(name -> source(name, read.get(name), log, unread))
                         .toList(),
                 log.skipped().entrySet().stream()
                         .map(entry -> new SkippedEntry(entry.getValue(), entry.getKey()))
@@ -87,11 +90,11 @@ final class ClusterDescription {
         return names;
     }
 
-    private static Source source(String name, @Nullable SourceReport reported, LogSummary log) {
+    private static Source source(String name, @Nullable SourceReport reported, LogSummary log, String unread) {
         if (reported == null) {
             SourcePosition stored = log.sources().getOrDefault(name, new SourcePosition(NO_LSN, Optional.empty()));
             return new Source(
-                    name, "idle", NOT_LED, stored.bound(), stored.last().orElse(NO_LSN), 0, NOBODY_READS, List.of());
+                    name, "idle", NOT_LED, stored.bound(), stored.last().orElse(NO_LSN), 0, unread, List.of());
         }
         SourceProgress progress = reported.progress();
         return new Source(

@@ -83,7 +83,7 @@ public final class StateSurveyor {
 
     private static List<String> unlimited(MachineView view) {
         return view.streams().stream()
-                .filter(stream -> stream.retention().isUnlimited())
+                .filter(view::keepsEverything)
                 .map(StreamState::name)
                 .toList();
     }

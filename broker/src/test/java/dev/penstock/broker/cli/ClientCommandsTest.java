@@ -35,6 +35,7 @@ class ClientCommandsTest extends OnFakeApi {
 
         assertThat(run("status")).isEqualTo(new CliRun(1, """
                         cluster  c1: 1 of 2 nodes up, leader n1, term 4
+                                 0 nodes may still fail
                         node     n2: down; http://b:7800/health/ready or its log says why
                         source   main: streaming, lag 2.0 KiB, confirmed 0/1
                         group    workers: backlog 12, in flight 3, oldest unsettled 3.3 s

@@ -2,6 +2,7 @@ package dev.penstock.broker.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.penstock.broker.alerts.Scenes;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -47,6 +48,18 @@ class ManualCommandsTest {
 
         assertThat(refused).isEmpty();
         assertThat(shown).isGreaterThan(50);
+    }
+
+    /** A fix is copied in a hurry, so it must be complete. */
+    @Test
+    void shouldKnowTheCommandsThatFixAlerts() {
+        List<String> commands = inText(String.join("\n", Scenes.fixes()));
+
+        assertThat(commands)
+                .hasSizeGreaterThan(20)
+                .allSatisfy(command -> assertThat(refusal(command.replace("SIZE", "1GiB")))
+                        .as(command)
+                        .isEmpty());
     }
 
     @Test

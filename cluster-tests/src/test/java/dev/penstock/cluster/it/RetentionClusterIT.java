@@ -3,6 +3,7 @@ package dev.penstock.cluster.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.penstock.client.Alert;
 import dev.penstock.client.ClientOptions;
 import dev.penstock.client.GroupInfo;
 import dev.penstock.client.GroupSpec;
@@ -17,6 +18,7 @@ import dev.penstock.cluster.rig.ClusterRig;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -75,6 +77,17 @@ class RetentionClusterIT {
         return Long.parseLong(main(nodes.get(0)).earliest());
     }
 
+    private static void awaitLossAlerts(List<PenstockClient> nodes, String... groups) {
+        Awaitility.await()
+                .atMost(Duration.ofSeconds(30))
+                .untilAsserted(() -> assertThat(nodes)
+                        .allSatisfy(node -> assertThat(node.alerts().list())
+                                .filteredOn(alert -> alert.code().equals("messages_lost")
+                                        && Set.of("holder", "slow").contains(alert.subject()))
+                                .extracting(Alert::subject)
+                                .containsExactly(groups)));
+    }
+
     /** Promise 6: Unsettled comes back. Or it was trimmed, and is counted. */
     @Test
     void shouldTrimOnAllNodesAlikeAndTellWhoWasOvertaken() throws Exception {
@@ -105,6 +118,9 @@ class RetentionClusterIT {
             assertThat(overtaken.lostAtMost()).as("lost of %s", group).isEqualTo(earliest - first);
             assertThat(overtaken.json().path("last_lost_at").asText()).startsWith("20");
         }
+        awaitLossAlerts(nodes, "holder", "slow");
+        assertThat(any.alerts().acceptLoss("holder")).isEqualTo(earliest - first);
+        awaitLossAlerts(nodes, "slow");
         for (PenstockClient node : nodes) {
             assertThatThrownBy(() -> node.events(ClusterRig.STREAM, "0", 1, Duration.ZERO))
                     .isInstanceOfSatisfying(PenstockException.class, refused -> {
@@ -128,5 +144,6 @@ class RetentionClusterIT {
         long later = awaitTrimmed(left);
         assertThat(later).isGreaterThan(earliest);
         assertThat(left.get(0).group("slow").lostAtMost()).isBetween(later - first - 1, later - first);
+        awaitLossAlerts(left, "holder", "slow");
     }
 }
