@@ -139,16 +139,32 @@ final class MemberRules {
     }
 
     private static Optional<Finding> differingPeers(ClusterView view, String id, NodeStatus node) {
-        List<String> voters = view.voters();
         return node.membership()
-                .map(MemberView::peers)
-                .filter(peers -> !peers.equals(voters))
-                .map(peers -> new Finding(
+                .filter(members -> !members.peers().equals(view.voters())
+                        || !members.moved().isEmpty())
+                .map(members -> new Finding(
                         AlertCode.PEERS_DIFFER,
                         Subject.node(id),
-                        "The configuration of " + id + " lists the peers " + String.join(", ", peers)
-                                + ", but the members are " + String.join(", ", voters) + ".",
-                        "Replace `peers` in its configuration with the output of `penstock cluster peers`."));
+                        "The configuration of " + id + " " + difference(members, view.voters()) + ".",
+                        "Replace `peers` in its configuration with the output of `penstock cluster peers`, and restart it."
+                                + removal(members, view.voters())));
+    }
+
+    private static String difference(MemberView members, List<String> voters) {
+        return members.peers().equals(voters)
+                ? "has an old address of " + Words.names(members.moved())
+                : "lists the peers " + String.join(", ", members.peers()) + ", but the members are "
+                        + String.join(", ", voters);
+    }
+
+    /** An operator who takes a node out of {@code peers} may believe that this removes it. */
+    private static String removal(MemberView members, List<String> voters) {
+        return voters.stream()
+                .filter(voter -> !members.peers().contains(voter))
+                .findFirst()
+                .map(voter ->
+                        " If " + voter + " should not be a member, run `penstock cluster remove-node " + voter + "`.")
+                .orElse("");
     }
 
     /** The median of the clocks; of two in the middle, the one that is nearer to this node's own. */

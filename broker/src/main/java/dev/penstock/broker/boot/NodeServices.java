@@ -142,7 +142,15 @@ final class NodeServices {
         StateSurveyor surveyor = new StateSurveyor(ports, leader, Clock.systemUTC(), OwnStatus::nowMillis);
         return new OwnStatus(
                 config,
-                new OwnStatus.Parts(ports, sources, readers, disk, network.counters(), keyRing::problem, surveyor));
+                new OwnStatus.Parts(
+                        ports,
+                        network.members(),
+                        sources,
+                        readers,
+                        disk,
+                        network.counters(),
+                        keyRing::problem,
+                        surveyor));
     }
 
     private static NodeMetrics openMetrics(NodeConfig config, NodeSamples samples) {

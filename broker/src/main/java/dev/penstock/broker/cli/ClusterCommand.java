@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -42,6 +43,11 @@ final class ClusterCommand extends ClientCommand implements Callable<Integer> {
         printRoles(out, cluster);
         out.println();
         printProgress(out, cluster);
+        // Version 0.1.0 reports none of it.
+        if (cluster.mayFail() != null) {
+            out.println();
+            printHealth(out, cluster);
+        }
         PrintWriter err = Lines.wrapping(session.err(), StatusCommand.INDENT);
         upgrade(cluster).ifPresent(err::println);
         skipped(cluster).forEach(err::println);
@@ -73,6 +79,26 @@ final class ClusterCommand extends ClientCommand implements Callable<Integer> {
                     digest == null ? "" : digest.value() + " @ " + digest.offset());
         }
         table.print(out);
+    }
+
+    private static void printHealth(PrintWriter out, ClusterInfo cluster) {
+        TextTable table = new TextTable("node", "in step", "lag (entries)", "disk");
+        for (ClusterInfo.Node node : cluster.nodes()) {
+            table.row(
+                    node.id(),
+                    Boolean.TRUE.equals(node.inStep()) ? "yes" : "no",
+                    Objects.requireNonNullElse(node.lagEntries(), ""),
+                    disk(node.disk()));
+        }
+        table.print(out);
+    }
+
+    private static String disk(ClusterInfo.@Nullable Disk disk) {
+        if (disk == null || disk.totalBytes() == 0) {
+            return "";
+        }
+        return Quantities.bytes(disk.freeBytes()) + " free of " + Quantities.bytes(disk.totalBytes())
+                + (disk.full() ? ", full" : "") + (disk.stalled() ? ", stalled" : "");
     }
 
     /** Reason why an upgrade is not finished; empty if there is no upgrade. */

@@ -4,6 +4,7 @@ import dev.penstock.client.ClusterInfo;
 import dev.penstock.client.ClusterMembers;
 import dev.penstock.client.Members;
 import dev.penstock.client.PenstockException;
+import java.io.PrintWriter;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -50,16 +51,13 @@ final class MemberCommands {
                     members.members().stream().map(ClusterMembers.Member::id).toList();
             session.out().println(what + "; members: " + String.join(", ", ids));
             session.out().flush();
+            PrintWriter err = session.err();
             if (ids.size() % 2 == 0) {
-                note(ids.size() + " members tolerate no more failures than " + (ids.size() - 1)
+                err.println(ids.size() + " members tolerate no more failures than " + (ids.size() - 1)
                         + ", so add or remove one more.");
             }
-            note("After the last change, put the output of ./penstock cluster peers into each node's configuration, and"
-                    + " give the clients the new addresses.");
-        }
-
-        private void note(String text) {
-            Lines.wrapped("", text, 2).forEach(session.err()::println);
+            err.println("After the last change, give the clients the new addresses, and update each");
+            err.println("node's configuration with the output of: ./penstock cluster peers");
         }
     }
 

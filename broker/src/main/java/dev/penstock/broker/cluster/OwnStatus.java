@@ -14,6 +14,7 @@ import dev.penstock.broker.raft.NodeCondition;
 import dev.penstock.broker.raft.RaftNode;
 import dev.penstock.broker.raft.RaftStatus;
 import dev.penstock.broker.raft.disk.DiskGuard;
+import dev.penstock.broker.raft.members.MemberBook;
 import dev.penstock.broker.sources.ClusterSources;
 import dev.penstock.broker.status.Details;
 import dev.penstock.broker.status.DiskSpeed;
@@ -53,6 +54,7 @@ public final class OwnStatus implements AutoCloseable {
      */
     public record Parts(
             AppliedState state,
+            MemberBook members,
             ClusterSources sources,
             SourceReaders readers,
             DiskGuard disk,
@@ -130,7 +132,7 @@ public final class OwnStatus implements AutoCloseable {
                 speed,
                 http.report(nowMillis()),
                 node == null ? 0 : node.tlsExpirySeconds(),
-                new MemberView(view.isMember, peers, view.voters, view.silent, unreachable));
+                new MemberView(view.isMember, peers, parts.members.moved(), view.voters, view.silent, unreachable));
         return new NodeStatus(
                 withLatestIndex(view.progress),
                 new Program(Optional.of(build), CommandCodec.FEATURE_LEVEL, formedAtLevel, nowMillis() - startMillis),

@@ -109,6 +109,7 @@ final class StatusLines {
         MemberView members = details.membership();
         lines.put("is_member", Boolean.toString(members.isMember()));
         lines.put("peers", KeyValueLines.joined(members.peers()));
+        lines.put("moved", KeyValueLines.joined(members.moved()));
         lines.put("voters", KeyValueLines.joined(members.voters()));
         lines.put("silent", KeyValueLines.joined(members.silent()));
         lines.put("unreachable", KeyValueLines.joined(members.unreachable()));
@@ -189,6 +190,7 @@ final class StatusLines {
                 new MemberView(
                         flag(lines, "is_member"),
                         names(lines, "peers"),
+                        names(lines, "moved"),
                         names(lines, "voters"),
                         names(lines, "silent"),
                         names(lines, "unreachable")));

@@ -39,6 +39,16 @@ class AlertRulesTest {
     }
 
     @Test
+    void shouldSayHowPeersDiffersAndHowToRemoveAMemberThatItLacks() {
+        assertThat(Scenes.third(follower().peers("n1", "n3")).findings())
+                .singleElement()
+                .satisfies(finding -> assertThat(finding.fix()).contains("`penstock cluster remove-node n2`"));
+        assertThat(Scenes.third(follower().moved("n2")).findings())
+                .extracting(Finding::summary)
+                .containsExactly("The configuration of n3 has an old address of n2.");
+    }
+
+    @Test
     void shouldNotClaimThatTheClusterHasNoLeaderOnANodeThatIsCutOff() {
         Scene alone = Scenes.of(AlertCode.NO_MAJORITY);
 

@@ -60,6 +60,21 @@ class MemberCommandsTest extends OnFakeApi {
     }
 
     @Test
+    void shouldShowLagAndDiskOfEachMember() {
+        api.responses("GET /v1/cluster", """
+                {"leader":"n1","may_fail":0,"sources":[],"nodes":[
+                 {"id":"n1","http":"a","role":"leader","in_step":true,"lag_entries":3,
+                  "disk":{"free_bytes":1073741824,"total_bytes":21474836480,"full":true}},
+                 {"id":"n2","http":"b","role":"down","in_step":false}]}""");
+
+        assertThat(run("cluster").out()).endsWith("""
+                NODE  IN STEP  LAG (ENTRIES)  DISK
+                n1    yes                  3  1.0 GiB free of 20.0 GiB, full
+                n2    no                   -  -
+                """);
+    }
+
+    @Test
     void shouldPrintPeers() {
         assertThat(run("cluster", "peers").out()).isEqualTo("""
                 peers:

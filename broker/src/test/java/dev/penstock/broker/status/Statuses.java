@@ -35,6 +35,7 @@ public final class Statuses {
     private boolean keysReadable = true;
     private boolean released;
     private List<String> peers = THREE;
+    private List<String> moved = List.of();
     private List<String> silent = List.of();
     private List<String> unreachable = List.of();
     private final Map<String, SourceReport> sources = new TreeMap<>();
@@ -131,6 +132,11 @@ public final class Statuses {
         return this;
     }
 
+    public Statuses moved(String... ids) {
+        moved = List.of(ids);
+        return this;
+    }
+
     public Statuses peers(String... ids) {
         peers = List.of(ids);
         return this;
@@ -177,7 +183,7 @@ public final class Statuses {
                 speed,
                 http,
                 raftExpirySeconds,
-                new MemberView(member, peers, THREE, silent, unreachable));
+                new MemberView(member, peers, moved, THREE, silent, unreachable));
         return new NodeStatus(
                 new Progress(role, term, leader, applied, applied),
                 program,

@@ -122,9 +122,12 @@ public final class MemberBook {
         return configured;
     }
 
-    public PeersDifference difference() {
-        List<Member> members = members();
-        return members.isEmpty() ? PeersDifference.NONE : PeersDifference.of(configured, members);
+    /** Node ids of the members that {@code peers} lists at an address that is out of date. */
+    public List<String> moved() {
+        return members().stream()
+                .filter(member -> !member.address().equals(configured.getOrDefault(member.nodeId(), member.address())))
+                .map(Member::nodeId)
+                .toList();
     }
 
     /** Returns the member at the address that this node uses for it. */

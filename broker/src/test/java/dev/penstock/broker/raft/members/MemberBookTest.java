@@ -50,7 +50,7 @@ class MemberBookTest {
         MemberBook book = MemberBook.open(directory, "c1", PEERS);
 
         assertThat(book.addresses()).isEqualTo(PEERS);
-        assertThat(book.difference().isEmpty()).isTrue();
+        assertThat(book.moved()).isEmpty();
     }
 
     @Test
@@ -58,9 +58,7 @@ class MemberBookTest {
         MemberBook book = start(PEERS, new Member(N1, at("a")), new Member("n3-00000003", at("c")));
 
         assertThat(book.addresses()).isEqualTo(Map.of("n1", at("a"), "n3", at("c")));
-        assertThat(book.difference().summary())
-                .isEqualTo("The node's `peers` lacks the member n3, and lists n2, which is not a member.");
-        assertThat(book.difference().fix()).contains("`penstock cluster peers`", "`penstock cluster remove-node n3`");
+        assertThat(book.moved()).isEmpty();
     }
 
     @Test
@@ -89,9 +87,9 @@ class MemberBookTest {
 
         // then
         assertThat(withOldFile.addresses()).containsEntry("n2", at("d"));
-        assertThat(withOldFile.difference()).isEqualTo(new PeersDifference(List.of(), List.of(), List.of("n2")));
+        assertThat(withOldFile.moved()).containsExactly("n2");
         assertThat(withEditedFile.addresses()).containsEntry("n2", at("e"));
-        assertThat(withEditedFile.difference().isEmpty()).isTrue();
+        assertThat(withEditedFile.moved()).isEmpty();
     }
 
     @Test
