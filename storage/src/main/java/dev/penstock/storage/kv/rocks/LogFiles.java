@@ -1,6 +1,7 @@
 package dev.penstock.storage.kv.rocks;
 
 import dev.penstock.storage.kv.rocks.SmallFiles.TableFile;
+import java.io.File;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -23,6 +24,12 @@ final class LogFiles {
      */
     private static final long MAX_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    /**
+     * The merges of one call take about one part in this many of the free space. A merge is a copy, and snapshots keep the
+     * originals, so a larger one could fill the disk.
+     */
+    private static final int FREE_SPACE_PARTS = 16;
+
     private final RocksDB database;
     private final ColumnFamilyHandle log;
     private int known;
@@ -44,8 +51,10 @@ final class LogFiles {
             return;
         }
         long begun = System.nanoTime();
-        while (System.nanoTime() - begun < MAX_NANOS) {
-            List<TableFile> run = SmallFiles.toMerge(files());
+        long maxBytes = new File(database.getName()).getUsableSpace() / FREE_SPACE_PARTS;
+        long mergedBytes = 0;
+        while (System.nanoTime() - begun < MAX_NANOS && mergedBytes < maxBytes) {
+            List<TableFile> run = SmallFiles.toMerge(files(), maxBytes);
             if (run.isEmpty()) {
                 known = count();
                 return;
@@ -53,6 +62,7 @@ final class LogFiles {
             if (!merge(run)) {
                 return;
             }
+            mergedBytes += run.stream().mapToLong(TableFile::bytes).sum();
         }
     }
 

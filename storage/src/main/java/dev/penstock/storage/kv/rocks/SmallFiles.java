@@ -42,12 +42,17 @@ final class SmallFiles {
 
     private SmallFiles() {}
 
-    /** @param files files of all levels but 0, level by level in order of their keys */
-    static List<TableFile> toMerge(List<TableFile> files) {
+    /**
+     * @param files files of all levels but 0, level by level in order of their keys
+     * @param maxBytes the disk space that the merged file may take
+     */
+    static List<TableFile> toMerge(List<TableFile> files, long maxBytes) {
         Map<Integer, Long> streams = new HashMap<>();
         files.forEach(file -> streams.merge(file.stream(), file.bytes(), Long::sum));
         for (int end = files.size(); end > 0; end--) {
-            int begin = begin(files, end, streams.getOrDefault(files.get(end - 1).stream(), 0L));
+            // Disk space is freed by whole files: a file with most of its stream would retain trimmed rows for long.
+            long half = Math.max(TINY_BYTES, streams.getOrDefault(files.get(end - 1).stream(), 0L) / 2);
+            int begin = begin(files, end, Math.min(half, Math.min(maxBytes, MAX_BYTES)));
             if (begin < end) {
                 return files.subList(begin, end);
             }
@@ -56,10 +61,8 @@ final class SmallFiles {
     }
 
     /** Start of the neighbours to merge up to {@code end}; {@code end} itself if there are none. */
-    private static int begin(List<TableFile> files, int end, long streamBytes) {
+    private static int begin(List<TableFile> files, int end, long most) {
         TableFile last = files.get(end - 1);
-        // Disk space is freed by whole files: a file with most of its stream would retain trimmed rows for long.
-        long most = Math.min(MAX_BYTES, Math.max(TINY_BYTES, streamBytes / 2));
         // No file can come between these and a large one any more: unmerged they would stay for ever.
         boolean closed = end < files.size()
                 && files.get(end).isNeighbourOf(last)

@@ -16,6 +16,11 @@ class SmallFilesTest {
     private int names;
     private long merged;
     private int most;
+    private long maxBytes = Long.MAX_VALUE;
+
+    private List<TableFile> toMerge() {
+        return SmallFiles.toMerge(files, maxBytes);
+    }
 
     private TableFile file(int level, int stream, long bytes) {
         return new TableFile("file " + names++, level, stream, bytes, false);
@@ -25,7 +30,7 @@ class SmallFilesTest {
     private void flush(int times, long bytes, long keptBytes) {
         for (int i = 0; i < times; i++) {
             files.add(file(6, 1, bytes));
-            for (List<TableFile> run = SmallFiles.toMerge(files); !run.isEmpty(); run = SmallFiles.toMerge(files)) {
+            for (List<TableFile> run = toMerge(); !run.isEmpty(); run = toMerge()) {
                 long sum = bytes(run);
                 merged += sum;
                 // {@code run} is a view of the list.
@@ -84,7 +89,7 @@ class SmallFilesTest {
         for (int i = 0; i < 49; i++) {
             files.add(file(2 + i / 21, 1 + i / 7, MIB));
         }
-        assertThat(SmallFiles.toMerge(files)).isEmpty();
+        assertThat(toMerge()).isEmpty();
 
         files.clear();
         files.add(file(6, 1, 100 * MIB));
@@ -92,9 +97,19 @@ class SmallFilesTest {
             files.add(file(6, 1, MIB));
         }
         files.add(file(6, 2, MIB));
-        assertThat(SmallFiles.toMerge(files)).isEqualTo(files.subList(1, 10));
+        assertThat(toMerge()).isEqualTo(files.subList(1, 10));
 
         files.set(5, new TableFile("busy", 6, 1, MIB, true));
-        assertThat(SmallFiles.toMerge(files)).isEmpty();
+        assertThat(toMerge()).isEmpty();
+    }
+
+    @Test
+    void shouldMergeNoMoreThanATightDiskHasSpaceFor() {
+        maxBytes = 4 * MIB;
+
+        flush(1_000, 100 * KIB, Long.MAX_VALUE);
+
+        assertThat(files).allSatisfy(file -> assertThat(file.bytes()).isLessThanOrEqualTo(maxBytes));
+        assertThat(most).isLessThan(150);
     }
 }
