@@ -14,6 +14,7 @@ import dev.penstock.storage.table.StreamTable;
 import dev.penstock.storage.table.TagTable;
 import dev.penstock.storage.table.UnsettledTable;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +41,7 @@ final class MachineState {
     private final TreeMap<Integer, Kept<Group>> groups = new TreeMap<>();
     private final TreeMap<String, Integer> groupIds = new TreeMap<>();
     private final Kept<MetaTable.Counters> counters;
+    private long streamBytes;
 
     private MachineState(Kept<MetaTable.Counters> counters) {
         this.counters = counters;
@@ -55,6 +57,7 @@ final class MachineState {
         }
         for (StreamState stream : StreamTable.all(reader)) {
             state.streams.put(stream.id(), stored(stream, reader, StreamTable.key(stream.id())));
+            state.streamBytes += stream.bytes();
         }
         for (GroupTable.Row row : GroupTable.all(reader)) {
             int id = row.state().id();
@@ -130,11 +133,7 @@ final class MachineState {
     }
 
     long streamBytes() {
-        long bytes = 0;
-        for (Kept<StreamState> kept : streams.values()) {
-            bytes += kept.now.bytes();
-        }
-        return bytes;
+        return streamBytes;
     }
 
     boolean hasStream(String name) {
@@ -149,6 +148,8 @@ final class MachineState {
     }
 
     void put(StreamState stream) {
+        StreamState before = stream(stream.id());
+        streamBytes += stream.bytes() - (before == null ? 0 : before.bytes());
         Kept<StreamState> kept = streams.computeIfAbsent(stream.id(), id -> new Kept<>(stream));
         kept.now = stream;
         kept.changed = true;
@@ -156,6 +157,7 @@ final class MachineState {
 
     /** Removes a stream with its source. */
     void remove(Transaction tx, StreamState stream) {
+        streamBytes -= Objects.requireNonNull(stream(stream.id())).bytes();
         delete(tx, StreamTable.key(stream.id()), streams.remove(stream.id()));
         delete(tx, SourceTable.key(stream.id()), sources.remove(stream.id()));
     }
