@@ -220,7 +220,7 @@ public final class Node implements AutoCloseable {
     /** Starts the tasks of a leader, and the periodic checks of the cluster. */
     private void startLeaderTasks(
             RaftNode started, DiskGuard disk, NodeNetwork network, NodeServices services, int formedAtLevel) {
-        DiskWatch disks = open.add("disk watch", new DiskWatch(disk, started));
+        DiskWatch disks = open.add("disk watch", new DiskWatch(config.node().id(), disk, started, network.peers(), services.report));
         disks.start();
         services.tasks.start(
                 new DiskShareInputs(config.cluster().diskSharePercent(), formedAtLevel, disks::smallestDiskBytes));

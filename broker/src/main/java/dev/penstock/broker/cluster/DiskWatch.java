@@ -12,8 +12,9 @@ import dev.penstock.storage.model.DiskShare;
 import dev.penstock.storage.model.Retention;
 import dev.penstock.storage.model.StreamState;
 import java.io.IOException;
-import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -21,28 +22,35 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Measures this node's data directory and keeps the forecast for its disk, on a thread of its own, which waits for the disk. */
+/**
+ * Measures this node's data directory, keeps the forecast for its disk, and notes the disks of the other members. Has a thread
+ * of its own, which waits for the disk.
+ */
 public final class DiskWatch implements AutoCloseable {
 
-    private static final long PERIOD_SECONDS = 10;
+    private static final long PERIOD_SECONDS = 5;
 
     private static final Logger LOG = LoggerFactory.getLogger(DiskWatch.class);
 
     /** A stream exceeds its retention by what arrives between two trims. Beyond this, a group holds it. */
     private static final double SLACK = 1.05;
 
-    /** If another program fills one disk, the readers that follow a stream must still find its newest events. */
-    private static final long LEAST_DISK_BYTES = 16 << 20;
-
+    private final String nodeId;
     private final DiskGuard disk;
     private final AppliedState state;
+    private final ClusterPeers peers;
+    private final NodeReport others;
+    private final MemberDisks members = new MemberDisks();
     private final DiskForecast forecast = new DiskForecast();
     private final ScheduledExecutorService thread =
             Executors.newSingleThreadScheduledExecutor(new DaemonThreads("penstock-disk-survey"));
 
-    public DiskWatch(DiskGuard disk, AppliedState state) {
+    public DiskWatch(String nodeId, DiskGuard disk, AppliedState state, ClusterPeers peers, NodeReport others) {
+        this.nodeId = nodeId;
         this.disk = disk;
         this.state = state;
+        this.peers = peers;
+        this.others = others;
     }
 
     public void start() {
@@ -52,14 +60,7 @@ public final class DiskWatch implements AutoCloseable {
 
     /** The size of the smallest known disk of the members, as a disk share counts it. Does not wait. */
     public OptionalLong smallestDiskBytes() {
-        return smallestOf(List.of(disk.report()));
-    }
-
-    static OptionalLong smallestOf(Collection<DiskReport> disks) {
-        return disks.stream()
-                .flatMapToLong(one -> one.usableBytes().stream())
-                .map(bytes -> Math.max(LEAST_DISK_BYTES, bytes))
-                .min();
+        return members.smallestBytes();
     }
 
     @Override
@@ -71,6 +72,9 @@ public final class DiskWatch implements AutoCloseable {
         try {
             disk.survey();
             DiskReport report = disk.report();
+            Map<String, DiskReport> reports = new HashMap<>(Map.of(nodeId, report));
+            others.latest().forEach((node, status) -> status.disk().ifPresent(one -> reports.put(node, one)));
+            members.update(peers.nodes().keySet(), reports);
             try (MachineView view = state.openView()) {
                 long nowMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
                 disk.expectFullIn(forecast.next(nowMillis, roomBytes(report), boundedBytes(view, report)));

@@ -15,7 +15,7 @@ import java.util.OptionalLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Which disk is the smallest, and which growth the forecast leaves out. The stream has grown for ten seconds. */
+/** Which growth the forecast leaves out. The stream has grown for ten seconds. */
 class DiskWatchTest {
 
     private final LocalLog log = new LocalLog(new Machine(new InMemoryStore()));
@@ -54,18 +54,5 @@ class DiskWatchTest {
         assertThat(bounded(new Retention(0, 4 * bytes, 0), 0)).isZero();
         assertThat(bounded(new Retention(20_000, 0, 0), 0)).isEqualTo(bytes);
         assertThat(bounded(new Retention(40_000, 0, 0), 0)).isZero();
-    }
-
-    @Test
-    void shouldTakeTheSmallestMeasuredDiskButNoneAsEmpty() {
-        long mib = 1 << 20;
-        DiskReport large = new DiskReport(900 * mib, 500 * mib, 300 * mib, 100 * mib, false, OptionalLong.empty());
-        DiskReport shared = new DiskReport(9_000 * mib, 200 * mib, 300 * mib, 100 * mib, false, OptionalLong.empty());
-        DiskReport unmeasured = new DiskReport(200 * mib, 150 * mib, -1, 100 * mib, false, OptionalLong.empty());
-        DiskReport filled = new DiskReport(900 * mib, mib, 30 * mib, 100 * mib, true, OptionalLong.empty());
-
-        assertThat(DiskWatch.smallestOf(List.of(unmeasured))).isEmpty();
-        assertThat(DiskWatch.smallestOf(List.of(large, shared, unmeasured))).hasValue(400 * mib);
-        assertThat(DiskWatch.smallestOf(List.of(large, filled))).hasValue(16 * mib);
     }
 }
