@@ -220,7 +220,8 @@ public final class Node implements AutoCloseable {
     /** Starts the tasks of a leader, and the periodic checks of the cluster. */
     private void startLeaderTasks(
             RaftNode started, DiskGuard disk, NodeNetwork network, NodeServices services, int formedAtLevel) {
-        DiskWatch disks = open.add("disk watch", new DiskWatch(config.node().id(), disk, started, network.peers(), services.report));
+        DiskWatch disks = open.add(
+                "disk watch", new DiskWatch(config.node().id(), disk, started, network.peers(), services.report));
         disks.start();
         services.tasks.start(
                 new DiskShareInputs(config.cluster().diskSharePercent(), formedAtLevel, disks::smallestDiskBytes));
@@ -245,7 +246,7 @@ public final class Node implements AutoCloseable {
                 services.upgrade);
         services.members.attach(steps::members, steps);
         watch.watchDigests();
-        watch.watchRoom();
+        watch.watchRoom(services.report);
         watch.watchUpgrade(services.ports, services.upgrade);
         watch.watchSources(services.sources, services.readers, network.client(), network.handlers());
     }

@@ -9,6 +9,8 @@ import dev.penstock.broker.ports.RepeatedTask;
 import dev.penstock.broker.raft.RaftNode;
 import dev.penstock.broker.raft.disk.DiskGuard;
 import dev.penstock.broker.sources.ClusterSources;
+import dev.penstock.broker.status.NodeStatus;
+import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -43,10 +45,16 @@ public final class ClusterWatch implements AutoCloseable {
         peers.watchDigests(raft, scheduler);
     }
 
-    public void watchRoom() {
+    public void watchRoom(NodeReport others) {
         DiskPressureTransfer roomy = new DiskPressureTransfer(
                 () -> disk.isFull() && raft.leaderView().leadership().leads(), peers::status, handover::to);
         every(BETTER_LEADER_SECONDS, roomy::look);
+        MajorityRoom majority = new MajorityRoom();
+        every(1, () -> {
+            Map<String, NodeStatus> answering = others.latest();
+            disk.refuseForOthers(
+                    majority.refusal(peers.nodes().size(), answering.keySet(), NodeStatus.disksOf(answering)));
+        });
     }
 
     public void watchSources(ClusterSources sources, SourceReaders readers, PeerClient client, PeerHandlers handlers) {

@@ -6,6 +6,7 @@ import dev.penstock.broker.ports.DiskReport;
 import dev.penstock.broker.ports.Refused;
 import dev.penstock.broker.ports.RepeatedTask;
 import dev.penstock.broker.raft.disk.DiskGuard;
+import dev.penstock.broker.status.NodeStatus;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.BatchExtent;
 import dev.penstock.storage.model.DiskShare;
@@ -72,8 +73,8 @@ public final class DiskWatch implements AutoCloseable {
         try {
             disk.survey();
             DiskReport report = disk.report();
-            Map<String, DiskReport> reports = new HashMap<>(Map.of(nodeId, report));
-            others.latest().forEach((node, status) -> status.disk().ifPresent(one -> reports.put(node, one)));
+            Map<String, DiskReport> reports = new HashMap<>(NodeStatus.disksOf(others.latest()));
+            reports.put(nodeId, report);
             members.update(peers.nodes().keySet(), reports);
             try (MachineView view = state.openView()) {
                 long nowMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());

@@ -29,6 +29,13 @@ public record NodeStatus(
         return details.map(Details::disk);
     }
 
+    /** The disks of those nodes that report one. */
+    public static Map<String, DiskReport> disksOf(Map<String, NodeStatus> nodes) {
+        Map<String, DiskReport> disks = new TreeMap<>();
+        nodes.forEach((node, status) -> status.disk().ifPresent(disk -> disks.put(node, disk)));
+        return disks;
+    }
+
     public Optional<MemberView> membership() {
         return details.map(Details::membership);
     }

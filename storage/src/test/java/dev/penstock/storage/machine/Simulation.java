@@ -193,7 +193,9 @@ final class Simulation {
             assertThat(view.nextDueMillis()).isEqualTo(model.nextDue());
             assertThat(view.sweepNeeded()).isEqualTo(!model.ended.isEmpty());
             assertThat(replica.machine().streamBytes())
-                    .isEqualTo(view.allStreams().stream().mapToLong(StreamState::bytes).sum());
+                    .isEqualTo(view.allStreams().stream()
+                            .mapToLong(StreamState::bytes)
+                            .sum());
             assertThat(view.sources()).hasSize(model.sources.all.size());
             assertThat(view.groups()).hasSize(model.groups.size());
             assertThat(model.keys.isSame(view.apiKeys())).as("keys").isTrue();

@@ -3,6 +3,7 @@ package dev.penstock.broker.raft.disk;
 import dev.penstock.broker.ports.DiskReport;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -46,6 +47,7 @@ public final class DiskGuard {
     private volatile long lastFreeBytes = Long.MAX_VALUE;
     private volatile Survey survey;
     private volatile OptionalLong fullInMillis = OptionalLong.empty();
+    private volatile Optional<String> othersShortage = Optional.empty();
     private boolean blind;
 
     /** @param minFreeBytes below it no new events are taken */
@@ -86,6 +88,16 @@ public final class DiskGuard {
     /** Says how much is free and how much is needed, while the disk {@linkplain #isFull is full}. */
     public String shortage() {
         return report().shortage();
+    }
+
+    /** Why new events are refused, if they are: because of this disk, or those of the other members. */
+    public Optional<String> refusal() {
+        return full ? Optional.of(shortage()) : othersShortage;
+    }
+
+    /** Refuses new events with this reason although this disk has room; an empty one ends that. */
+    public void refuseForOthers(Optional<String> reason) {
+        othersShortage = reason;
     }
 
     /** Does not touch the disk. */
@@ -136,7 +148,7 @@ public final class DiskGuard {
         return lastFreeBytes >= startBytes();
     }
 
-    /** True while new events are refused. */
+    /** True while this disk takes no new events. */
     public boolean isFull() {
         return full;
     }

@@ -120,8 +120,9 @@ public final class Proposer implements CommandSubmitter, AutoCloseable {
 
     @Override
     public CompletableFuture<SubmitResult> append(Command command, long plannedTerm) {
-        if (disk.isFull() && bringsEvents(command)) {
-            return refused(SubmitFailed.Reason.DISK_FULL, disk.shortage());
+        Optional<String> shortage = disk.refusal();
+        if (shortage.isPresent() && bringsEvents(command)) {
+            return refused(SubmitFailed.Reason.DISK_FULL, shortage.get());
         }
         int source = command instanceof Command.InStreamOrder next ? next.streamId() : NO_SOURCE;
         return enqueue(Lane.APPEND, List.of(command), source, plannedTerm);
@@ -134,7 +135,7 @@ public final class Proposer implements CommandSubmitter, AutoCloseable {
 
     @Override
     public Optional<String> diskShortage() {
-        return disk.isFull() ? Optional.of(disk.shortage()) : Optional.empty();
+        return disk.refusal();
     }
 
     private static boolean bringsEvents(Command command) {

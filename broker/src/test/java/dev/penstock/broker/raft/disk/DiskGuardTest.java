@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,6 +44,20 @@ class DiskGuardTest {
         assertThat(guard.isFull()).isTrue();
         look(LIMIT + LIMIT / 10);
         assertThat(guard.isFull()).isFalse();
+    }
+
+    @Test
+    void shouldRefuseForOtherMembersWithoutCallingItsOwnDiskFull() {
+        look(LIMIT);
+        guard.refuseForOthers(Optional.of("n2 is full"));
+        assertThat(guard.refusal()).contains("n2 is full");
+        assertThat(guard.isFull()).isFalse();
+
+        guard.refuseForOthers(Optional.empty());
+        assertThat(guard.refusal()).isEmpty();
+
+        look(LIMIT - 1);
+        assertThat(guard.refusal()).contains(guard.shortage());
     }
 
     @Test
