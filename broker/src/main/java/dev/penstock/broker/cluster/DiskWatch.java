@@ -75,8 +75,8 @@ public final class DiskWatch implements AutoCloseable {
             DiskReport report = disk.report();
             Map<String, DiskReport> reports = new HashMap<>(NodeStatus.disksOf(others.latest()));
             reports.put(nodeId, report);
-            members.update(peers.nodes().keySet(), reports);
             try (MachineView view = state.openView()) {
+                members.update(peers.nodes().keySet(), reports, view.streamBytes());
                 long nowMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
                 disk.expectFullIn(forecast.next(nowMillis, roomBytes(report), boundedBytes(view, report)));
             }
@@ -91,7 +91,7 @@ public final class DiskWatch implements AutoCloseable {
 
     /** The size of the streams whose retention will stop their growth before this disk is full. */
     static long boundedBytes(MachineView view, DiskReport disk) {
-        long total = view.allStreams().stream().mapToLong(StreamState::bytes).sum();
+        long total = view.streamBytes();
         long room = roomBytes(disk);
         long bounded = 0;
         for (StreamState stream : view.streams()) {

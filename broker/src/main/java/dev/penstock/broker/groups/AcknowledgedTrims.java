@@ -36,7 +36,7 @@ public final class AcknowledgedTrims {
 
     /** @param usableBytes of the node with the least disk space */
     public Plan plan(MachineView view, long usableBytes, long logTimeMillis) {
-        long total = view.allStreams().stream().mapToLong(StreamState::bytes).sum();
+        long total = view.streamBytes();
         List<StreamTrim> trims = exceeded(view, usableBytes, total);
         int batches = 0;
         boolean more = false;

@@ -8,7 +8,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Each node has a {@code storage.min_free} of 100 MiB. */
+/** Each node has a {@code storage.min_free} of 100 MiB. The streams have 280 MiB, and a data directory 300. */
 class MemberDisksTest {
 
     private static final long MIB = 1 << 20;
@@ -23,32 +23,54 @@ class MemberDisksTest {
         return new DiskReport(900 * MIB, freeBytes, dataBytes, 100 * MIB, false, OptionalLong.empty());
     }
 
+    private void update(Set<String> members, Map<String, DiskReport> reports) {
+        disks.update(members, reports, 280 * MIB);
+    }
+
     @Test
     void shouldTakeTheSmallestOfTheMeasuredDisks() {
-        disks.update(ALL, Map.of("n1", UNMEASURED));
+        update(ALL, Map.of("n1", UNMEASURED));
         assertThat(disks.smallestBytes()).isEmpty();
 
-        disks.update(ALL, Map.of("n1", UNMEASURED, "n2", LARGE, "n3", SMALL));
-        assertThat(disks.smallestBytes()).hasValue(400 * MIB);
+        update(ALL, Map.of("n1", UNMEASURED, "n2", LARGE, "n3", SMALL));
+        assertThat(disks.smallestBytes()).hasValue(370 * MIB);
     }
 
     @Test
     void shouldCountANodeThatIsDownUntilItIsRemoved() {
-        disks.update(ALL, Map.of("n1", LARGE, "n3", SMALL));
+        update(ALL, Map.of("n1", LARGE, "n3", SMALL));
 
-        disks.update(ALL, Map.of("n1", LARGE));
-        assertThat(disks.smallestBytes()).hasValue(400 * MIB);
+        update(ALL, Map.of("n1", LARGE));
+        assertThat(disks.smallestBytes()).hasValue(370 * MIB);
 
-        disks.update(Set.of("n1", "n2"), Map.of("n1", LARGE));
-        assertThat(disks.smallestBytes()).hasValue(700 * MIB);
+        update(Set.of("n1", "n2"), Map.of("n1", LARGE));
+        assertThat(disks.smallestBytes()).hasValue(670 * MIB);
     }
 
     @Test
-    void shouldLeaveRoomForTheNewestEventsWhileAnotherProgramFillsADisk() {
-        disks.update(ALL, Map.of("n1", LARGE, "n2", disk(MIB, 30 * MIB)));
+    void shouldCountAFullDiskAsSmallerThanTheStreamsWhateverElseItsDirectoryHolds() {
+        update(ALL, Map.of("n1", disk(105 * MIB, 700 * MIB)));
+
+        assertThat(disks.smallestBytes()).hasValue(275 * MIB);
+    }
+
+    @Test
+    void shouldNotOverrateANewMemberThatLacksTheStreams() {
+        update(ALL, Map.of("n1", LARGE, "n2", disk(400 * MIB, 0)));
+
+        assertThat(disks.smallestBytes()).hasValue(300 * MIB);
+    }
+
+    @Test
+    void shouldFollowADiskThatAnotherProgramFillsOnlyIfItLastsAndLeaveRoomForTheNewestEvents() {
+        update(ALL, Map.of("n1", LARGE));
+        for (int i = 0; i < MemberDisks.SAMPLES; i++) {
+            assertThat(disks.smallestBytes()).hasValue(670 * MIB);
+            disks.update(ALL, Map.of("n1", disk(MIB, 30 * MIB)), 20 * MIB);
+        }
         assertThat(disks.smallestBytes()).hasValue(16 * MIB);
 
-        disks.update(ALL, Map.of("n1", LARGE, "n2", LARGE));
-        assertThat(disks.smallestBytes()).hasValue(700 * MIB);
+        update(ALL, Map.of("n1", LARGE));
+        assertThat(disks.smallestBytes()).hasValue(670 * MIB);
     }
 }

@@ -376,6 +376,11 @@ public final class MachineView implements AutoCloseable {
         return !TrimRule.due(view, stream, kept, clockMillis, 1).isEmpty();
     }
 
+    /** Size of the batches of all streams, dead letters included. */
+    public long streamBytes() {
+        return allStreams().stream().mapToLong(StreamState::bytes).sum();
+    }
+
     /** The stream's {@link DiskShare} in percent. */
     public int diskShare(int streamId) {
         return DiskShareTable.get(view, streamId);

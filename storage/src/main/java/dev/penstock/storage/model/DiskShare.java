@@ -2,14 +2,14 @@ package dev.penstock.storage.model;
 
 /**
  * The part of a stream's retention that depends on the disks. Once all streams together take more than this share of the
- * space that the smallest node can use, the stream's oldest events are deleted, as far as every group has acknowledged them.
+ * space that they can reach on the smallest disk, the stream's oldest events are deleted, as far as every group has acknowledged them.
  * The leader measures the disks; apply checks the acknowledgements.
  */
 public final class DiskShare {
 
     public static final int NONE = 0;
 
-    /** Leaves room for the Raft log, for files that are partly trimmed, and for a backlog of some days. */
+    /** Leaves room for bursts, and for the backlog of a group that stands still. */
     public static final int RECOMMENDED_PERCENT = 70;
 
     /** Disk space is freed some seconds after a trim, and the rest of the disk has to bridge them. */

@@ -192,10 +192,7 @@ final class Simulation {
         try (MachineView view = replica.machine().openView()) {
             assertThat(view.nextDueMillis()).isEqualTo(model.nextDue());
             assertThat(view.sweepNeeded()).isEqualTo(!model.ended.isEmpty());
-            assertThat(replica.machine().streamBytes())
-                    .isEqualTo(view.allStreams().stream()
-                            .mapToLong(StreamState::bytes)
-                            .sum());
+            assertThat(replica.machine().streamBytes()).isEqualTo(view.streamBytes());
             assertThat(view.sources()).hasSize(model.sources.all.size());
             assertThat(view.groups()).hasSize(model.groups.size());
             assertThat(model.keys.isSame(view.apiKeys())).as("keys").isTrue();
