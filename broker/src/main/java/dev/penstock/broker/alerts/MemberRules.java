@@ -124,7 +124,7 @@ final class MemberRules {
     }
 
     private static Optional<Finding> behind(ClusterView view, String id, Seen node) {
-        long applied = node.status().raft().appliedIndex();
+        long applied = Math.max(0, node.status().raft().appliedIndex());
         if (applied >= node.dueIndex() || !view.hasLeader()) {
             return Optional.empty();
         }

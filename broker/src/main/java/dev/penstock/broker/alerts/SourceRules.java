@@ -19,7 +19,7 @@ final class SourceRules {
     /** Longer than a burst of writes keeps a source behind. */
     private static final long LAG_MILLIS = TimeUnit.MINUTES.toMillis(2);
 
-    /** The newest change of a quiet source is old too, so the source must also have something to read. */
+    /** Less than this is read in a moment, however old it is. */
     private static final long LAG_BYTES = 1 << 20;
 
     /** The leader asks Postgres every five seconds. */
@@ -141,8 +141,8 @@ final class SourceRules {
                         new Finding(
                                 AlertCode.SOURCE_LAGGING,
                                 Subject.source(name),
-                                "Source " + name + " is " + Words.duration(lagMillis) + " and " + Words.bytes(lagBytes)
-                                        + " of WAL behind its database.",
+                                "Source " + name + " is at least " + Words.duration(lagMillis) + " and "
+                                        + Words.bytes(lagBytes) + " of WAL behind its database.",
                                 "Wait if it is catching up; `penstock sources ls` shows the lag. If the lag grows, check the leader's disk and processor."))
                 : Optional.empty();
     }

@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
         footer = {
             "",
             "It asks the nodes at all URLs, and prefers the view of a majority.",
-            "Exit codes: 0 all members are in step and no alert is a warning or critical, 1 otherwise, 6 no leader is known."
+            "Exit codes: 0 all members are in step and no alert is a warning or critical, 1 otherwise, 6 no leader is known or answers."
         })
 final class StatusCommand extends ClientCommand implements Callable<Integer> {
 
@@ -59,11 +59,11 @@ final class StatusCommand extends ClientCommand implements Callable<Integer> {
         ClusterCommand.skipped(preferred.cluster()).forEach(out::println);
         StatusText.alerts(preferred.alerts(), all ? Integer.MAX_VALUE : MOST_ALERTS)
                 .forEach(out::println);
-        printSourcesAndGroups(out, preferred);
+        boolean served = printSourcesAndGroups(out, preferred);
         if (answers.needsAction()) {
             session.err().println("next: docs/runbook.md says what to do");
         }
-        return answers.exitCode();
+        return served || answers.exitCode() != ExitCode.OK ? answers.exitCode() : ExitCode.UNAVAILABLE;
     }
 
     private static String json(NodeAnswers answers) throws JsonProcessingException {
@@ -86,8 +86,8 @@ final class StatusCommand extends ClientCommand implements Callable<Integer> {
         return json.toString();
     }
 
-    /** Only the leader knows groups and backfills. A node that cannot ask it still has a status. */
-    private void printSourcesAndGroups(PrintWriter out, NodeAnswer preferred) {
+    /** Returns false if the leader, which alone knows the groups and backfills, cannot be asked or does not answer. */
+    private boolean printSourcesAndGroups(PrintWriter out, NodeAnswer preferred) {
         ClusterInfo cluster = preferred.cluster();
         boolean reachesLeader = cluster.nodes().stream()
                 .anyMatch(node ->
@@ -109,12 +109,14 @@ final class StatusCommand extends ClientCommand implements Callable<Integer> {
         }
         if (!serves) {
             out.println("groups   unknown " + (preferred.hasLeader() ? "to " + preferred.name() : "without a leader"));
-            return;
+            return false;
         }
         try {
             printGroups(out, client.groups());
+            return true;
         } catch (PenstockException e) {
             out.println("groups   unknown: " + e.detail());
+            return !e.isUnavailable();
         }
     }
 

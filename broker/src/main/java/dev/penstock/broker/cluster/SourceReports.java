@@ -22,6 +22,9 @@ final class SourceReports {
     /** By source: since when this node has waited for Postgres' first report of the slot. */
     private final Map<String, Long> unseenSinceMillis = new HashMap<>();
 
+    /** By source: since when this node has read it without catching up. */
+    private final Map<String, Long> behindSinceMillis = new HashMap<>();
+
     synchronized Map<String, SourceReport> of(
             List<SourceStatus> sources, StateSurvey survey, DiskReport disk, DiskSpeed speed, long wallMillis) {
         unseenSinceMillis
@@ -30,6 +33,9 @@ final class SourceReports {
                         .filter(source -> source.seenMillis() == 0)
                         .map(SourceStatus::source)
                         .toList());
+        behindSinceMillis
+                .keySet()
+                .retainAll(sources.stream().map(SourceStatus::source).toList());
         Map<String, SourceReport> reports = new LinkedHashMap<>();
         for (SourceStatus source : sources) {
             reports.put(
@@ -68,14 +74,22 @@ final class SourceReports {
         long seenMillis = source.seenMillis() == 0
                 ? unseenSinceMillis.computeIfAbsent(source.source(), unused -> wallMillis)
                 : source.seenMillis();
-        long lagMillis =
-                source.lastCommitMicros() == 0 ? -1 : Math.max(0, wallMillis - source.lastCommitMicros() / 1_000);
         return new SourceMeasures(
-                source.caughtUp() ? 0 : lagMillis,
+                lagMillis(source, wallMillis),
                 source.retainedWalBytes(),
                 source.safeWalBytes(),
                 Math.max(0, wallMillis - seenMillis),
                 source.largestEventBytes());
+    }
+
+    /** The newest stored change of a quiet source is old when a large transaction begins, although nothing has waited so long. */
+    private long lagMillis(SourceStatus source, long wallMillis) {
+        if (source.caughtUp() || !source.code().equals(SourceProgress.OK)) {
+            behindSinceMillis.remove(source.source());
+            return 0;
+        }
+        long behindSince = behindSinceMillis.computeIfAbsent(source.source(), unused -> wallMillis);
+        return Math.max(0, wallMillis - Math.max(behindSince, source.lastCommitMicros() / 1_000));
     }
 
     private static Map<String, List<String>> missing(StateSurvey survey, String source) {

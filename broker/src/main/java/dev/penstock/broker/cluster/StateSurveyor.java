@@ -38,6 +38,9 @@ public final class StateSurveyor {
     private static final int REST_TIMES_WORK = 100;
     private static final long LONGEST_REST_MILLIS = 5_000;
 
+    /** A busy endpoint that fails now and then does not count as failing. */
+    private static final long RECENT_SUCCESS_MILLIS = 3_000;
+
     /**
      * What only the leader knows of a group. On other nodes there is nothing.
      *
@@ -166,11 +169,18 @@ public final class StateSurveyor {
             return webhook.failingSinceWallMillis() == 0 ? "" : "its requests fail";
         }
         Attempt newest = attempts.get(0);
-        if (newest.failed() < newest.events().size()) {
+        long recentMillis = wallClock.millis() - RECENT_SUCCESS_MILLIS;
+        if (delivered(newest)
+                || attempts.stream()
+                        .anyMatch(one -> one.wallMillis() + one.millis() > recentMillis && delivered(one))) {
             return "";
         }
         return newest.status() == 0
                 ? "its last request got no response"
                 : "its endpoint did not accept the last request (status " + newest.status() + ")";
+    }
+
+    private static boolean delivered(Attempt attempt) {
+        return attempt.failed() < attempt.events().size();
     }
 }

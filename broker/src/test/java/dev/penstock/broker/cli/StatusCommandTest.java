@@ -205,6 +205,14 @@ class StatusCommandTest extends OnFakeApi {
     }
 
     @Test
+    void shouldNotSayThatAllIsWellIfTheLeaderDoesNotServe() {
+        says(n1, cluster("n1", "n1", 4, "+++"));
+        n1.responses("GET /v1/groups", "503{\"code\":\"NO_LEADER\",\"detail\":\"the leader has not answered\"}");
+
+        assertThat(run("status").exitCode()).isEqualTo(6);
+    }
+
+    @Test
     void shouldShowTwentyAlertsWithoutTheirControlCharacters() {
         String alert = ALERT.formatted("dead_letters", "warning").replace("Its cause", "a\\u001b[2J\\nb");
         says(n1, cluster("n1", "n1", 4, "+++"), Collections.nCopies(25, alert).toArray(String[]::new));

@@ -7,6 +7,7 @@ import dev.penstock.broker.alerts.StateSurvey;
 import dev.penstock.broker.events.Events;
 import dev.penstock.broker.groups.GroupNeeds;
 import dev.penstock.broker.groups.LossService;
+import dev.penstock.broker.webhooks.Attempt;
 import dev.penstock.broker.webhooks.ServedWebhooks;
 import dev.penstock.broker.webhooks.WebhookChange;
 import dev.penstock.storage.command.Command;
@@ -34,6 +35,7 @@ class StateSurveyorTest {
 
     private final ServedWebhooks served = new ServedWebhooks();
     private final LossService losses = new LossService(served.groups, served.log);
+    private Function<String, List<Attempt>> attempts = served.task::attempts;
 
     @AfterEach
     void close() {
@@ -44,7 +46,7 @@ class StateSurveyorTest {
         StateSurveyor.LeaderKnowledge leader = new StateSurveyor.LeaderKnowledge(
                 (group, source) -> GroupNeeds.MET,
                 served.groups::filterFailures,
-                served.task::attempts,
+                attempts,
                 served.service::isUnreadable);
         return new StateSurveyor(served.log, leader, clock, () -> 0).survey();
     }
@@ -154,6 +156,25 @@ class StateSurveyorTest {
             served.service.retryNow("hook", OptionalLong.empty()).join();
             assertThat(endpoints(StateSurvey.Endpoint::failure)).isEmpty();
         });
+    }
+
+    @Test
+    void shouldNotReportAWebhookThatFailsNowAndThen() {
+        apply(new Command.RaiseFeatureLevel(5));
+        webhook("hook");
+        served.status = 500;
+        served.events.insert(Events.ORDERS, 1);
+        await().until(() -> !endpoints(StateSurvey.Endpoint::failure).isEmpty());
+        Clock clock = Clock.fixed(Instant.ofEpochMilli(10_000), ZoneOffset.UTC);
+
+        attempts = name -> List.of(attempt(9_900, 1, 500), attempt(9_800, 0, 200));
+
+        assertThat(survey(clock).groups()).isEmpty();
+        assertThat(survey(Clock.offset(clock, Duration.ofSeconds(3))).groups()).hasSize(1);
+    }
+
+    private static Attempt attempt(long wallMillis, int failed, int status) {
+        return new Attempt(wallMillis, List.of("event"), 1, failed, status, "", 3, Map.of(), new byte[0]);
     }
 
     @Test

@@ -42,9 +42,10 @@ final class AlertApi implements RouteHandler {
         })));
     }
 
-    /** The scope {@code monitor} sees every subject, as it does in the metrics. A source has the name of its stream. */
+    /** Who may read the metrics sees every subject, as there. A source has the name of its stream. */
     private static boolean maySee(Identity identity, Subject subject) {
         return identity.may(Scope.MONITOR)
+                || identity.may(Scope.VIEW)
                 || switch (subject.kind()) {
                     case GROUP -> identity.may(Scope.CONSUME, subject.name());
                     case SOURCE, STREAM -> identity.may(Scope.READ, subject.name());

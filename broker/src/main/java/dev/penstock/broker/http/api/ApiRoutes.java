@@ -264,7 +264,8 @@ public final class ApiRoutes {
                 route(
                         "GET",
                         "/v1/alerts",
-                        Access.any(LISTS_COVERED, Scope.MONITOR, Scope.CONSUME, Scope.READ),
+                        Access.any(LISTS_COVERED, Scope.MONITOR, Scope.CONSUME, Scope.READ)
+                                .orView(),
                         form,
                         new AlertApi(ports.health())),
                 route("GET", "/v1/cluster", Access.monitor(), form, new ClusterApi(ports.cluster())),

@@ -2656,8 +2656,8 @@ paths:
       operationId: listAlerts
       tags: [node]
       summary: List the alerts, the most urgent ones first, also without a leader.
-      description: The scope `monitor` sees all alerts, `consume` those of its groups, and `read` those of its streams and sources.
-      security: [{ bearer: [monitor] }, { bearer: [consume] }, { bearer: [read] }]
+      description: The scopes `monitor` and `view` see all alerts, `consume` those of its groups, and `read` those of its streams and sources.
+      security: [{ bearer: [monitor] }, { bearer: [view] }, { bearer: [consume] }, { bearer: [read] }]
       responses:
         '200':
           description: The alerts.

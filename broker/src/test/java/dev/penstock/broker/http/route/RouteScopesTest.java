@@ -99,6 +99,8 @@ class RouteScopesTest {
         try (RawClient client = node.connect()) {
             assertThat(client.call("GET", "/v1/alerts", bearer("MONITOR"), "").text())
                     .contains("\"n3\"", "\"x\"", "\"main\"");
+            assertThat(client.call("GET", "/v1/alerts", bearer("VIEWER"), "").text())
+                    .contains("\"n3\"", "\"x\"", "\"main\"");
             assertThat(client.call("GET", "/v1/alerts", bearer("CONSUMES-X"), "")
                             .text())
                     .contains("\"x\"")
