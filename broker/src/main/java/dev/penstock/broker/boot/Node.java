@@ -28,6 +28,7 @@ import dev.penstock.broker.raft.skip.FailedEntries;
 import dev.penstock.broker.raft.skip.SkipDecisions;
 import dev.penstock.broker.raft.start.Startup;
 import dev.penstock.broker.raft.state.MachineFactory;
+import dev.penstock.broker.raft.state.MembersFile;
 import dev.penstock.broker.raft.state.Repair;
 import dev.penstock.broker.raft.state.SpareFiles;
 import dev.penstock.replicator.SourceConfig;
@@ -149,6 +150,7 @@ public final class Node implements AutoCloseable {
         DataDirectory directory =
                 open.add("data directory", DataDirectory.open(config.node().dataDir()));
         Repair.deleteUnfinished(directory, config.cluster().id());
+        MembersFile.restore(directory, config.cluster().id());
         DiskGuard disk = new DiskGuard(
                 freeSpace.apply(directory.root()), config.storage().minFreeBytes());
         ScratchDirectory.use(directory.root());

@@ -28,6 +28,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.impl.AppendChain;
 import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -77,7 +78,7 @@ final class RaftLaunch {
     Built build(
             RatisStateMachine machine,
             LargeSnapshotCheck snapshotCheck,
-            LeaderRequests leaders,
+            List<ServerInterceptor> leaders,
             MemberBook book,
             Optional<RaftTls> tls)
             throws IOException {
@@ -98,18 +99,15 @@ final class RaftLaunch {
     }
 
     private Parameters parameters(
-            LargeSnapshotCheck snapshotCheck, LeaderRequests leaders, LeaderLoss loss, Optional<RaftTls> tls) {
+            LargeSnapshotCheck snapshotCheck, List<ServerInterceptor> leaders, LeaderLoss loss, Optional<RaftTls> tls) {
         Parameters parameters = new Parameters();
         AddresseeCheck addressee = new AddresseeCheck(identity.peerId());
         GrpcConfigKeys.Server.setServicesCustomizer(parameters, (server, types) -> {
             tls.ifPresent(present -> present.guard(server));
             // The last one is asked first.
-            return server.addTransportFilter(loss)
-                    .intercept(snapshotCheck)
-                    .intercept(leaders)
-                    .intercept(addressee)
-                    .intercept(new SenderCheck())
-                    .intercept(new ServersOnly());
+            server.addTransportFilter(loss).intercept(snapshotCheck);
+            leaders.forEach(server::intercept);
+            return server.intercept(addressee).intercept(new SenderCheck()).intercept(new ServersOnly());
         });
         tls.ifPresent(present -> PatientTransport.connectWith(present, parameters));
         return parameters;

@@ -4,6 +4,7 @@ import dev.penstock.broker.ports.AppliedState;
 import dev.penstock.broker.ports.CommandSubmitter;
 import dev.penstock.broker.ports.LeaderView;
 import dev.penstock.broker.raft.disk.DataDirectory;
+import dev.penstock.broker.raft.disk.DataDirectory.RepairNeed;
 import dev.penstock.broker.raft.disk.DiskGuard;
 import dev.penstock.broker.raft.disk.FailStop;
 import dev.penstock.broker.raft.disk.LogWatermark;
@@ -17,6 +18,7 @@ import dev.penstock.broker.raft.propose.ClusterClock;
 import dev.penstock.broker.raft.propose.FeatureGate;
 import dev.penstock.broker.raft.propose.ProposedEntry;
 import dev.penstock.broker.raft.propose.Proposer;
+import dev.penstock.broker.raft.state.History;
 import dev.penstock.broker.raft.state.MachineFactory;
 import dev.penstock.broker.raft.state.RatisStateMachine;
 import dev.penstock.broker.raft.state.ReplicatedState;
@@ -125,7 +127,9 @@ public final class RaftNode implements AutoCloseable, AppliedState {
                             () -> status().lastLogIndex(),
                             task -> RaftThreads.daemon(task, "penstock-rejoin").start(),
                             failStop),
-                    leaderRequests,
+                    List.of(
+                            leaderRequests,
+                            new HistoryCheck(newAdapter.history(), this::currentTerm, this::haltForHistory)),
                     book,
                     opened);
             RaftServer built = parts.server();
@@ -136,6 +140,7 @@ public final class RaftNode implements AutoCloseable, AppliedState {
             server = built;
             book.follow(parts.members()::latest);
             directory.markRaftBorn();
+            directory.protectIdentity();
             startWatching(newAdmin, newAdapter);
         } catch (IOException e) {
             throw new StartRefused(Reason.DAMAGED, "Raft could not start: " + RaftLaunch.rootMessage(e), e);
@@ -349,6 +354,18 @@ public final class RaftNode implements AutoCloseable, AppliedState {
     public void haltForRepair(String reason, long index) {
         directory.noteDamage(reason, index);
         failStop.halt(reason, null);
+    }
+
+    private long currentTerm() {
+        return openAdmin().division().getInfo().getCurrentTerm();
+    }
+
+    private void haltForHistory(History.Difference difference) {
+        String reason =
+                "this node has another history than the cluster, as happens when an old copy of a data directory is"
+                        + " restored on some node: " + difference.reason();
+        directory.noteDamage(new RepairNeed(reason, difference.index(), true));
+        failStop.halt(reason + ". At its next start it replaces its state and its Raft log", null);
     }
 
     // ---- stop ----

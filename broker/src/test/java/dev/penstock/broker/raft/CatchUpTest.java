@@ -14,10 +14,14 @@ class CatchUpTest {
 
     /** Reports of n1 while n2 leads, or no node. */
     private static RaftStatus status(Optional<String> leader, long leaderCommit, long applied) {
+        return status(leader, leaderCommit, applied, applied);
+    }
+
+    private static RaftStatus status(Optional<String> leader, long leaderCommit, long applied, long ownCommit) {
         OptionalLong commit = leaderCommit < 0 ? OptionalLong.empty() : OptionalLong.of(leaderCommit);
         RaftStatus.Member member =
                 new RaftStatus.Member("n2", "n2-1", "127.0.0.1:1", commit, OptionalLong.empty(), OptionalLong.empty());
-        return new RaftStatus("n1", Role.FOLLOWER, 3, leader, applied, applied, 900, List.of(member));
+        return new RaftStatus("n1", Role.FOLLOWER, 3, leader, applied, ownCommit, 900, List.of(member));
     }
 
     @Test
@@ -43,6 +47,18 @@ class CatchUpTest {
     void shouldHaveCaughtUpOnceItLeads() {
         catchUp.observe(true, status(Optional.of("n1"), -1, 0));
 
+        assertThat(catchUp.isReached()).isTrue();
+    }
+
+    @Test
+    void shouldNotTrustAnOldStateBeforeTheLeaderHasConfirmedItsLog() {
+        catchUp.observe(false, status(Optional.of("n2"), 400, 500, 450));
+        assertThat(catchUp.isReached()).as("the leader has less").isFalse();
+
+        catchUp.observe(false, status(Optional.of("n2"), 500, 500, 450));
+        assertThat(catchUp.isReached()).as("the logs may differ after 450").isFalse();
+
+        catchUp.observe(false, status(Optional.of("n2"), 500, 500, 500));
         assertThat(catchUp.isReached()).isTrue();
     }
 }

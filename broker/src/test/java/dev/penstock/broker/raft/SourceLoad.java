@@ -18,13 +18,15 @@ import java.util.Random;
 final class SourceLoad {
     static final int EVENTS_PER_BATCH = 4;
 
+    private final String name;
     private final int streamId;
     private final Random random = new Random(7);
     private SourcePosition last = SourcePosition.ORIGIN;
     private long lsn = 1_000;
     long appended;
 
-    private SourceLoad(int streamId) {
+    private SourceLoad(String name, int streamId) {
+        this.name = name;
         this.streamId = streamId;
     }
 
@@ -37,13 +39,13 @@ final class SourceLoad {
                 .replies()
                 .get(0);
         assertThat(ready).isInstanceOf(Reply.Done.class);
-        return new SourceLoad(streamId);
+        return new SourceLoad(name, streamId);
     }
 
     /** Bodies that do not compress. */
     Command.Append next(int bytes) {
         lsn += 100;
-        EventBatch.Builder builder = new EventBatch.Builder("main", "shop", last);
+        EventBatch.Builder builder = new EventBatch.Builder(name, "shop", last);
         for (int i = 0; i < EVENTS_PER_BATCH; i++) {
             byte[] body = new byte[bytes / EVENTS_PER_BATCH];
             random.nextBytes(body);

@@ -21,6 +21,7 @@ import dev.penstock.broker.raft.skip.SkipReport;
 import dev.penstock.broker.raft.start.SoleMember;
 import dev.penstock.broker.raft.state.CountingMachine;
 import dev.penstock.broker.raft.state.MachineFactory;
+import dev.penstock.broker.raft.state.MembersFile;
 import dev.penstock.broker.raft.state.Repair;
 import dev.penstock.broker.raft.state.SnapshotLimits;
 import dev.penstock.storage.command.Command;
@@ -277,6 +278,7 @@ final class TestCluster implements AutoCloseable {
             whileHalting.run();
         });
         try {
+            MembersFile.restore(directory, "c1");
             Member member =
                     new Member(id, directory, identity, change.apply(config), rocks, skips(id, directory), failStop);
             MemberPeers running = new MemberPeers(List.copyOf(members.values()));

@@ -236,18 +236,28 @@ public final class DataDirectory implements AutoCloseable {
      * Why the state of this node must not be used.
      *
      * @param index of the Raft entry up to which it was applied, or at which the difference was seen
+     * @param withLog whether the Raft log must not be used either, because it has another history than the cluster's
      */
-    public record RepairNeed(String reason, long index) {}
+    public record RepairNeed(String reason, long index, boolean withLog) {
+        public RepairNeed(String reason, long index) {
+            this(reason, index, false);
+        }
+    }
 
     public Optional<RepairNeed> repairNeed() throws StartRefused {
-        return read(REPAIR, p -> new RepairNeed(required(p, "reason"), Long.parseLong(required(p, "index"))));
+        return read(
+                REPAIR,
+                p -> new RepairNeed(
+                        required(p, "reason"), Long.parseLong(required(p, "index")), p.containsKey("with-log")));
     }
 
     /** Durable when it returns; the first reason stays. */
     public synchronized void markForRepair(RepairNeed need) throws IOException {
         if (!Files.exists(root.resolve(REPAIR))) {
             String reason = need.reason().replaceAll("[\\p{Cntrl}\\\\]", " ");
-            write(REPAIR, "reason=" + reason + "\nindex=" + need.index() + "\n");
+            write(
+                    REPAIR,
+                    "reason=" + reason + "\nindex=" + need.index() + "\n" + (need.withLog() ? "with-log=true\n" : ""));
         }
     }
 
@@ -267,8 +277,12 @@ public final class DataDirectory implements AutoCloseable {
 
     /** Marks like {@link #markForRepair}, for a process that ends anyway. */
     public void noteDamage(String reason, long index) {
+        noteDamage(new RepairNeed(reason, index));
+    }
+
+    public void noteDamage(RepairNeed need) {
         try {
-            markForRepair(new RepairNeed(reason, index));
+            markForRepair(need);
         } catch (IOException e) {
             LOG.error("That the state is damaged could not be noted: the next start uses it again", e);
         }
@@ -301,9 +315,21 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    /** Replaces a file of this directory as a whole; durable when it returns. */
+    /** Replaces a file of this directory as a whole, with a checksum; durable when it returns. */
     public void write(String name, String properties) throws IOException {
-        files.replace(root.resolve(name), ("format=" + FORMAT + "\n" + properties).getBytes(StandardCharsets.UTF_8));
+        replace(root.resolve(name), "format=" + FORMAT + "\n" + properties);
+    }
+
+    private void replace(Path file, String text) throws IOException {
+        files.replace(file, ChecksumLine.addTo(text).getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Gives an identity that version 0.1.0 wrote its checksum, because nothing else writes that file again. */
+    public void protectIdentity() throws IOException {
+        Path file = root.resolve("identity");
+        if (Files.exists(file) && !ChecksumLine.isIn(Files.readString(file))) {
+            replace(file, Files.readString(file));
+        }
     }
 
     /** Reads a file that {@link #write} wrote; empty if there is none. */
@@ -313,8 +339,10 @@ public final class DataDirectory implements AutoCloseable {
             return Optional.empty();
         }
         try {
+            String content = Files.readString(file);
+            ChecksumLine.verify(content);
             Properties properties = new Properties();
-            properties.load(new StringReader(Files.readString(file)));
+            properties.load(new StringReader(content));
             if (!FORMAT.equals(properties.getProperty("format"))) {
                 throw new StartRefused(
                         Reason.DAMAGED,

@@ -7,6 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.zip.CRC32C;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A committed index that the log on this disk must reach at the next start: a log that ends before it has lost entries that
@@ -16,6 +18,7 @@ import java.util.zip.CRC32C;
  * Used by one thread.
  */
 public final class LogWatermark implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(LogWatermark.class);
     private static final int SLOT_BYTES = 4096;
     private static final int RECORD_BYTES = Long.BYTES + Integer.BYTES;
 
@@ -34,7 +37,7 @@ public final class LogWatermark implements AutoCloseable {
             return -1;
         }
         byte[] content = Files.readAllBytes(file);
-        long index = -1;
+        long index = Long.MIN_VALUE;
         for (int at = 0; at + RECORD_BYTES <= content.length; at += SLOT_BYTES) {
             ByteBuffer slot = ByteBuffer.wrap(content, at, RECORD_BYTES);
             long value = slot.getLong();
@@ -42,7 +45,10 @@ public final class LogWatermark implements AutoCloseable {
                 index = Math.max(index, value);
             }
         }
-        return index;
+        if (index == Long.MIN_VALUE && content.length > SLOT_BYTES) {
+            LOG.warn("{} is damaged, so this start compares the end of the Raft log with the state only", file);
+        }
+        return Math.max(index, -1);
     }
 
     public static LogWatermark open(Path file) throws IOException {

@@ -5,6 +5,7 @@ import dev.penstock.broker.raft.disk.NodeIdentity;
 import dev.penstock.broker.raft.disk.StartRefused;
 import dev.penstock.broker.raft.disk.StartRefused.Reason;
 import dev.penstock.broker.raft.state.LogTailRecovery;
+import dev.penstock.broker.raft.state.MembersFile;
 import dev.penstock.broker.raft.state.Snapshots;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,6 +31,7 @@ public final class SoleMember {
     /** Can be repeated, also after a crash in between: a node that is not among the members does not stand for election. */
     public static NodeIdentity become(DataDirectory directory) throws StartRefused, IOException {
         NodeIdentity before = directory.identity().orElseThrow(() -> notAMember(directory));
+        MembersFile.restore(directory, before.clusterId());
         Path group = directory
                 .raft()
                 .resolve(NodeIdentity.groupId(before.clusterId()).toString());
@@ -53,7 +55,7 @@ public final class SoleMember {
                 .setConfigurationEntry(RaftConfigurationProto.newBuilder()
                         .addPeers(own.toBuilder().setId(ByteString.copyFromUtf8(alone.peerId()))))
                 .build();
-        directory.files().replace(members, entry.toByteArray());
+        new MembersFile(directory, current).write(entry);
         directory.writeIdentity(alone);
         return alone;
     }

@@ -15,9 +15,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads Ratis' log segment files from outside, before Ratis opens them. A segment is an eight-byte header, then records of
@@ -70,26 +74,49 @@ public final class LogSegments {
         return open.file().resolveSibling("log_" + open.first() + "-" + last);
     }
 
+    /** The last whole entry of the log that matches. Reads the segments from the newest on, until one has such an entry. */
+    static Optional<LogEntryProto> last(Path current, Predicate<LogEntryProto> wanted) throws IOException {
+        List<Segment> segments = list(current);
+        AtomicReference<@Nullable LogEntryProto> last = new AtomicReference<>();
+        for (int i = segments.size() - 1; i >= 0 && last.get() == null; i--) {
+            scan(segments.get(i), bytes -> {
+                LogEntryProto entry = LogEntryProto.parseFrom(bytes);
+                if (wanted.test(entry)) {
+                    last.set(entry);
+                }
+            });
+        }
+        return Optional.ofNullable(last.get());
+    }
+
+    private interface EntryReader {
+        void read(byte[] entry) throws IOException;
+    }
+
     /** Reads the segment to its end or to the first record that is not whole. */
     public static Scan scan(Segment segment) throws IOException {
+        return scan(segment, entry -> {});
+    }
+
+    private static Scan scan(Segment segment, EntryReader reader) throws IOException {
         try (DataInputStream in =
                 new DataInputStream(new BufferedInputStream(Files.newInputStream(segment.file()), 1 << 16))) {
             byte[] header = in.readNBytes(HEADER.length);
             if (!Arrays.equals(header, HEADER)) {
                 return new Scan(segment, 0, segment.first() - 1, Optional.of("the header is not whole"));
             }
-            return scanRecords(segment, in);
+            return scanRecords(segment, in, reader);
         }
     }
 
-    private static Scan scanRecords(Segment segment, DataInputStream in) throws IOException {
+    private static Scan scanRecords(Segment segment, DataInputStream in, EntryReader reader) throws IOException {
         long valid = HEADER.length;
         long last = segment.first() - 1;
         long bytesOfFile = Files.size(segment.file());
         while (true) {
             Found found;
             try {
-                found = readRecord(in, bytesOfFile - valid);
+                found = readRecord(in, bytesOfFile - valid, reader);
             } catch (EOFException e) {
                 return new Scan(segment, valid, last, Optional.of("the last record is cut off at byte " + valid));
             }
@@ -119,7 +146,7 @@ public final class LogSegments {
         record Entry(long index, long bytes) implements Found {}
     }
 
-    private static Found readRecord(DataInputStream in, long remaining) throws IOException {
+    private static Found readRecord(DataInputStream in, long remaining, EntryReader reader) throws IOException {
         int first = in.read();
         if (first < 0) {
             return new Found.End();
@@ -152,6 +179,7 @@ public final class LogSegments {
         if (in.readInt() != (int) crc.getValue()) {
             return new Found.Broken("a record fails its checksum");
         }
+        reader.read(entry);
         return new Found.Entry(indexOf(entry), varintBytes + length + Integer.BYTES);
     }
 

@@ -1,6 +1,7 @@
 package dev.penstock.broker.raft.state;
 
 import dev.penstock.broker.raft.disk.FailStop;
+import dev.penstock.broker.raft.disk.StateDamaged;
 import dev.penstock.broker.raft.propose.ProposedEntry;
 import dev.penstock.storage.machine.ApplyResult;
 import dev.penstock.storage.machine.MachineView;
@@ -9,6 +10,7 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
@@ -37,7 +39,7 @@ import org.slf4j.LoggerFactory;
  * from its log thread and only pass the report on.
  *
  * <p>After a restart Ratis feeds everything since the newest snapshot again; the live store may be ahead of it, so
- * entries that it has are skipped. Responses go to the proposer through the {@link ProposedEntry} that comes back with
+ * entries that it has are skipped, provided that their terms fit its {@link History}. Responses go to the proposer through the {@link ProposedEntry} that comes back with
  * what this node proposed itself; Ratis' own reply, which every replica keeps in its retry cache, stays empty.
  */
 public final class RatisStateMachine extends BaseStateMachine {
@@ -64,7 +66,9 @@ public final class RatisStateMachine extends BaseStateMachine {
     private final FailStop failStop;
     private final long requiredIndex;
     private final OpenState openState = new OpenState();
+    private final History history = new History(this::getLastAppliedTermIndex);
 
+    private volatile @Nullable MembersFile members;
     private volatile @Nullable Snapshots snapshots;
     private volatile @Nullable SnapshotKeeper keeper;
     private volatile @Nullable SnapshotProvider provider;
@@ -98,11 +102,13 @@ public final class RatisStateMachine extends BaseStateMachine {
         ReplicatedState opened = stateDirectory.open(found.list(), LogTailRecovery.firstIndex(current));
         try {
             requireWholeLog(current, found.latestIndex(), Math.max(requiredIndex, opened.appliedIndex()));
+            readLogEnd(current, opened.appliedIndex(), storage, server.getId());
             newKeeper.prepareLog(current, opened);
         } catch (IOException | RuntimeException e) {
             opened.close();
             throw e;
         }
+        members = new MembersFile(parts.directory(), current);
         snapshots = found;
         keeper = newKeeper;
         provider = parts.provider(found, newKeeper);
@@ -124,6 +130,22 @@ public final class RatisStateMachine extends BaseStateMachine {
             throw new IOException("The Raft log in " + current + " ends at index " + last + ", but this node had index "
                     + required + " on disk and said so to others: acknowledged entries are lost. It must not vote:"
                     + " replace it (empty data directory, --join).");
+        }
+    }
+
+    private void readLogEnd(Path current, long appliedIndex, RaftStorage storage, RaftPeerId self) throws IOException {
+        Optional<LogEntryProto> last = LogSegments.last(current, any -> true);
+        if (last.isPresent()) {
+            StoredVote.check(
+                    storage.getMetadataFile(),
+                    current.resolve("raft-meta"),
+                    last.get().getTerm(),
+                    self);
+            history.note(last.get());
+            if (requiredIndex > appliedIndex) {
+                LogSegments.last(current, entry -> entry.getIndex() == requiredIndex)
+                        .ifPresent(history::noteCommitted);
+            }
         }
     }
 
@@ -264,15 +286,23 @@ public final class RatisStateMachine extends BaseStateMachine {
     public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
         LogEntryProto entry = Objects.requireNonNull(transaction.getLogEntry(), "no log entry");
         ByteString data = entry.getStateMachineLogEntry().getLogData();
-        if (beginEntry(entry.getIndex(), data.size())) {
+        history.note(entry);
+        if (beginEntry(entry.getTerm(), entry.getIndex(), data.size())) {
             apply(entry.getTerm(), entry.getIndex(), data, transaction.getStateMachineContext());
         }
         return CompletableFuture.completedFuture(Message.EMPTY);
     }
 
     /** False if the live store has this entry already, or must not get it. */
-    private boolean beginEntry(long index, int bytes) {
+    private boolean beginEntry(long term, long index, int bytes) {
         if (halted) {
+            return false;
+        }
+        Optional<History.Difference> difference = history.compare(term, index);
+        if (difference.isPresent()) {
+            halt(
+                    "this node's state is not that of its Raft log",
+                    new StateDamaged(difference.get().reason()));
             return false;
         }
         if (index <= lastApplied.getIndex()) {
@@ -315,7 +345,7 @@ public final class RatisStateMachine extends BaseStateMachine {
 
     @Override
     public void notifyTermIndexUpdated(long term, long index) {
-        if (beginEntry(index, 0)) {
+        if (beginEntry(term, index, 0)) {
             try {
                 openForApply().advancePast(term, index);
             } catch (RuntimeException | Error e) {
@@ -350,6 +380,7 @@ public final class RatisStateMachine extends BaseStateMachine {
     @Override
     public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto configuration) {
         configurationTerm = term;
+        Objects.requireNonNull(members, "not initialized").protect(MembersFile.entry(term, index, configuration));
     }
 
     /** On the apply thread, while it applies the start-up entry of this leader's term. */
@@ -395,6 +426,10 @@ public final class RatisStateMachine extends BaseStateMachine {
 
     public long appliedIndex() {
         return lastApplied.getIndex();
+    }
+
+    public History history() {
+        return history;
     }
 
     public long clockMillis() {

@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * Restores the state that a node's Raft log needs, before Raft starts and on the starting thread. Two nodes need that:
  * <ul>
  * <li>one whose state is damaged. Raft's log and vote are whole and stay: without them it would be a wiped voter. The
- * leader would never send a snapshot, as the log lacks nothing.
+ * leader would never send a snapshot, as the log lacks nothing. Only a log with another {@link History} is dropped.
  * <li>one that was away for so long that the others' logs no longer reach back to it. The leader would send all of its
  * state, however little is missing.
  * </ul> Both fetch from a peer what they lack ({@link StateFetch}).
@@ -148,18 +148,18 @@ public final class Repair {
                 "The state of this node is not to be trusted ({}, index {}): it is replaced before the node takes part",
                 need.reason(),
                 need.index());
-        long firstLogIndex = LogTailRecovery.firstIndex(current);
-        // Replay continues after the snapshot: between it and the log no entry may be missing.
-        long atLeast = firstLogIndex == Long.MAX_VALUE
-                ? Math.max(0, LogWatermark.read(directory.watermark()))
-                : firstLogIndex - 1;
+        // A state that reaches the difference has all that this node acknowledged to the cluster's leaders.
+        long atLeast = need.withLog() ? Math.max(0, need.index() - 1) : indexBeforeLog();
         StateFetch rows = new StateFetch(directory, opener, peers, disk, ownStates(), true);
         FileFetch files = new FileFetch(directory.files(), opener, peers, rows.copy());
         long deadline = System.nanoTime() + patience.toNanos();
         while (true) {
             Optional<Position> fetched =
-                    peers.firstLogIndices().isEmpty() ? files.attempt(atLeast) : fetched(rows, atLeast);
+                    peers.firstLogIndices().isEmpty() ? files.attempt(atLeast) : fetched(rows, atLeast, need.withLog());
             if (fetched.isPresent()) {
+                if (need.withLog()) {
+                    dropLog();
+                }
                 replaceBy(rows.copy(), fetched.get());
                 LOG.info("The state of this node was replaced by that of another at {}", fetched.get());
                 return;
@@ -173,6 +173,19 @@ public final class Repair {
                                 + " start it with --join.");
             }
             TimeUnit.MILLISECONDS.sleep(ASK_AGAIN_MILLIS);
+        }
+    }
+
+    /** Replay continues after the snapshot: between it and the log no entry may be missing. */
+    private long indexBeforeLog() throws IOException {
+        long first = LogTailRecovery.firstIndex(current);
+        return first == Long.MAX_VALUE ? Math.max(0, LogWatermark.read(directory.watermark())) : first - 1;
+    }
+
+    private void dropLog() throws IOException {
+        directory.files().delete(directory.watermark());
+        for (LogSegments.Segment segment : LogSegments.list(current)) {
+            directory.files().delete(segment.file());
         }
     }
 
@@ -208,7 +221,7 @@ public final class Repair {
                     first,
                     end);
             StateFetch fetch = new StateFetch(directory, opener, peers, disk, ownStates(), false);
-            Optional<Position> fetched = fetched(fetch, first - 1);
+            Optional<Position> fetched = fetched(fetch, first - 1, false);
             if (fetched.isEmpty()) {
                 LOG.warn("No other node gives what is missing: the leader will send all of its state");
                 return;
@@ -221,24 +234,23 @@ public final class Repair {
 
     // ---- both ----
 
-    private Optional<Position> fetched(StateFetch fetch, long atLeast) throws IOException, InterruptedException {
+    private Optional<Position> fetched(StateFetch fetch, long atLeast, boolean withLog)
+            throws IOException, InterruptedException {
         Optional<StateOffer> offer = fetch.fetch(atLeast, patience);
         if (offer.isPresent()) {
-            takeMembers(offer.get().members());
+            takeMembers(offer.get().members(), withLog);
         }
         return offer.map(StateOffer::position);
     }
 
     /** The change of members may be among the entries that this node never gets. */
-    private void takeMembers(byte[] latest) throws IOException {
-        Path own = current.resolve("raft-meta.conf");
-        if (latest.length > 0 && (!Files.exists(own) || logIndex(Files.readAllBytes(own)) < logIndex(latest))) {
-            directory.files().replace(own, latest);
+    private void takeMembers(byte[] offered, boolean withLog) throws IOException {
+        MembersFile own = new MembersFile(directory, current);
+        long ownIndex = withLog ? -1 : own.read().map(LogEntryProto::getIndex).orElse(-1L);
+        Optional<LogEntryProto> latest = MembersFile.decode(offered).filter(entry -> entry.getIndex() > ownIndex);
+        if (latest.isPresent()) {
+            own.write(latest.get());
         }
-    }
-
-    private static long logIndex(byte[] entry) throws IOException {
-        return LogEntryProto.parseFrom(entry).getIndex();
     }
 
     /** The newest first; a live store without a readable index last. */

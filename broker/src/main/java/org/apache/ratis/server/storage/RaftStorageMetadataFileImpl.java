@@ -1,5 +1,6 @@
 package org.apache.ratis.server.storage;
 
+import dev.penstock.broker.raft.disk.ChecksumLine;
 import java.io.File;
 import java.io.IOException;
 import java.io.StringReader;
@@ -11,12 +12,15 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Properties;
+import java.util.stream.Collectors;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Keeps this server's term and vote, in the place and the file format of Ratis' own class of this name, but durably:
+ * Keeps this server's term and vote, in the place and the file format of Ratis' own class of this name, but with a checksum, and durably:
  * temporary file, fsync, rename, and fsync of the <em>directory</em>. Without the last a power cut can bring back the file
  * before, and with it a vote that was already given away: two leaders of one term become possible. Every vote passes here,
  * the granted ones and the candidate's own, before any message about it leaves. Thread-safe.
@@ -34,6 +38,11 @@ class RaftStorageMetadataFileImpl implements RaftStorageMetadataFile {
     interface DirectorySync {
         void force(Path directory) throws IOException;
     }
+
+    private static final Logger LOG = LoggerFactory.getLogger(RaftStorageMetadataFileImpl.class);
+
+    /** Begins the last line, which has the lines before it again. A second file would need a second fsync for each vote. */
+    private static final String COPY = "# copy ";
 
     private static final String TERM = "term";
     private static final String VOTED_FOR = "votedFor";
@@ -76,23 +85,58 @@ class RaftStorageMetadataFileImpl implements RaftStorageMetadataFile {
         if (!Files.exists(file)) {
             return RaftStorageMetadata.getDefault();
         }
+        // Not readString, which fails on a byte that damage has made invalid.
+        String content = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+        try {
+            // The first three lines: the checksum, the term and the vote.
+            return parse(
+                    ChecksumLine.isIn(content)
+                            ? content.lines().limit(3).collect(Collectors.joining("\n", "", "\n"))
+                            : content);
+        } catch (IOException damage) {
+            int copy = content.indexOf(COPY);
+            String second = copy < 0
+                    ? ""
+                    : content.substring(copy + COPY.length()).strip().replace('|', '\n');
+            if (!ChecksumLine.isIn(second)) {
+                throw damage;
+            }
+            RaftStorageMetadata restored = parse(second);
+            LOG.warn("{} is damaged: it is restored from the copy in its last line, {}", file, restored);
+            write(restored);
+            return restored;
+        }
+    }
+
+    private RaftStorageMetadata parse(String vote) throws IOException {
         Properties properties = new Properties();
-        properties.load(new StringReader(Files.readString(file, StandardCharsets.UTF_8)));
+        try {
+            ChecksumLine.verify(vote);
+            properties.load(new StringReader(vote));
+        } catch (IOException | IllegalArgumentException e) {
+            throw lost(String.valueOf(e.getMessage()));
+        }
         String term = properties.getProperty(TERM);
         String votedFor = properties.getProperty(VOTED_FOR);
         if (term == null || votedFor == null) {
-            throw new IOException(file + ": expected the keys term and votedFor, found " + properties.keySet()
-                    + ": the vote of this node is lost, replace the node (empty data directory, --join)");
+            throw lost("expected the keys term and votedFor, found " + properties.keySet());
         }
         try {
             return RaftStorageMetadata.valueOf(Long.parseLong(term.trim()), RaftPeerId.valueOf(votedFor));
         } catch (NumberFormatException e) {
-            throw new IOException(file + ": expected a number as term, found '" + term + "'", e);
+            throw lost("expected a number as term, found '" + term + "'");
         }
     }
 
+    /** Has no cause, because a refused start shows the innermost message. */
+    private IOException lost(String reason) {
+        return new IOException(file + ": " + reason
+                + ": the vote of this node is lost, replace the node (empty data directory, --join)");
+    }
+
     private void write(RaftStorageMetadata metadata) throws IOException {
-        String text = "#\n" + TERM + "=" + metadata.getTerm() + "\n" + VOTED_FOR + "=" + metadata.getVotedFor() + "\n";
+        String vote = TERM + "=" + metadata.getTerm() + "\n" + VOTED_FOR + "=" + metadata.getVotedFor() + "\n";
+        String text = ChecksumLine.addTo(vote) + COPY + ChecksumLine.addTo(vote).replace('\n', '|') + "\n";
         Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
         try (FileChannel out = FileChannel.open(
                 temporary, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)) {

@@ -30,6 +30,15 @@ public final class LogFiles {
         return out.toByteArray();
     }
 
+    static byte[] segment(LogEntryProto... entries) throws IOException {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        out.write("RaftLog1".getBytes(StandardCharsets.UTF_8));
+        for (LogEntryProto entry : entries) {
+            out.write(record(entry.toByteArray()));
+        }
+        return out.toByteArray();
+    }
+
     static byte[] record(long index) {
         return record(3, index, new byte[200]);
     }
@@ -44,6 +53,10 @@ public final class LogFiles {
                         .setLogData(ByteString.copyFrom(data)))
                 .build()
                 .toByteArray();
+        return record(entry);
+    }
+
+    private static byte[] record(byte[] entry) {
         ByteArrayOutputStream record = new ByteArrayOutputStream();
         varint(record, entry.length);
         record.writeBytes(entry);
