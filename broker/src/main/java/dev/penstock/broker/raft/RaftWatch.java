@@ -74,16 +74,18 @@ final class RaftWatch {
         stopped = true;
     }
 
-    /** Ratis asserts that its log is open: that is no fault of the request once the group is closed in order. */
+    /** A group that is being closed in order is no fault of the request. */
     RaftStatus status() {
         try {
-            return admin.status();
-        } catch (IllegalStateException e) {
-            if (stopped) {
-                throw new Refused(ErrorCode.NOT_READY, "this node stops; ask another node");
+            if (!stopped) {
+                return admin.status();
             }
-            throw e;
+        } catch (IllegalStateException e) {
+            if (!stopped) {
+                throw e;
+            }
         }
+        throw new Refused(ErrorCode.NOT_READY, "this node stops; ask another node");
     }
 
     boolean isCaughtUp() {

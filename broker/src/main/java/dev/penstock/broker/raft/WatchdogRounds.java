@@ -105,7 +105,7 @@ final class WatchdogRounds {
 
     private Optional<Sample.Leader> leader() {
         long term = server.getInfo().getCurrentTerm();
-        if (!server.getInfo().isLeader()) {
+        if (!server.getInfo().isLeader() || !server.getInfo().isAlive()) {
             return Optional.empty();
         }
         RaftConfiguration members = server.getRaftConf();
