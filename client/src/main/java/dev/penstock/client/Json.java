@@ -13,6 +13,7 @@ import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.deser.std.StdDeserializer;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -69,6 +70,10 @@ final class Json {
 
     static <T> T convert(JsonNode json, Class<T> type) throws IOException {
         return MAPPER.treeToValue(json, type);
+    }
+
+    static ObjectNode object(Object value) {
+        return MAPPER.valueToTree(value);
     }
 
     static JsonNode tree(byte[] json) throws IOException {

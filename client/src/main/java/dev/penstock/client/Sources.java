@@ -42,7 +42,7 @@ public final class Sources {
     /**
      * Source to add. Null = the default, or none.
      *
-     * @param url {@code postgresql://user@host:port/database}, without the password
+     * @param url {@code postgresql://user@host:port/database}; from version 0.2.0 on also a connection string as a provider shows it
      * @param password stored encrypted, and never returned
      * @param passwordFile instead of a password: name of a file in {@code node.secrets_dir} of each node
      * @param slot replication slot, which is adopted if it exists and is unused
@@ -112,6 +112,11 @@ public final class Sources {
     private record Forgotten(String table, boolean wasKnown) {}
 
     private record Backfills(List<Backfill> backfills) {}
+
+    /** The doctor, and the tables of databases. */
+    public Databases databases() {
+        return new Databases(client);
+    }
 
     public List<SourceInfo> list() {
         return client.call("GET", "/v1/sources", null, true, All.class).sources();
@@ -260,7 +265,7 @@ public final class Sources {
                 "POST", path(source) + "/backfills/" + id + "/" + word, Json.EMPTY_OBJECT, true, Backfill.class);
     }
 
-    private static String path(String source) {
+    static String path(String source) {
         return "/v1/sources/" + PenstockClient.encoded(source);
     }
 }

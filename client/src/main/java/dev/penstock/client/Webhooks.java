@@ -247,6 +247,11 @@ public final class Webhooks {
         return client.call("POST", path(webhook, "/test"), Json.EMPTY_OBJECT, LONGEST_TEST, false, Tested.class);
     }
 
+    /** Sends a test event to an endpoint that is not saved. Its signature has a secret that nobody else knows. */
+    public Tested testEndpoint(Settings endpoint) {
+        return client.call("POST", PATH + "/test", Json.write(endpoint.toJson()), LONGEST_TEST, false, Tested.class);
+    }
+
     /**
      * Last requests of the current leader, newest first.
      *

@@ -161,6 +161,7 @@ final class NodeHttp implements AutoCloseable {
                 services.ports,
                 services.report,
                 source -> services.readers.replicator(source).map(Replicator::acceptGap),
+                services.readers::status,
                 services.sourceAdministration,
                 services.backfills,
                 readers));

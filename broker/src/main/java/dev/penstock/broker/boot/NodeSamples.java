@@ -120,7 +120,7 @@ final class NodeSamples {
                 status.state() == SourceStatus.State.STREAMING,
                 status.state() == SourceStatus.State.STOPPED,
                 status.lagBytes(),
-                lagSeconds(status, nowMicros),
+                status.lagSeconds(nowMicros),
                 status.retainedWalBytes(),
                 status.isStalled(),
                 status.seenMillis() == 0 ? -1 : Math.max(0, nowMicros / 1_000 - status.seenMillis()) / 1e3,
@@ -134,17 +134,6 @@ final class NodeSamples {
                 status.valuesAsText(),
                 status.largestEventBytes(),
                 status.yieldedSeconds());
-    }
-
-    /** Negative if unknown: the source is behind, and this node has stored nothing of it. */
-    private static double lagSeconds(SourceStatus status, long nowMicros) {
-        if (status.caughtUp()) {
-            return 0;
-        }
-        if (status.lastCommitMicros() > 0) {
-            return Math.max(0, nowMicros - status.lastCommitMicros()) / 1e6;
-        }
-        return status.state() == SourceStatus.State.STREAMING ? 0 : -1;
     }
 
     private List<BackfillState> backfills(String source) {

@@ -2,8 +2,13 @@ package dev.penstock.broker.boot;
 
 import dev.penstock.broker.sources.Databases;
 import dev.penstock.replicator.SourceConfig;
+import dev.penstock.replicator.doctor.Report;
 import dev.penstock.replicator.postgres.Removal;
 import dev.penstock.replicator.postgres.ServerIdentity;
+import dev.penstock.replicator.postgres.TableList;
+import dev.penstock.replicator.setup.CatalogTables;
+import dev.penstock.replicator.setup.Doctor;
+import dev.penstock.replicator.setup.FixResult;
 import dev.penstock.replicator.setup.SourcePreflight;
 import dev.penstock.replicator.setup.SourceRemoval;
 import java.util.List;
@@ -15,6 +20,21 @@ final class PostgresDatabases implements Databases {
     @Override
     public SourcePreflight.Result check(SourceConfig source) {
         return SourcePreflight.examine(source);
+    }
+
+    @Override
+    public Report examine(SourceConfig source, boolean dryRun) {
+        return dryRun ? Doctor.examine(source) : Doctor.examineWithoutDryRun(source);
+    }
+
+    @Override
+    public FixResult apply(SourceConfig as, List<String> statements) {
+        return Doctor.apply(as, statements);
+    }
+
+    @Override
+    public TableList tables(SourceConfig source) {
+        return CatalogTables.all(source);
     }
 
     @Override

@@ -169,7 +169,7 @@ record ClusterPlan(
     private String sourceYaml() {
         if (source.isEmpty()) {
             return """
-                    # The Postgres database to read. Without it the node only serves its log.
+                    # Add databases in the console or with 'penstock sources add', or name one here, on all nodes.
                     # source:
                     #   url: postgresql://penstock@db.example:5432/shop
                     #   password: { env: PENSTOCK_DB_PASSWORD }
@@ -207,10 +207,7 @@ record ClusterPlan(
                 + " % of the smallest disk. From then on the oldest events that every group has acknowledged are deleted,"
                 + " in a stream without groups simply the oldest ('./penstock streams retention' changes this).");
         steps.add("These files contain the cluster's secrets (mode 0600). Next:");
-        if (source.isEmpty()) {
-            steps.add("  $EDITOR " + shown(directory) + "/*/" + CONFIG_FILE
-                    + "      # set 'source', the database to read");
-        } else if (source.get().password().isEmpty()) {
+        if (source.filter(planned -> planned.password().isEmpty()).isPresent()) {
             steps.add("  export " + PASSWORD_VARIABLE + "=…      # on each node, or remove 'password' from the files");
         }
         for (int node = 0; node < http.size(); node++) {
@@ -226,6 +223,10 @@ record ClusterPlan(
                     + "      # on each machine; deploy/ has a systemd unit");
         }
         steps.add("  set -a; . " + shown(directory.resolve(CLIENT_FILE)) + "; set +a; ./penstock status");
+        if (source.isEmpty()) {
+            steps.add(
+                    "Then connect a database in the console, whose link 'start' prints, or with './penstock sources add'.");
+        }
         steps.add("Keep " + shown(directory.resolve(CertificateFiles.AUTHORITY_KEY))
                 + " offline, not on a node: it issues certificates for nodes ('./penstock certificates').");
         return steps;

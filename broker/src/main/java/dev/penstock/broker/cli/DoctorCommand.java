@@ -1,12 +1,14 @@
 package dev.penstock.broker.cli;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.penstock.broker.http.api.DoctorJson;
 import dev.penstock.replicator.SourceConfig;
-import dev.penstock.replicator.doctor.Finding;
+import dev.penstock.replicator.doctor.Fix;
 import dev.penstock.replicator.doctor.Report;
 import dev.penstock.replicator.render.NumberForms;
 import dev.penstock.replicator.setup.Doctor;
+import dev.penstock.replicator.setup.FixResult;
 import java.io.PrintWriter;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -97,39 +99,27 @@ final class DoctorCommand implements Callable<Integer> {
         PrintWriter err = Objects.requireNonNull(spec).commandLine().getErr();
         SourceConfig source = source();
         Report report = examined(source);
-        List<String> applied = new ArrayList<>();
-        if (fix || fixAs != null) {
-            report = fixed(source, report, applied, err);
-        }
-        String database =
-                source.jdbcUrl().replaceFirst("^jdbc:", "").replaceFirst("\\?.*", "") + " as " + source.user();
+        FixResult fixes = fix || fixAs != null ? fixed(source, report, err) : FixResult.NONE;
+        JsonNode result = DoctorJson.report(source, fixes.applied().isEmpty() ? report : examined(source), fixes);
+        DoctorOutput.refusals(err, result, fixAs == null ? "--fix-as" : "");
         if (json || form == Session.Form.json) {
-            DoctorOutput.json(out, database, report, applied);
+            out.println(result.toPrettyString());
         } else {
-            DoctorOutput.table(out, database, report);
+            DoctorOutput.table(out, result);
         }
-        if (report.unreachable()) {
-            return ExitCode.UNAVAILABLE;
-        }
-        return report.count(Finding.Status.FAIL) > 0 ? ExitCode.FAILURE : ExitCode.OK;
+        return DoctorOutput.exitCode(result);
     }
 
-    /** Runs the safe fixes, prints those that Postgres refused, and examines the database again. */
-    private Report fixed(SourceConfig source, Report report, List<String> applied, PrintWriter err) {
-        if (Doctor.safeFixes(report).isEmpty()) {
+    /** Runs the safe fixes. */
+    private FixResult fixed(SourceConfig source, Report report, PrintWriter err) {
+        List<String> statements = report.statements(Fix::safe);
+        if (statements.isEmpty()) {
             err.println("penstock: there is no fix that --fix may run");
-            return report;
+            return FixResult.NONE;
         }
         SourceConfig as = fixAs == null ? source : as(source, fixAs);
-        Doctor.applySafeFixes(as, report, sql -> {
-                    err.println("penstock: as " + as.user() + ": " + sql);
-                    applied.add(sql);
-                })
-                .forEach(refused -> Failures.print(
-                        err,
-                        "not applied: " + refused.detail(),
-                        fixAs == null ? "give a role that may with --fix-as, such as the owner of the tables" : ""));
-        return examined(source);
+        statements.forEach(sql -> err.println("penstock: as " + as.user() + ": " + DoctorOutput.shown(sql)));
+        return Doctor.apply(as, statements);
     }
 
     private Report examined(SourceConfig source) {

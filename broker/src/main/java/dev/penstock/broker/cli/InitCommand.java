@@ -26,6 +26,7 @@ import picocli.CommandLine.Spec;
         footer = {
             "",
             "Example: ./penstock init --nodes a.example,b.example,c.example --database-url postgresql://penstock@db/shop",
+            "One node on this machine, to be set up in the browser: ./penstock init",
             "Three nodes on this machine: ./penstock init --nodes localhost,localhost,localhost"
         })
 final class InitCommand implements Callable<Integer> {
@@ -34,10 +35,10 @@ final class InitCommand implements Callable<Integer> {
             names = "--nodes",
             paramLabel = "HOST[:PORT]",
             split = ",",
-            required = true,
+            defaultValue = "localhost",
             description =
                     "Addresses of 1, 3, 5 or 7 nodes, at which clients and the other nodes reach them. PORT is for HTTP,"
-                            + " by default 7800; Raft uses PORT + 100.")
+                            + " by default 7800; Raft uses PORT + 100. Default: one node on this machine.")
     private List<String> nodes = List.of();
 
     @Option(
@@ -56,7 +57,8 @@ final class InitCommand implements Callable<Integer> {
     @Option(
             names = "--database-url",
             paramLabel = "URL",
-            description = "Database to read: postgresql://user@host:port/database.")
+            description =
+                    "Database to read, as its provider shows it: postgresql://user@host:port/database. Without it, add a database later, in the console or with 'sources add'.")
     private String databaseUrl = "";
 
     @Option(

@@ -10,10 +10,13 @@ import picocli.CommandLine.Mixin;
 /** Manages sources. */
 @Command(
         name = "sources",
-        description = "Lists, adds, pauses, resumes and removes source databases.",
+        description = "Lists, adds, checks, pauses, resumes and removes source databases.",
         subcommands = {
             SourcesCommand.Ls.class,
             SourceChangeCommands.Add.class,
+            SourceTableCommands.Check.class,
+            SourceTableCommands.Tables.class,
+            SourceTableCommands.AddTable.class,
             SourceChangeCommands.Pause.class,
             SourceChangeCommands.Resume.class,
             SourceChangeCommands.Forget.class,

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** Commands {@code webhooks test|attempts|pause|resume|retry-now|rotate-secret|recover|delete}. Stateless. */
 final class WebhookCommands {
@@ -18,12 +19,36 @@ final class WebhookCommands {
 
     private WebhookCommands() {}
 
-    @Command(name = "test", description = "Sends a test event, and shows the response.")
-    static final class Test extends OfWebhook implements Callable<Integer> {
+    @Command(
+            name = "test",
+            description = "Sends a test event to a webhook, or to a URL that is not saved, and shows the response.",
+            footer = {
+                "",
+                "Example: ./penstock webhooks test --endpoint https://example.com/hook --header 'authorization: @token.txt'"
+            })
+    static final class Test extends ClientCommand implements Callable<Integer> {
+
+        @Parameters(index = "0", arity = "0..1", paramLabel = "WEBHOOK", description = "Name of the webhook.")
+        private @Nullable String webhook;
+
+        @Option(
+                names = "--endpoint",
+                paramLabel = "URL",
+                description = "Endpoint to test instead, with the options below.")
+        private @Nullable String url;
+
+        @Mixin
+        private final EndpointOptions endpoint = new EndpointOptions();
 
         @Override
         public Integer call() {
-            Webhooks.Tested tested = session.client().webhooks().test(webhook);
+            Webhooks.Settings settings = endpoint.settings(url);
+            if (webhook == null ? url == null : !settings.isNone()) {
+                throw new CommandFailed(
+                        ExitCode.USAGE, "expected either the name of a webhook, or --endpoint and its options", "");
+            }
+            Webhooks webhooks = session.client().webhooks();
+            Webhooks.Tested tested = webhook == null ? webhooks.testEndpoint(settings) : webhooks.test(webhook);
             if (session.isJson()) {
                 session.out().println(tested.toJson());
             } else {

@@ -7,18 +7,15 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * URL of a Postgres database, without a password: {@code postgresql://user@host:port/database?sslmode=…}.
  *
  * @param hosts one, or several of which one is the primary
- * @param parameters parameters of PgJDBC that are compatible with replication, as {@code name=value}, encoded as in the
- *     file
+ * @param parameters parameters of PgJDBC that are compatible with replication, as {@code name=value}, encoded as they were given
  */
 public record DatabaseUrl(String user, List<Address> hosts, String database, List<String> parameters) {
 
@@ -26,18 +23,6 @@ public record DatabaseUrl(String user, List<Address> hosts, String database, Lis
     private static final Pattern AUTHORITY = Pattern.compile("(://[^/?#]*@)([^/?#]*)");
     private static final Pattern HOST_PORT =
             Pattern.compile("(\\[[0-9A-Fa-f:.]+]|[A-Za-z0-9._-]+)(?::([1-9][0-9]{0,4}))?");
-
-    /** Allowed parameters. The replicator sets others itself, or they would change how rows are decoded. */
-    private static final Set<String> PARAMETERS = Set.of(
-            "sslmode",
-            "sslrootcert",
-            "sslcert",
-            "sslkey",
-            "sslNegotiation",
-            "channelBinding",
-            "gssEncMode",
-            "connectTimeout",
-            "targetServerType");
 
     public DatabaseUrl {
         hosts = List.copyOf(hosts);
@@ -72,7 +57,10 @@ public record DatabaseUrl(String user, List<Address> hosts, String database, Lis
             throw new IllegalArgumentException("it names no database");
         }
         return new DatabaseUrl(
-                decoded(authority.substring(0, at)), hosts, decoded(path.substring(1)), parameters(uri.getRawQuery()));
+                decoded(authority.substring(0, at)),
+                hosts,
+                decoded(path.substring(1)),
+                uri.getRawQuery() == null ? List.of() : UrlParameters.forDriver(uri.getRawQuery()));
     }
 
     private static List<Address> hosts(String text) {
@@ -86,23 +74,6 @@ public record DatabaseUrl(String user, List<Address> hosts, String database, Lis
             hosts.add(Address.parse(place.group(2) == null ? one + ":" + DEFAULT_PORT : one));
         }
         return hosts;
-    }
-
-    private static List<String> parameters(@Nullable String query) {
-        List<String> parameters = new ArrayList<>();
-        if (query == null) {
-            return parameters;
-        }
-        for (String parameter : query.split("&", -1)) {
-            String name = parameter.substring(0, Math.max(0, parameter.indexOf('=')));
-            if (!PARAMETERS.contains(name)) {
-                throw new IllegalArgumentException(
-                        "it has the parameter " + ConfigProblems.seen(name) + ", but may have only "
-                                + String.join(", ", PARAMETERS.stream().sorted().toList()));
-            }
-            parameters.add(parameter);
-        }
-        return parameters;
     }
 
     /** URL for PgJDBC, without user and password. Its TLS parameters have the meaning that they have in libpq. */
@@ -129,11 +100,11 @@ public record DatabaseUrl(String user, List<Address> hosts, String database, Lis
         return parameters.isEmpty() ? "" : "?" + String.join("&", parameters);
     }
 
-    private static String decoded(String text) {
+    static String decoded(String text) {
         return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
     }
 
-    private static String encoded(String text) {
+    static String encoded(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
     }
 }

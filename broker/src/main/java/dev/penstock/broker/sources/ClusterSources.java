@@ -1,6 +1,8 @@
 package dev.penstock.broker.sources;
 
 import dev.penstock.broker.ports.AppliedState;
+import dev.penstock.broker.ports.ErrorCode;
+import dev.penstock.broker.ports.Refused;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.machine.MachineView;
@@ -82,6 +84,15 @@ public final class ClusterSources {
 
     Optional<ConfiguredSource> find(String name) {
         return all().stream().filter(one -> one.name().equals(name)).findFirst();
+    }
+
+    /** Refused if there is no such source. */
+    ConfiguredSource named(String name) {
+        return find(name).orElseThrow(() -> unknown(name));
+    }
+
+    static Refused unknown(String name) {
+        return new Refused(ErrorCode.UNKNOWN_STREAM, "expected a source that is read, but there is no '" + name + "'");
     }
 
     /** Tables that its publication has or had, as the log knows them; empty if the source was never reached. */

@@ -1,8 +1,11 @@
 package dev.penstock.broker.sources;
 
 import dev.penstock.replicator.SourceConfig;
+import dev.penstock.replicator.doctor.Report;
 import dev.penstock.replicator.postgres.Removal;
 import dev.penstock.replicator.postgres.ServerIdentity;
+import dev.penstock.replicator.postgres.TableList;
+import dev.penstock.replicator.setup.FixResult;
 import dev.penstock.replicator.setup.SourcePreflight;
 import java.util.List;
 import java.util.Optional;
@@ -11,6 +14,14 @@ import java.util.Optional;
 public interface Databases {
 
     SourcePreflight.Result check(SourceConfig source);
+
+    /** @param dryRun true to send a test message through the WAL as well */
+    Report examine(SourceConfig source, boolean dryRun);
+
+    FixResult apply(SourceConfig as, List<String> statements);
+
+    /** Throws {@link dev.penstock.replicator.flow.NotAccepted} if the database cannot be asked. */
+    TableList tables(SourceConfig source);
 
     /** Empty if the source's server cannot be asked. */
     Optional<ServerIdentity> identify(SourceConfig source);

@@ -1,8 +1,5 @@
 package dev.penstock.broker.sources;
 
-import dev.penstock.broker.config.DatabaseUrl;
-import dev.penstock.broker.config.NumberWords;
-import dev.penstock.broker.config.SourceSettings;
 import dev.penstock.broker.keys.MasterKey;
 import dev.penstock.broker.ports.CommandExecutor;
 import dev.penstock.broker.ports.ErrorCode;
@@ -17,18 +14,12 @@ import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.model.AddedSource;
 import dev.penstock.storage.model.SourceSetup;
 import dev.penstock.storage.model.TableName;
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -43,37 +34,6 @@ public final class SourceService implements AutoCloseable {
      * Concurrent checks of databases, each of which may wait for one that does not respond; only operators cause them.
      */
     private static final int THREADS = 2;
-
-    private static final int MAX_WAITING = 16;
-    private static final int MAX_SLOT_LENGTH = 63;
-    private static final String DEFAULT_NAME = "penstock";
-
-    /** Syntax without a path, so that only files from {@code node.secrets_dir} can be sent to a database. */
-    private static final String FILE_NAME = "[A-Za-z0-9_-][A-Za-z0-9._-]{0,99}";
-
-    /**
-     * Source to add, as described by an operator.
-     *
-     * @param slot adopted if it exists; by default a new one, named after the source
-     * @param tables tables for the publication, which is created if it is missing
-     * @param password not encrypted: never printed
-     * @param passwordFile name of a file that each node has in its {@code node.secrets_dir}
-     */
-    public record Described(
-            String name,
-            String url,
-            Optional<String> slot,
-            Optional<String> publication,
-            List<String> tables,
-            NumberWords numbers,
-            Optional<String> password,
-            Optional<String> passwordFile) {
-
-        @Override
-        public String toString() {
-            return "Described[" + name + "]";
-        }
-    }
 
     /**
      * @param existed true if the source existed, and was changed
@@ -98,19 +58,14 @@ public final class SourceService implements AutoCloseable {
 
     private final ClusterSources sources;
     private final CommandExecutor commands;
-    private final Optional<MasterKey> masterKey;
+    private final SourceSetups setups;
     private final Databases databases;
     private final Supplier<CompletableFuture<Void>> followed;
     /** Names of the slots of sources that are being added, each with its source: the checks see only finished ones. */
     private final Map<String, String> claimedSlots = new ConcurrentHashMap<>();
 
-    private final SecureRandom random = new SecureRandom();
-    private final ThreadPoolExecutor threads = new ThreadPoolExecutor(
-            THREADS, THREADS, 30, TimeUnit.SECONDS, new ArrayBlockingQueue<>(MAX_WAITING), task -> {
-                Thread thread = new Thread(task, "penstock-source-admin");
-                thread.setDaemon(true);
-                return thread;
-            });
+    private final DatabaseThreads threads = new DatabaseThreads("penstock-source-admin", THREADS);
+    private final SourceDoctor doctor;
 
     /** @param followed completes when the leader's replicators match the log */
     public SourceService(
@@ -121,17 +76,31 @@ public final class SourceService implements AutoCloseable {
             Supplier<CompletableFuture<Void>> followed) {
         this.sources = sources;
         this.commands = commands;
-        this.masterKey = masterKey;
+        this.setups = new SourceSetups(sources, masterKey);
         this.databases = databases;
         this.followed = followed;
-        threads.allowCoreThreadTimeOut(true);
+        this.doctor = new SourceDoctor(sources, setups, databases);
+    }
+
+    public SourceDoctor doctor() {
+        return doctor;
+    }
+
+    /** Empty if no source of this name is read or paused. */
+    public Optional<SourceConfig> configOf(String name) {
+        return sources.find(name).map(ClusterSources.ConfiguredSource::config);
+    }
+
+    /** True if the source is in the nodes' configuration. */
+    public boolean isConfigured(String name) {
+        return sources.isConfigured(name);
     }
 
     /** Checks the database first: a source that cannot be read is not added. */
-    public CompletableFuture<Added> add(Described source) {
-        return onThread(() -> {
+    public CompletableFuture<Added> add(NewSource source) {
+        return threads.run(() -> {
                     refuseConfigured(source.name(), "changed");
-                    SourceSetup setup = setup(source);
+                    SourceSetup setup = setups.of(source);
                     if (!claimedSlots
                             .computeIfAbsent(setup.slot(), slot -> source.name())
                             .equals(source.name())) {
@@ -139,13 +108,13 @@ public final class SourceService implements AutoCloseable {
                     }
                     return setup;
                 })
-                .thenCompose(setup -> onThread(() -> check(source, setup))
+                .thenCompose(setup -> threads.run(() -> check(source, setup))
                         .thenCompose(checked -> put(source.name(), setup, checked))
                         .whenComplete((added, failure) -> claimedSlots.remove(setup.slot(), source.name())))
                 .thenCompose(this::followed);
     }
 
-    private Checked check(Described source, SourceSetup setup) {
+    private Checked check(NewSource source, SourceSetup setup) {
         boolean ownsSlot = sources.ownsSlot(source.name());
         SourceConfig config = sources.configOf(new AddedSource(source.name(), 0, setup))
                 .withAdoption(!ownsSlot && source.slot().isPresent());
@@ -195,7 +164,8 @@ public final class SourceService implements AutoCloseable {
 
     /** Completes with the command's Raft index, once the source is no longer read, or is read again. */
     public CompletableFuture<Long> pause(String name, boolean paused) {
-        return onThread(() -> known(name)).thenCompose(source -> execute(new Command.PauseSource(name, paused)));
+        return threads.run(() -> sources.named(name))
+                .thenCompose(source -> execute(new Command.PauseSource(name, paused)));
     }
 
     /**
@@ -205,11 +175,11 @@ public final class SourceService implements AutoCloseable {
      *     the source stays, paused
      */
     public CompletableFuture<Removed> remove(String name, boolean drop) {
-        return onThread(() -> {
+        return threads.run(() -> {
                     refuseConfigured(name, "removed");
-                    return known(name).config();
+                    return sources.named(name).config();
                 })
-                .thenCompose(source -> (drop ? dropped(source) : onThread(() -> left(source)))
+                .thenCompose(source -> (drop ? dropped(source) : threads.run(() -> left(source)))
                         .thenCompose(kept -> execute(new Command.RemoveSource(name))
                                 .thenApply(index -> removed(index, source, kept))));
     }
@@ -217,7 +187,7 @@ public final class SourceService implements AutoCloseable {
     /** Pauses the source first: a reader without its slot would record a gap. */
     private CompletableFuture<Kept> dropped(SourceConfig source) {
         return execute(new Command.PauseSource(source.name(), true))
-                .thenCompose(paused -> onThread(() -> {
+                .thenCompose(paused -> threads.run(() -> {
                     OtherSources others = new OtherSources(source, sources, databases);
                     Kept kept = new Kept(whyNotOwnSlot(source, others), others.usingPublication());
                     try {
@@ -262,7 +232,7 @@ public final class SourceService implements AutoCloseable {
 
     /** Confirms that a table was removed from the publication on purpose, so that it is no longer reported. */
     public CompletableFuture<Forgotten> forget(String name, TableName table) {
-        return onThread(() -> sources.tables(name).orElseThrow(() -> unknown(name)))
+        return threads.run(() -> sources.tables(name).orElseThrow(() -> ClusterSources.unknown(name)))
                 .thenCompose(known -> {
                     List<String> others = known.tables().stream()
                             .filter(one -> !one.equals(table.text()))
@@ -287,23 +257,6 @@ public final class SourceService implements AutoCloseable {
         return followed.get().thenApply(done -> response);
     }
 
-    private <T> CompletableFuture<T> onThread(Supplier<T> work) {
-        try {
-            return CompletableFuture.supplyAsync(work, threads);
-        } catch (RejectedExecutionException e) {
-            return CompletableFuture.failedFuture(
-                    new Refused(ErrorCode.OVERLOADED, "too many changes of sources wait for their databases"));
-        }
-    }
-
-    private ClusterSources.ConfiguredSource known(String name) {
-        return sources.find(name).orElseThrow(() -> unknown(name));
-    }
-
-    private static Refused unknown(String name) {
-        return new Refused(ErrorCode.UNKNOWN_STREAM, "expected a source that is read, but there is no '" + name + "'");
-    }
-
     private void refuseConfigured(String name, String what) {
         if (sources.isConfigured(name)) {
             throw conflict(
@@ -312,70 +265,13 @@ public final class SourceService implements AutoCloseable {
         }
     }
 
-    private SourceSetup setup(Described source) {
-        DatabaseUrl url;
-        try {
-            url = DatabaseUrl.parse(source.url());
-        } catch (IllegalArgumentException e) {
-            throw invalid("expected postgresql://user@host:port/database as 'url', but " + e.getMessage());
-        }
-        String ownSlot =
-                DEFAULT_NAME + "_" + source.name().toLowerCase(Locale.ROOT).replace('-', '_');
-        String slot = source.slot().orElse(ownSlot.substring(0, Math.min(ownSlot.length(), MAX_SLOT_LENGTH)));
-        String publication = source.publication().orElse(DEFAULT_NAME);
-        require(slot, SourceSettings.SLOT, SourceSettings.SLOT_IN_WORDS, "slot");
-        require(publication, SourceSettings.PUBLICATION, SourceSettings.PUBLICATION_IN_WORDS, "publication");
-        source.tables().forEach(table -> require(table, SourceSettings.TABLE, SourceSettings.TABLE_IN_WORDS, "tables"));
-        require(source.numbers().numeric(), SourceSettings.NUMERIC, SourceSettings.NUMERIC_IN_WORDS, "numeric");
-        require(source.numbers().bigint(), SourceSettings.BIGINT, SourceSettings.BIGINT_IN_WORDS, "bigint");
-        if (!source.numbers().isUsual() && !sources.hasFeatureLevel(NumberWords.FEATURE_LEVEL)) {
-            throw conflict("'bigint' can be chosen when the upgrade of the cluster is finished: a node of the version"
-                    + " before does not know it");
-        }
-        source.passwordFile()
-                .ifPresent(file -> require(
-                        file, FILE_NAME, "the name of a file in each node's node.secrets_dir", "password_file"));
-        if (source.password().isPresent() && source.passwordFile().isPresent()) {
-            throw invalid("expected 'password' or 'password_file', but got both");
-        }
-        return new SourceSetup(
-                source.url(),
-                url.database(),
-                slot,
-                publication,
-                source.tables(),
-                source.numbers().text(),
-                source.passwordFile().orElse(""),
-                source.password()
-                        .map(password -> encrypted(source.name(), password))
-                        .orElse(new byte[0]));
-    }
-
-    private byte[] encrypted(String source, String password) {
-        return masterKey
-                .orElseThrow(() -> new Refused(
-                        ErrorCode.MASTER_KEY,
-                        "the leader has no master key to encrypt the password with; configure the same cluster.master_key on"
-                                + " all nodes and restart them one by one, or name a 'password_file'"))
-                .encryptPassword(source, password, random);
-    }
-
-    private static void require(String text, String pattern, String inWords, String member) {
-        if (!text.matches(pattern)) {
-            throw invalid("expected " + inWords + " in '" + member + "'");
-        }
-    }
-
-    private static Refused invalid(String detail) {
-        return new Refused(ErrorCode.INVALID_REQUEST, detail);
-    }
-
     private static Refused conflict(String detail) {
         return new Refused(ErrorCode.SOURCE_CONFLICT, detail);
     }
 
     @Override
     public void close() {
-        threads.shutdownNow();
+        threads.close();
+        doctor.close();
     }
 }

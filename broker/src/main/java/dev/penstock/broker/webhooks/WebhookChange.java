@@ -79,6 +79,24 @@ public record WebhookChange(
         return before.isNone() && after.isNone() ? Optional.empty() : Optional.of(after);
     }
 
+    /** Returns the endpoint that a new webhook with these settings would have, but with a timeout of a minute at most. They must have a URL. */
+    Endpoint unsaved(String source, SigningSecret secret) {
+        EndpointTransport transport = new EndpointTransport(
+                proxy.filter(text -> !text.isEmpty()).map(EndpointProxy::parse).orElseGet(EndpointProxy.Default::new),
+                clientCertificate.filter(pem -> !pem.isEmpty()).map(ClientCertificate::new));
+        return new Endpoint(
+                "",
+                0,
+                source,
+                false,
+                url.orElseThrow(),
+                applyTo(new Webhook.Builder()).build(),
+                applyTo(Map.of()),
+                secret,
+                Optional.empty(),
+                transport);
+    }
+
     /** Without the values of the headers, the proxy and the certificate. */
     @Override
     public String toString() {

@@ -394,6 +394,11 @@ public final class WebhookService {
         }
     }
 
+    /** Endpoint that is not stored, for a single request. Its signing secret is used for nothing else. */
+    Endpoint endpoint(WebhookChange settings) {
+        return settings.unsaved("/penstock/" + cluster, secrets.create());
+    }
+
     /** All webhooks, as the leader task needs them. */
     Current current() {
         return current.get();

@@ -14,6 +14,7 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -109,9 +110,18 @@ public final class WebhookTask implements AutoCloseable {
 
     /** Sends one signed event that is in no stream. */
     public CompletableFuture<EndpointResponse> test(String webhook) {
+        return test(() -> parts.service().endpoint(webhook));
+    }
+
+    /** Sends the test event to an endpoint that is not saved. */
+    public CompletableFuture<EndpointResponse> test(WebhookChange settings) {
+        return test(() -> parts.service().endpoint(settings));
+    }
+
+    private CompletableFuture<EndpointResponse> test(Supplier<Endpoint> target) {
         try {
             long wallMillis = parts.wallClock().millis();
-            Endpoint endpoint = parts.service().endpoint(webhook);
+            Endpoint endpoint = target.get();
             return parts.client()
                     .send(EndpointRequests.of(endpoint, List.of(EndpointRequests.test(wallMillis)), wallMillis));
         } catch (Refused refused) {

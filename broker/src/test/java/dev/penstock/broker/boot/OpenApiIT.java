@@ -331,6 +331,7 @@ class OpenApiIT {
     private void prepare(Example example) throws Exception {
         String path = example.operation().path();
         live.clear();
+        live.put(SOURCE_URL, cluster.url());
         if (path.startsWith("/v1/sources")) {
             anotherSource(example);
         }
@@ -388,7 +389,6 @@ class OpenApiIT {
     /** There before an example that needs it, and gone after it. */
     private void anotherSource(Example example) throws Exception {
         send("DELETE", "/v1/sources/" + SOURCE + "-" + sources + "?drop=true", ADMIN, "");
-        live.put(SOURCE_URL, cluster.url());
         live.put(SOURCE, SOURCE + "-" + ++sources);
         if (List.of("again", "removed", "dropped").contains(example.name())) {
             expect(201, send("POST", "/v1/sources", ADMIN, living(CRM)));

@@ -284,7 +284,7 @@ public final class TestNode implements AutoCloseable {
         List<Route> routes = new ArrayList<>(ApiRoutes.of(ports, readers, responses));
         Optional<MasterKey> masterKey = Optional.of(new MasterKey("a master key of the test cluster, long enough"));
         routes.addAll(SourceRoutes.of(
-                stored, new FixedCluster(), source -> gap, sourceService(masterKey), backfills, readers));
+                stored, new FixedCluster(), source -> gap, List::of, sourceService(masterKey), backfills, readers));
         keys = new KeyService(keyLog, keyLog, keyLog, masterKey, Set.of("ADMIN"));
         trailDirectory = Files.createTempDirectory("penstock-audit");
         trail = new AuditTrail(id, trailDirectory, Clock.systemUTC());

@@ -1,8 +1,11 @@
 package dev.penstock.broker.sources;
 
 import dev.penstock.replicator.SourceConfig;
+import dev.penstock.replicator.doctor.Report;
 import dev.penstock.replicator.postgres.Removal;
 import dev.penstock.replicator.postgres.ServerIdentity;
+import dev.penstock.replicator.postgres.TableList;
+import dev.penstock.replicator.setup.FixResult;
 import dev.penstock.replicator.setup.SetupProblem;
 import dev.penstock.replicator.setup.SourcePreflight;
 import java.util.List;
@@ -31,6 +34,21 @@ public final class FakeDatabases implements Databases {
     @Override
     public SourcePreflight.Result check(SourceConfig source) {
         return new SourcePreflight.Result(problems, slots.contains(source.slot()), List.of());
+    }
+
+    @Override
+    public Report examine(SourceConfig source, boolean dryRun) {
+        return new Report("PostgreSQL 18.1", Optional.empty(), false, List.of());
+    }
+
+    @Override
+    public FixResult apply(SourceConfig as, List<String> statements) {
+        return new FixResult(statements, List.of());
+    }
+
+    @Override
+    public TableList tables(SourceConfig source) {
+        return new TableList(source.publication(), true, false, List.of());
     }
 
     @Override

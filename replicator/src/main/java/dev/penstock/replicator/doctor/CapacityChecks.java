@@ -40,7 +40,7 @@ final class CapacityChecks {
                 Check.FREE_SLOTS,
                 found,
                 "a source takes one slot and one walsender",
-                new Fix("drop a slot that nobody uses; or raise the limit, which needs a restart", more, false));
+                Fix.onRequest("drop a slot that nobody uses; or raise the limit, which needs a restart", more));
     }
 
     static List<Finding> limits(Server server) {

@@ -9,8 +9,10 @@ import java.util.List;
  * @param sql statements, to be run in this order
  * @param safe true if the statements only add something: they restart and drop nothing, and break no statement of the
  *     application
+ * @param runnable true if the statements are complete and lose nothing, so that Penstock runs them when a person asks
+ *     for them. Safe statements are runnable
  */
-public record Fix(String text, List<String> sql, boolean safe) {
+public record Fix(String text, List<String> sql, boolean safe, boolean runnable) {
 
     /** Applies settings of ALTER SYSTEM that need no restart. */
     static final String RELOAD = "SELECT pg_reload_conf()";
@@ -19,6 +21,15 @@ public record Fix(String text, List<String> sql, boolean safe) {
 
     public Fix {
         sql = List.copyOf(sql);
+    }
+
+    public Fix(String text, List<String> sql, boolean safe) {
+        this(text, sql, safe, safe);
+    }
+
+    /** Fix that has a price, such as more WAL, which its text names. */
+    static Fix onRequest(String text, List<String> sql) {
+        return new Fix(text, sql, false, true);
     }
 
     static Fix safe(String... sql) {

@@ -2,6 +2,7 @@ package dev.penstock.replicator.doctor;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Findings about one source's database.
@@ -13,6 +14,16 @@ public record Report(String server, Optional<Vendor> vendor, boolean unreachable
 
     public Report {
         findings = List.copyOf(findings);
+    }
+
+    /** Returns the statements of the fixes that meet the condition, each once, in the order of the checks. */
+    public List<String> statements(Predicate<Fix> condition) {
+        return findings.stream()
+                .map(Finding::fix)
+                .filter(condition)
+                .flatMap(fix -> fix.sql().stream())
+                .distinct()
+                .toList();
     }
 
     public long count(Finding.Status status) {

@@ -77,11 +77,10 @@ final class TableChecks {
                     "no usable replica identity (no primary key that is immediate, or REPLICA IDENTITY NOTHING): "
                             + ListText.some(names(without)),
                     "once published, Postgres refuses the application's own UPDATEs and DELETEs of them",
-                    new Fix(
+                    Fix.onRequest(
                             "give them a primary key; or, at the price of the whole old row in the WAL for each update and"
                                     + " delete",
-                            alter(without, " REPLICA IDENTITY FULL"),
-                            false)));
+                            alter(without, " REPLICA IDENTITY FULL"))));
         }
     }
 
@@ -126,11 +125,11 @@ final class TableChecks {
                             + ListText.some(table.lesserPartitions()),
                     "the identity of a partitioned table is not that of its partitions: deletes and changes of these come"
                             + " without the old values",
-                    Fix.byHand(
+                    Fix.onRequest(
                             "run this, or give the table REPLICA IDENTITY DEFAULT",
                             table.lesserPartitions().stream()
                                     .map(partition -> "ALTER TABLE " + partition + " REPLICA IDENTITY FULL")
-                                    .toArray(String[]::new))));
+                                    .toList())));
         }
     }
 
@@ -146,9 +145,9 @@ final class TableChecks {
                     "the row filter of " + table.name() + " asks for " + ListText.some(table.filteredOutsideIdentity())
                             + ", not of its replica identity",
                     "Postgres refuses the application's own UPDATEs and DELETEs of it",
-                    Fix.byHand(
+                    Fix.onRequest(
                             "filter in Penstock's groups instead, or",
-                            "ALTER TABLE " + SqlText.table(table.name()) + " REPLICA IDENTITY FULL")));
+                            alter(List.of(table), " REPLICA IDENTITY FULL"))));
         }
     }
 

@@ -130,7 +130,9 @@ public enum Vendor {
     }
 
     Fix walLevel() {
-        return this == SELF_HOSTED ? Fix.byHand(walLevel, ALTER_SYSTEM + "wal_level = logical") : Fix.byHand(walLevel);
+        return this == SELF_HOSTED
+                ? Fix.onRequest(walLevel, List.of(ALTER_SYSTEM + "wal_level = logical"))
+                : Fix.byHand(walLevel);
     }
 
     /** Steps to a logical wal_level. */

@@ -113,6 +113,17 @@ public record SourceStatus(
         return code.equals(STALLED);
     }
 
+    /** Returns a negative number if it is unknown: the source is behind, and this node has stored nothing of it. */
+    public double lagSeconds(long nowMicros) {
+        if (caughtUp) {
+            return 0;
+        }
+        if (lastCommitMicros > 0) {
+            return Math.max(0, nowMicros - lastCommitMicros) / 1e6;
+        }
+        return state == State.STREAMING ? 0 : -1;
+    }
+
     public long lagBytes() {
         return serverEnd.isAfter(durable) ? serverEnd.minus(durable) : 0;
     }

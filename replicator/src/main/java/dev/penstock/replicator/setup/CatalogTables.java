@@ -6,11 +6,26 @@ import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.flow.NotAccepted;
 import dev.penstock.replicator.flow.Replicator;
 import dev.penstock.replicator.postgres.CatalogTableFinder;
+import dev.penstock.replicator.postgres.TableList;
+import dev.penstock.replicator.postgres.TableListFinder;
 import java.util.List;
 
 /** Tables in the catalog of a source's database. Stateless. */
 public final class CatalogTables {
     private CatalogTables() {}
+
+    /**
+     * Lists all tables. Blocks.
+     *
+     * @throws NotAccepted with the reason, if the database cannot be asked
+     */
+    public static TableList all(SourceConfig config) {
+        try {
+            return TableListFinder.find(Replicator.settings(config, 0));
+        } catch (SourceFault fault) {
+            throw new NotAccepted(String.valueOf(fault.getMessage()));
+        }
+    }
 
     /**
      * See {@link CatalogTableFinder#find}. Blocks.

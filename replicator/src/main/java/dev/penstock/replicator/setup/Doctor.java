@@ -21,7 +21,6 @@ import dev.penstock.replicator.render.NumberForm;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /**
  * Examines a source's database before or beside its use, and applies safe fixes. The examination changes nothing: its
@@ -32,6 +31,13 @@ public final class Doctor {
     /** Term above that of every leader: the slot's reader counts as one of this cluster. */
     static final long NO_TERM = Long.MAX_VALUE;
 
+    /** What follows the checks of the catalog. */
+    private enum Ending {
+        DRY_RUN,
+        NOTHING,
+        DRAINED
+    }
+
     private Doctor() {}
 
     /**
@@ -40,7 +46,12 @@ public final class Doctor {
      * @param config with an empty clusterId any Penstock cluster may read the slot
      */
     public static Report examine(SourceConfig config) {
-        return examine(config, false);
+        return examine(config, Ending.DRY_RUN);
+    }
+
+    /** Examines a database that a source reads, in whose stream the message of the dry run would be an event. */
+    public static Report examineWithoutDryRun(SourceConfig config) {
+        return examine(config, Ending.NOTHING);
     }
 
     /**
@@ -49,10 +60,10 @@ public final class Doctor {
      * @param config as in {@link #examine(SourceConfig)}
      */
     public static Report examineDrained(SourceConfig config) {
-        return examine(config, true);
+        return examine(config, Ending.DRAINED);
     }
 
-    private static Report examine(SourceConfig config, boolean drained) {
+    private static Report examine(SourceConfig config, Ending ending) {
         PgSettings settings = Replicator.settings(config, NO_TERM);
         Target target = target(config);
         try (FactFinder finder = FactFinder.open(settings, target)) {
@@ -68,9 +79,12 @@ public final class Doctor {
                         "", Optional.empty(), Examination.isUnreachable(link), Examination.ofLink(target, link));
             }
             List<Finding> findings = new ArrayList<>(Examination.ofFacts(target, link, database.get()));
-            if (drained) {
+            if (ending == Ending.DRAINED) {
                 findings.add(Examination.noDryRun("it writes to the WAL, where nothing is to come any more"));
                 findings.add(drained(settings));
+            } else if (ending == Ending.NOTHING) {
+                findings.add(Examination.noDryRun(
+                        "a source reads this database, and the test message would become one of its events"));
             } else {
                 findings.add(dryRun(settings, target, database.get(), findings));
             }
@@ -98,35 +112,26 @@ public final class Doctor {
     }
 
     /**
-     * Runs the SQL of all safe fixes, and continues after a failure.
+     * Runs statements of a report's fixes, and continues after one that fails.
      *
-     * @param as role that runs the SQL
-     * @param progress receives each statement before it runs
-     * @return refused statements; empty if all succeeded
+     * @param as source with the role that runs them
      */
-    public static List<SetupProblem> applySafeFixes(SourceConfig as, Report report, Consumer<String> progress) {
-        List<SetupProblem> refused = new ArrayList<>();
+    public static FixResult apply(SourceConfig as, List<String> statements) {
+        List<String> applied = new ArrayList<>();
+        List<FixResult.Refused> refused = new ArrayList<>();
         try (FixRunner runner = FixRunner.open(Replicator.settings(as, NO_TERM))) {
-            for (String sql : safeFixes(report)) {
-                progress.accept(sql);
+            for (String sql : statements) {
                 try {
                     runner.run(sql);
+                    applied.add(sql);
                 } catch (SourceFault fault) {
-                    refused.add(new SetupProblem(fault.code(), String.valueOf(fault.getMessage())));
+                    refused.add(new FixResult.Refused(sql, String.valueOf(fault.getMessage())));
                 }
             }
         } catch (SourceFault fault) {
-            refused.add(new SetupProblem(fault.code(), String.valueOf(fault.getMessage())));
+            statements.forEach(sql -> refused.add(new FixResult.Refused(sql, String.valueOf(fault.getMessage()))));
         }
-        return refused;
-    }
-
-    public static List<String> safeFixes(Report report) {
-        return report.findings().stream()
-                .filter(finding -> finding.fix().safe())
-                .flatMap(finding -> finding.fix().sql().stream())
-                .distinct()
-                .toList();
+        return new FixResult(applied, refused);
     }
 
     static Target target(SourceConfig config) {

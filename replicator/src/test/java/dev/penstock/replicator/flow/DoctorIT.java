@@ -7,8 +7,10 @@ import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.doctor.Check;
 import dev.penstock.replicator.doctor.Finding;
 import dev.penstock.replicator.doctor.Finding.Status;
+import dev.penstock.replicator.doctor.Fix;
 import dev.penstock.replicator.doctor.Report;
 import dev.penstock.replicator.setup.Doctor;
+import dev.penstock.replicator.setup.FixResult;
 import dev.penstock.replicator.setup.SetupProblem;
 import dev.penstock.replicator.setup.SourcePreflight;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
@@ -17,7 +19,6 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -136,10 +137,15 @@ class DoctorIT {
         assertThat(one(before, Check.DRY_RUN).status()).isEqualTo(Status.SKIPPED);
 
         // when: its own role lacks the privileges
-        List<SetupProblem> refused = Doctor.applySafeFixes(config, before, sql -> {});
+        FixResult own = Doctor.apply(config, before.statements(Fix::safe));
 
         // then
-        assertThat(refused).extracting(SetupProblem::code).isNotEmpty().doesNotContain("unreachable");
+        assertThat(own.refused())
+                .extracting(FixResult.Refused::sql)
+                .contains("ALTER ROLE \"" + plain + "\" REPLICATION");
+        assertThat(own.refused())
+                .extracting(FixResult.Refused::detail)
+                .anyMatch(detail -> detail.contains("permission denied"));
         assertThat(Doctor.examine(config).findings())
                 .filteredOn(finding -> finding.status() == Status.FAIL)
                 .hasSameSizeAs(before.findings().stream()
@@ -147,12 +153,11 @@ class DoctorIT {
                         .toList());
 
         // when: an administrator has them
-        List<String> ran = new ArrayList<>();
-        assertThat(Doctor.applySafeFixes(as("postgres", config), before, ran::add))
-                .isEmpty();
+        FixResult ran = Doctor.apply(as("postgres", config), before.statements(Fix::safe));
+        assertThat(ran.refused()).isEmpty();
 
         // then
-        assertThat(ran)
+        assertThat(ran.applied())
                 .containsExactlyInAnyOrder(
                         "ALTER ROLE \"" + plain + "\" REPLICATION",
                         "CREATE PUBLICATION \"penstock\" FOR TABLE \"x\".\"t\"",
@@ -195,7 +200,7 @@ class DoctorIT {
                         "WARN generated columns: x.sums.b");
         assertThat(found(report, Check.PUBLICATION))
                 .containsExactly("FAIL no such table: x.none", "FAIL publication 'penstock' does not exist");
-        assertThat(Doctor.safeFixes(report)).noneMatch(sql -> sql.contains("PUBLICATION"));
+        assertThat(report.statements(Fix::runnable)).noneMatch(sql -> sql.contains("PUBLICATION"));
     }
 
     @Test
@@ -226,7 +231,8 @@ class DoctorIT {
         // then
         assertThat(one(report, Check.PUBLICATION).fix().sql())
                 .containsExactly("ALTER PUBLICATION \"penstock\" ADD TABLE \"x\".\"t\"");
-        assertThat(Doctor.applySafeFixes(as("postgres", source.config()), report, sql -> {}))
+        assertThat(Doctor.apply(as("postgres", source.config()), report.statements(Fix::safe))
+                        .refused())
                 .isEmpty();
         source.sql("alter publication penstock set (publish = 'insert')");
         assertThat(found(Doctor.examine(source.config("x.t")), Check.PUBLICATION))

@@ -31,6 +31,7 @@ final class SourceApi {
     private final AppliedState state;
     private final ClusterReport cluster;
     private final SourceControl control;
+    private final SourceFigures figures;
     private final BackfillService backfills;
     private final ReaderPool readers;
 
@@ -38,11 +39,13 @@ final class SourceApi {
             AppliedState state,
             ClusterReport cluster,
             SourceControl control,
+            SourceFigures figures,
             BackfillService backfills,
             ReaderPool readers) {
         this.state = state;
         this.cluster = cluster;
         this.control = control;
+        this.figures = figures;
         this.backfills = backfills;
         this.readers = readers;
     }
@@ -166,7 +169,7 @@ final class SourceApi {
         out.writeObjectField("tables", gap.tables());
     }
 
-    private static void write(JsonGenerator out, Source source, List<String> warnings) throws IOException {
+    private void write(JsonGenerator out, Source source, List<String> warnings) throws IOException {
         SourceState known = source.known();
         out.writeStartObject();
         out.writeStringField("name", known.name());
@@ -201,6 +204,7 @@ final class SourceApi {
                         .orElse(known.bound().toString()));
         out.writeNumberField(
                 "lag_bytes", source.live().map(ClusterReport.Source::lagBytes).orElse(0L));
+        figures.write(out, known.name());
         if (!warnings.isEmpty()) {
             out.writeObjectField("warnings", warnings);
         }

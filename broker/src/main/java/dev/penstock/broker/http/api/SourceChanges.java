@@ -7,8 +7,8 @@ import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.JsonMembers;
 import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.route.Exchange;
+import dev.penstock.broker.sources.NewSource;
 import dev.penstock.broker.sources.SourceService;
-import dev.penstock.broker.sources.SourceService.Described;
 import dev.penstock.storage.model.TableName;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
 /** Adds, pauses and removes sources. A response has the source as it is afterwards, without its password. Thread-safe. */
 final class SourceChanges {
 
-    private static final int MAX_TABLES = 1_000;
+    static final int MAX_TABLES = 1_000;
 
     private final SourceService service;
     private final SourceApi sources;
@@ -31,8 +31,16 @@ final class SourceChanges {
     CompletableFuture<Response> add(Exchange exchange) {
         exchange.request().onlyQuery();
         JsonMembers members = JsonMembers.ofBody(exchange.request());
-        Described source = new Described(
-                GroupNames.checked(members.requiredText("name"), "source"),
+        NewSource source = described(members.requiredText("name"), members);
+        members.end();
+        return service.add(source)
+                .thenCompose(added -> sources.show(source.name(), added.existed() ? 200 : 201, added.warnings())
+                        .thenApply(response -> response.withLogIndex(added.logIndex())));
+    }
+
+    static NewSource described(String name, JsonMembers members) {
+        return new NewSource(
+                GroupNames.checked(name, "source"),
                 members.requiredText("url"),
                 members.text("slot"),
                 members.text("publication"),
@@ -42,10 +50,6 @@ final class SourceChanges {
                         members.text("bigint").orElse(SourceSettings.BIGINT_USUALLY)),
                 members.text("password"),
                 members.text("password_file"));
-        members.end();
-        return service.add(source)
-                .thenCompose(added -> sources.show(source.name(), added.existed() ? 200 : 201, added.warnings())
-                        .thenApply(response -> response.withLogIndex(added.logIndex())));
     }
 
     /** {@code POST /v1/sources/{source}/pause} and {@code resume}. */

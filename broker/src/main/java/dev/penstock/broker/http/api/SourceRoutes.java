@@ -10,8 +10,12 @@ import dev.penstock.broker.http.route.RouteHandler;
 import dev.penstock.broker.ports.AppliedState;
 import dev.penstock.broker.sources.BackfillService;
 import dev.penstock.broker.sources.SourceService;
+import dev.penstock.replicator.flow.SourceStatus;
 import dev.penstock.storage.model.BackfillState.Phase;
+import java.time.Clock;
 import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The sources' part of the table of routes. Stateless. */
 public final class SourceRoutes {
@@ -24,17 +28,20 @@ public final class SourceRoutes {
 
     private SourceRoutes() {}
 
+    /** @param statuses of the sources that this node reads */
     public static List<Route> of(
             AppliedState state,
             ClusterReport cluster,
             SourceControl control,
+            Supplier<List<SourceStatus>> statuses,
             SourceService service,
             BackfillService backfills,
             ReaderPool readers) {
-        SourceApi sources = new SourceApi(state, cluster, control, backfills, readers);
+        SourceApi sources = new SourceApi(
+                state, cluster, control, new SourceFigures(service, statuses, Clock.systemUTC()), backfills, readers);
         SourceChanges changes = new SourceChanges(service, sources);
         BackfillApi backfillApi = new BackfillApi(backfills, readers);
-        return List.of(
+        List<Route> own = List.of(
                 monitor("/v1/sources", sources::list).onLeaderIfAny(),
                 monitor("/v1/sources/{source}", sources::show).onLeaderIfAny(),
                 // All of them are idempotent.
@@ -69,6 +76,8 @@ public final class SourceRoutes {
                                 BACKFILLS + "/{backfill}/cancel",
                                 exchange -> backfillApi.change(exchange, Phase.CANCELED))
                         .onLeader(Repeat.SAFE));
+        return Stream.concat(own.stream(), new DoctorApi(service.doctor()).routes().stream())
+                .toList();
     }
 
     private static Route admin(String method, String path, RouteHandler handler) {

@@ -174,6 +174,16 @@ final class WebhookApi {
         return task.test(name(exchange)).thenApply(WebhookResponses::tested);
     }
 
+    /** {@code POST /v1/webhooks/test}: the same for settings that are not saved. */
+    CompletableFuture<Response> testUnsaved(Exchange exchange) {
+        exchange.request().onlyQuery();
+        JsonMembers members = JsonMembers.ofBody(exchange.request());
+        members.requiredText("url");
+        WebhookChange settings = WebhookMembers.change(members);
+        members.end();
+        return task.test(settings).thenApply(WebhookResponses::tested);
+    }
+
     /** How long a test may take. At least a minute, because a follower may not know the webhook yet. */
     long testMillis(Exchange exchange) {
         return Math.max(Webhook.MAX_TIMEOUT_MILLIS, webhooks.timeoutMillis(exchange.parameter("webhook")));

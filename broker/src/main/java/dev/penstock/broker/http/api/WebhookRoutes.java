@@ -10,6 +10,7 @@ import dev.penstock.broker.http.route.RouteHandler;
 import dev.penstock.broker.sources.BackfillService;
 import dev.penstock.broker.webhooks.WebhookService;
 import dev.penstock.broker.webhooks.WebhookTask;
+import dev.penstock.storage.model.Webhook;
 import java.util.List;
 
 /** The webhooks' part of the table of routes. Stateless. */
@@ -31,6 +32,9 @@ public final class WebhookRoutes {
                 viewed("", ViewFilter.webhooks(api::list)).onLeader(Repeat.SAFE),
                 // A repeated creation or rotation would not return the secret that is used.
                 route("POST", "", fresh.before(api::create)).onLeader(Repeat.NEVER),
+                route("POST", "/test", api::testUnsaved)
+                        .onLeader(Repeat.NEVER)
+                        .waiting(exchange -> Webhook.MAX_TIMEOUT_MILLIS),
                 viewed("/{webhook}", ViewFilter.webhooks(api::show)).onLeader(Repeat.SAFE),
                 route("PATCH", "/{webhook}", api::update).onLeader(Repeat.SAFE),
                 route("DELETE", "/{webhook}", api::delete).onLeader(Repeat.NEVER),

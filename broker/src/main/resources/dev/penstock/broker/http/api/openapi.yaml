@@ -967,6 +967,42 @@ paths:
                       code: GROUP_EXISTS, detail: "expected another name: there is a group 'orders-hook' already", request_id: 9f0c }
         '503': { $ref: '#/components/responses/Unavailable' }
 
+  /v1/webhooks/test:
+    post:
+      operationId: testEndpoint
+      tags: [webhooks]
+      summary: Send a sample event to an endpoint that is not saved.
+      description: >-
+        The members are those of a webhook's endpoint. The request waits for one minute at most, and it is signed with a secret that
+        nobody else knows, so an endpoint that checks signatures rejects it.
+      security: [{ bearer: [admin] }]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [url]
+              properties:
+                url: { $ref: '#/components/schemas/WebhookUrl' }
+                method: { $ref: '#/components/schemas/WebhookMethod' }
+                format: { $ref: '#/components/schemas/WebhookFormat' }
+                timeout: { $ref: '#/components/schemas/DurationInput' }
+                batch_size: { type: integer, minimum: 1, maximum: 100 }
+                concurrency: { type: integer, minimum: 1, maximum: 256 }
+                headers: { $ref: '#/components/schemas/WebhookHeaders' }
+                proxy: { $ref: '#/components/schemas/WebhookProxy' }
+                client_certificate: { $ref: '#/components/schemas/WebhookClientCertificate' }
+            examples:
+              nothing: { value: { url: 'https://example.com/hook', headers: { authorization: Bearer token } } }
+      responses:
+        '200': { $ref: '#/components/responses/Tested' }
+        '400': { $ref: '#/components/responses/Invalid' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+
   /v1/webhooks/{webhook}:
     parameters: [{ $ref: '#/components/parameters/Webhook' }]
     get:
@@ -1128,23 +1164,7 @@ paths:
       security: [{ bearer: [admin] }]
       requestBody: { $ref: '#/components/requestBodies/Nothing' }
       responses:
-        '200':
-          description: The response of the endpoint, if there was one.
-          content:
-            application/json:
-              schema:
-                type: object
-                required: [ok, status, failure, took, body]
-                properties:
-                  ok: { type: boolean, description: True if the status is 2xx. }
-                  status: { type: [integer, 'null'] }
-                  failure: { type: [string, 'null'], description: Why there was no response. }
-                  took: { $ref: '#/components/schemas/Duration' }
-                  body: { type: string, description: The first bytes of the response. }
-                  headers: { $ref: '#/components/schemas/WebhookResponseHeaders' }
-              examples:
-                nothing:
-                  value: { ok: true, status: 200, failure: null, took: 12ms, body: ok, headers: {} }
+        '200': { $ref: '#/components/responses/Tested' }
         '400': { $ref: '#/components/responses/Invalid' }
         '401': { $ref: '#/components/responses/Unauthenticated' }
         '403': { $ref: '#/components/responses/Forbidden' }
@@ -2119,7 +2139,7 @@ paths:
               required: [name, url]
               properties:
                 name: { $ref: '#/components/schemas/Name' }
-                url: { type: string, description: '`postgresql://user@host:port/database`, without the password.' }
+                url: { $ref: '#/components/schemas/ConnectionString' }
                 password: { type: string, description: Stored encrypted with the master key; no response and no log has it. }
                 password_file: { type: string, description: 'Instead of `password`: name of a file in `node.secrets_dir` of each node.' }
                 slot: { type: string, pattern: '^[a-z0-9_]{1,63}$', description: 'Adopted if it exists and is unused. Default: a new slot, `penstock_` and the name of the source.' }
@@ -2132,8 +2152,8 @@ paths:
                 value: { name: crm, url: 'postgresql://penstock@db.example:5432/crm', password: not-in-any-answer }
               again:
                 value: { name: crm, url: 'postgresql://penstock@db.example:5432/crm', password: not-in-any-answer }
-              password_in_url:
-                value: { name: crm, url: 'postgresql://penstock:secret@db.example:5432/crm' }
+              no_user:
+                value: { name: crm, url: 'postgresql://db.example:5432/crm' }
               configured:
                 value: { name: main, url: 'postgresql://penstock@db.example:5432/crm' }
       responses:
@@ -2163,9 +2183,9 @@ paths:
             application/problem+json:
               schema: { $ref: '#/components/schemas/Problem' }
               examples:
-                password_in_url:
+                no_user:
                   value: { type: 'urn:penstock:problem:invalid-request', title: The request is not valid, status: 400, code: INVALID_REQUEST,
-                      detail: "expected postgresql://user@host:port/database as 'url', but it holds a password; move that to 'password'", request_id: 9f0c }
+                      detail: "expected postgresql://user:password@host:port/database as 'url', but it names no user", request_id: 9f0c }
         '401': { $ref: '#/components/responses/Unauthenticated' }
         '403': { $ref: '#/components/responses/Forbidden' }
         '409':
@@ -2337,6 +2357,242 @@ paths:
         '401': { $ref: '#/components/responses/Unauthenticated' }
         '403': { $ref: '#/components/responses/Forbidden' }
         '404': { $ref: '#/components/responses/UnknownSource' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+
+  /v1/databases/check:
+    post:
+      operationId: checkDatabase
+      tags: [sources]
+      summary: Run the doctor's checks on a database that is not added yet.
+      description: The members are those of a new source. A database that cannot be reached is a finding, not an error.
+      security: [{ bearer: [admin] }]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [url]
+              properties:
+                url: { $ref: '#/components/schemas/ConnectionString' }
+                password: { type: string }
+                password_file: { type: string }
+                name: { $ref: '#/components/schemas/Name', description: 'Of the future source. Default: main.' }
+                slot: { type: string }
+                publication: { type: string, default: penstock }
+                tables: { type: array, maxItems: 1000, items: { type: string }, description: 'Tables that are to be published, `schema.table` each.' }
+                numeric: { enum: [string, number] }
+                bigint: { enum: [number, text, safe] }
+            examples:
+              usual: { value: { url: 'postgresql://penstock@db.example:5432/crm', tables: [public.orders] } }
+      responses:
+        '200': { $ref: '#/components/responses/DoctorReport' }
+        '400': { $ref: '#/components/responses/Invalid' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+
+  /v1/databases/fix:
+    post:
+      operationId: fixDatabase
+      tags: [sources]
+      summary: Run the doctor's fixes in a database that is not added yet, and check it again.
+      security: [{ bearer: [admin] }]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [url]
+              properties:
+                url: { $ref: '#/components/schemas/ConnectionString' }
+                password: { type: string }
+                password_file: { type: string }
+                name: { $ref: '#/components/schemas/Name', description: 'Of the future source. Default: main.' }
+                slot: { type: string }
+                publication: { type: string, default: penstock }
+                tables: { type: array, maxItems: 1000, items: { type: string }, description: 'Tables that are to be published, `schema.table` each.' }
+                numeric: { enum: [string, number] }
+                bigint: { enum: [number, text, safe] }
+                statements: { $ref: '#/components/schemas/FixStatements' }
+                as: { $ref: '#/components/schemas/OtherRole' }
+            examples:
+              usual: { value: { url: 'postgresql://penstock@db.example:5432/crm' } }
+              refused: { value: { url: 'postgresql://penstock@db.example:5432/crm', statements: [DROP TABLE orders] } }
+      responses:
+        '200': { $ref: '#/components/responses/DoctorReport' }
+        '400': { $ref: '#/components/responses/Invalid' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '409':
+          description: A statement is not one of a fix that is runnable. Nothing was run.
+          content:
+            application/problem+json:
+              schema: { $ref: '#/components/schemas/Problem' }
+              examples:
+                refused:
+                  value: { type: 'urn:penstock:problem:source-conflict', title: The state of the source does not allow this, status: 409,
+                      code: SOURCE_CONFLICT, detail: 'expected only statements of fixes that are runnable, but statement 1 is not one of them', request_id: 9f0c }
+        '503': { $ref: '#/components/responses/Unavailable' }
+
+  /v1/databases/tables:
+    post:
+      operationId: listTablesOfDatabase
+      tags: [sources]
+      summary: List the tables and columns of a database that is not added yet.
+      security: [{ bearer: [admin] }]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [url]
+              properties:
+                url: { $ref: '#/components/schemas/ConnectionString' }
+                password: { type: string }
+                password_file: { type: string }
+                name: { $ref: '#/components/schemas/Name', description: 'Of the future source. Default: main.' }
+                slot: { type: string }
+                publication: { type: string, default: penstock }
+                tables: { type: array, maxItems: 1000, items: { type: string }, description: 'Tables that are to be published, `schema.table` each.' }
+                numeric: { enum: [string, number] }
+                bigint: { enum: [number, text, safe] }
+            examples:
+              usual: { value: { url: 'postgresql://penstock@db.example:5432/crm' } }
+      responses:
+        '200': { $ref: '#/components/responses/Tables' }
+        '400': { $ref: '#/components/responses/Invalid' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+
+  /v1/sources/{source}/check:
+    parameters: [{ $ref: '#/components/parameters/Source' }]
+    post:
+      operationId: checkSource
+      tags: [sources]
+      summary: Run the doctor's checks on the database of a source, without the dry run.
+      security: [{ bearer: [admin] }]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties:
+                tables: { type: array, maxItems: 1000, items: { type: string }, description: 'Tables that are to be published, `schema.table` each.' }
+            examples:
+              usual: { value: { tables: [public.orders] } }
+      responses:
+        '200': { $ref: '#/components/responses/DoctorReport' }
+        '400': { $ref: '#/components/responses/Invalid' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '404': { $ref: '#/components/responses/UnknownSource' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+
+  /v1/sources/{source}/fix:
+    parameters: [{ $ref: '#/components/parameters/Source' }]
+    post:
+      operationId: fixSource
+      tags: [sources]
+      summary: Run the doctor's fixes in the database of a source, and check it again.
+      security: [{ bearer: [admin] }]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties:
+                tables: { type: array, maxItems: 1000, items: { type: string }, description: 'Tables that are to be published, `schema.table` each.' }
+                statements: { $ref: '#/components/schemas/FixStatements' }
+                as: { $ref: '#/components/schemas/OtherRole' }
+            examples:
+              usual: { value: {} }
+              refused: { value: { statements: [DROP TABLE orders] } }
+      responses:
+        '200': { $ref: '#/components/responses/DoctorReport' }
+        '400': { $ref: '#/components/responses/Invalid' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '404': { $ref: '#/components/responses/UnknownSource' }
+        '409':
+          description: A statement is not one of a fix that is runnable. Nothing was run.
+          content:
+            application/problem+json:
+              schema: { $ref: '#/components/schemas/Problem' }
+              examples:
+                refused:
+                  value: { type: 'urn:penstock:problem:source-conflict', title: The state of the source does not allow this, status: 409,
+                      code: SOURCE_CONFLICT, detail: 'expected only statements of fixes that are runnable, but statement 1 is not one of them', request_id: 9f0c }
+        '503': { $ref: '#/components/responses/Unavailable' }
+
+  /v1/sources/{source}/tables:
+    parameters: [{ $ref: '#/components/parameters/Source' }]
+    get:
+      operationId: listTablesOfSource
+      tags: [sources]
+      summary: List the tables and columns of the database of a source, published or not.
+      security: [{ bearer: [admin] }, { bearer: [view] }]
+      responses:
+        '200': { $ref: '#/components/responses/Tables' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '404': { $ref: '#/components/responses/UnknownSource' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+    post:
+      operationId: addTables
+      tags: [sources]
+      summary: Add tables to the publication of a source, all or none.
+      description: All readers of the publication get their changes from then on. Existing rows need a backfill.
+      security: [{ bearer: [admin] }]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [tables]
+              properties:
+                tables: { type: array, maxItems: 1000, items: { type: string }, description: 'Tables that are to be published, `schema.table` each.' }
+                as: { $ref: '#/components/schemas/OtherRole' }
+            examples:
+              usual: { value: { tables: [public.orders] } }
+              refused: { value: { tables: [public.no_such_table] } }
+      responses:
+        '200':
+          description: The tables are published.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [applied]
+                properties:
+                  applied: { type: array, items: { type: string }, description: The statements that were run; none if all tables were published. }
+              examples:
+                usual: { value: { applied: [] } }
+        '400': { $ref: '#/components/responses/Invalid' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '404': { $ref: '#/components/responses/UnknownSource' }
+        '409':
+          description: A table does not exist, publishing it would harm the application, or Postgres refused. Nothing was changed.
+          content:
+            application/problem+json:
+              schema: { $ref: '#/components/schemas/Problem' }
+              examples:
+                refused:
+                  value: { type: 'urn:penstock:problem:source-conflict', title: The state of the source does not allow this, status: 409,
+                      code: SOURCE_CONFLICT, detail: 'publication: no such table: public.no_such_table', request_id: 9f0c }
         '503': { $ref: '#/components/responses/Unavailable' }
 
   /v1/sources/{source}/accept-gap:
@@ -3375,6 +3631,41 @@ components:
             unknown_source:
               value: { type: 'urn:penstock:problem:unknown-stream', title: No such stream, status: 404, code: UNKNOWN_STREAM,
                   detail: "expected a known source, but there is no 'no-such-source'", request_id: 9f0c }
+    DoctorReport:
+      description: The findings of the checks, after any fixes.
+      content:
+        application/json:
+          schema: { $ref: '#/components/schemas/DoctorReport' }
+          examples:
+            usual:
+              value: { database: 'postgresql://db.example:5432/crm as penstock', server: PostgreSQL 18.1, reachable: true, failed: 0, applied: [], refused: [],
+                  findings: [{ number: 4, check: wal_level, title: wal_level, status: ok, found: logical, why: '', fix: { text: '', sql: [], safe: false, runnable: false } }] }
+    Tables:
+      description: The tables, those of the schema public first and partitions last.
+      content:
+        application/json:
+          schema: { $ref: '#/components/schemas/Tables' }
+          examples:
+            usual:
+              value: { publication: penstock, publication_exists: true, truncated: false, tables: [{ name: public.orders, published: true, partitioned: false,
+                  partition_of: null, key: [id], replica_identity: default, estimated_rows: 1200, problem: null, columns: [{ name: id, type: bigint, nullable: false }] }] }
+    Tested:
+      description: The response of the endpoint, if there was one.
+      content:
+        application/json:
+          schema:
+            type: object
+            required: [ok, status, failure, took, body]
+            properties:
+              ok: { type: boolean, description: True if the status is 2xx. }
+              status: { type: [integer, 'null'] }
+              failure: { type: [string, 'null'], description: Why there was no response. }
+              took: { $ref: '#/components/schemas/Duration' }
+              body: { type: string, description: The first bytes of the response. }
+              headers: { $ref: '#/components/schemas/WebhookResponseHeaders' }
+          examples:
+            nothing:
+              value: { ok: true, status: 200, failure: null, took: 12ms, body: ok, headers: {} }
     UnknownBackfill:
       description: No such backfill, or no such source.
       content:
@@ -3743,7 +4034,83 @@ components:
         confirmed_lsn: { $ref: '#/components/schemas/Lsn' }
         durable_lsn: { $ref: '#/components/schemas/Lsn' }
         lag_bytes: { type: integer, minimum: 0 }
+        host: { type: [string, 'null'], description: '`host:port`, or several with commas between them. Null if the source was removed.' }
+        role: { type: [string, 'null'] }
+        origin: { enum: [configuration, cluster, null] }
+        lag_seconds: { type: [number, 'null'], description: Age of the newest stored change while more are pending. Null if unknown. }
+        retained_wal_bytes: { type: [integer, 'null'], description: WAL that the slot retains. Null if unknown. }
+        wal_limit_bytes: { type: [integer, 'null'], description: 'Retained WAL at which Postgres may invalidate the slot; -1 without a limit. Null if unknown.' }
         warnings: { type: array, items: { type: string }, description: 'Only when the source is added: an adopted slot, or tables that its publication lacks.' }
+
+    ConnectionString: { type: string, maxLength: 4096,
+        description: '`postgresql://user:password@host:port/database?sslmode=require`, or another form that a provider shows. A `password` beside it takes precedence.' }
+    FixStatements: { type: array, maxItems: 3000, items: { type: string },
+        description: 'Statements of fixes that are `runnable`. Default: those of all fixes that are `safe`.' }
+    OtherRole:
+      type: object
+      description: A role that runs the SQL in place of that of the source, such as the owner of the tables. It is not stored.
+      additionalProperties: false
+      required: [user]
+      properties:
+        user: { type: string }
+        password: { type: string }
+    DoctorReport:
+      type: object
+      required: [database, server, reachable, failed, findings, applied, refused]
+      properties:
+        database: { type: string }
+        server: { type: string, description: Product and version; empty without a connection. }
+        see: { type: string, description: Page of the manual for this provider. }
+        notes: { type: array, items: { type: string } }
+        reachable: { type: boolean }
+        failed: { type: integer, minimum: 0 }
+        findings:
+          type: array
+          description: In the order of the checks. A check may have several findings.
+          items:
+            type: object
+            required: [number, check, title, status, found, why, fix]
+            properties:
+              number: { type: integer }
+              check: { type: string, description: Stable id for programs. }
+              title: { type: string }
+              status: { enum: [ok, warn, fail, skipped] }
+              found: { type: string }
+              why: { type: string }
+              fix:
+                type: object
+                required: [text, sql, safe, runnable]
+                properties:
+                  text: { type: string }
+                  sql: { type: array, items: { type: string } }
+                  safe: { type: boolean, description: True if the statements only add something. }
+                  runnable: { type: boolean, description: True if Penstock runs the statements when a request names them. }
+        applied: { type: array, items: { type: string } }
+        refused: { type: array, items: { type: object, required: [sql, detail], properties: { sql: { type: string }, detail: { type: string } } } }
+    Tables:
+      type: object
+      required: [publication, publication_exists, truncated, tables]
+      properties:
+        publication: { type: string }
+        publication_exists: { type: boolean }
+        truncated: { type: boolean, description: 'True if the database has more than 5,000 tables.' }
+        tables:
+          type: array
+          items:
+            type: object
+            required: [name, published, partitioned, partition_of, key, replica_identity, estimated_rows, problem, columns]
+            properties:
+              name: { type: string }
+              published: { type: boolean, description: 'True if its changes are sent, under its own name or that of its root or its partitions.' }
+              partitioned: { type: boolean }
+              partition_of: { type: [string, 'null'] }
+              key: { type: array, items: { type: string } }
+              replica_identity: { enum: [default, full, index, nothing] }
+              estimated_rows: { type: [integer, 'null'], description: Null if the table was never analyzed. }
+              problem: { type: [string, 'null'], description: Why the table should not be published as it is. }
+              columns:
+                type: array
+                items: { type: object, required: [name, type, nullable], properties: { name: { type: string }, type: { type: string }, nullable: { type: boolean } } }
 
     AcceptedGap:
       type: object

@@ -153,7 +153,7 @@ class SourcesApiTest extends OnTestNode {
                 "POST | /v1/sources/main/backfills | {} | 400",
                 "POST | /v1/sources | {\"name\":\"crm\"} | 400",
                 "POST | /v1/sources | {\"name\":\"a.b\",\"url\":\"postgresql://a@b/c\"} | 400",
-                "POST | /v1/sources | {\"name\":\"crm\",\"url\":\"postgresql://a:secret@b/c\"} | 400",
+                "POST | /v1/sources | {\"name\":\"crm\",\"url\":\"postgresql://:secret@b/c\"} | 400",
                 "POST | /v1/sources | {\"name\":\"crm\",\"url\":\"postgresql://a@b/c\",\"slot\":\"A-B\"} | 400",
                 "POST | /v1/sources | {\"name\":\"crm\",\"url\":\"postgresql://a@b/c\",\"password_file\":\"../x\"} | 400",
                 "POST | /v1/sources | {\"name\":\"main\",\"url\":\"postgresql://a@b/c\"} | 409",

@@ -108,6 +108,24 @@ class WebhooksApiTest {
     }
 
     @Test
+    void shouldTestAnEndpointWithoutSavingIt() throws IOException {
+        JsonNode tested = call(
+                200,
+                "POST",
+                "/test",
+                "{\"url\":\"https://example.com/new\",\"method\":\"PUT\",\"headers\":{\"X-Tenant\":\"7\"}}");
+
+        assertThat(tested.path("ok").asBoolean()).isTrue();
+        assertThat(node.webhooks.requests).singleElement().satisfies(request -> {
+            assertThat(request.method()).isEqualTo("PUT");
+            assertThat(request.headers()).containsEntry("x-tenant", "7").containsKey("webhook-signature");
+        });
+        assertThat(call(200, "GET", "", "").path("webhooks")).isEmpty();
+        call(400, "POST", "/test", "{\"url\":\"javascript:alert(1)\"}");
+        call(400, "POST", "/test", "{}");
+    }
+
+    @Test
     void shouldKeepProxyCertificateAndLongTimeoutUntilTheyAreChanged() throws IOException {
         // given
         Issued issued = CertificateAuthority.create("own", Instant.now()).issue("orders", Instant.now());

@@ -1,0 +1,89 @@
+package dev.penstock.client;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Checks and fixes the databases of sources, and of sources that are not added yet. The leader connects to them. Thread-safe. */
+public final class Databases {
+
+    private static final Duration EXAMINATION = Duration.ofSeconds(60);
+
+    private final PenstockClient client;
+
+    Databases(PenstockClient client) {
+        this.client = client;
+    }
+
+    /** Another role of the same database, such as the owner of the tables. It is used for one request, and not stored. */
+    public record Account(String user, String password) {
+        @Override
+        public String toString() {
+            return "Account[" + user + "]";
+        }
+    }
+
+    private record Applied(List<String> applied) {}
+
+    /** Runs the doctor's checks, and changes nothing. */
+    public DatabaseReport check(Sources.NewSource source) {
+        return post("/v1/databases/check", source, true, DatabaseReport.class);
+    }
+
+    /** @param tables that are to be published as well; may be empty */
+    public DatabaseReport check(String source, List<String> tables) {
+        return post(Sources.path(source) + "/check", Map.of("tables", tables), true, DatabaseReport.class);
+    }
+
+    /**
+     * Runs fixes, and checks again.
+     *
+     * @param statements of fixes that are runnable; null = those of all safe fixes
+     * @param as null = the role of the source
+     */
+    public DatabaseReport fix(Sources.NewSource source, @Nullable List<String> statements, @Nullable Account as) {
+        return fix("/v1/databases/fix", source, statements, as);
+    }
+
+    /** Runs fixes in the database of a source, as {@link #fix(Sources.NewSource, List, Account)} does. */
+    public DatabaseReport fix(
+            String source, List<String> tables, @Nullable List<String> statements, @Nullable Account as) {
+        return fix(Sources.path(source) + "/fix", Map.of("tables", tables), statements, as);
+    }
+
+    private DatabaseReport fix(String path, Object target, @Nullable List<String> statements, @Nullable Account as) {
+        return post(
+                path,
+                Json.object(target).putPOJO("statements", statements).putPOJO("as", as),
+                false,
+                DatabaseReport.class);
+    }
+
+    public DatabaseTables tables(Sources.NewSource source) {
+        return post("/v1/databases/tables", source, true, DatabaseTables.class);
+    }
+
+    public DatabaseTables tables(String source) {
+        return client.call("GET", Sources.path(source) + "/tables", null, EXAMINATION, true, DatabaseTables.class);
+    }
+
+    /**
+     * Adds tables to the publication of a source, all or none, if that does not harm the application.
+     *
+     * @param as null = the role of the source
+     * @return the statements that were run; empty if all tables were published already
+     */
+    public List<String> addTables(String source, List<String> tables, @Nullable Account as) {
+        return post(
+                        Sources.path(source) + "/tables",
+                        Json.object(Map.of("tables", tables)).putPOJO("as", as),
+                        true,
+                        Applied.class)
+                .applied();
+    }
+
+    private <T> T post(String path, Object body, boolean repeatable, Class<T> type) {
+        return client.call("POST", path, Json.write(body), EXAMINATION, repeatable, type);
+    }
+}
