@@ -53,7 +53,7 @@ final class NodeRules {
 
     private static Optional<Finding> space(String id, NodeStatus node) {
         if (!node.hasRoom()) {
-            String numbers = node.disk().map(disk -> ": " + free(disk)).orElse("");
+            String numbers = node.disk().map(NodeRules::needed).orElse("");
             return Optional.of(new Finding(
                     AlertCode.DISK_FULL,
                     Subject.node(id),
@@ -61,6 +61,11 @@ final class NodeRules {
                     FREE_SPACE));
         }
         return node.disk().flatMap(disk -> filling(id, disk).or(() -> low(id, disk)));
+    }
+
+    private static String needed(DiskReport disk) {
+        return ": " + Words.bytes(disk.freeBytes()) + " are free, and it needs "
+                + Words.bytes(DiskReport.resumeBytes(disk.minFreeBytes())) + " (storage.min_free and a tenth more)";
     }
 
     private static String free(DiskReport disk) {

@@ -89,11 +89,14 @@ public final class DiskWatch implements AutoCloseable {
         return disk.freeBytes() - disk.minFreeBytes();
     }
 
-    /** The size of the streams whose retention will stop their growth before this disk is full. */
+    /**
+     * The space whose growth will end before this disk is full: that of the Raft log and the snapshots, which have limits of
+     * their own, and of the streams whose retention will stop them in time.
+     */
     static long boundedBytes(MachineView view, DiskReport disk) {
         long total = view.streamBytes();
         long room = roomBytes(disk);
-        long bounded = 0;
+        long bounded = Math.max(0, disk.dataBytes() - total);
         for (StreamState stream : view.streams()) {
             int share = view.diskShare(stream.id());
             double finalBytes = finalBytes(view, stream);

@@ -49,6 +49,14 @@ class AlertRulesTest {
     }
 
     @Test
+    void shouldSayHowMuchAFullDiskHasAndHowMuchItNeeds() {
+        assertThat(Scenes.of(AlertCode.DISK_FULL).findings())
+                .singleElement()
+                .satisfies(
+                        finding -> assertThat(finding.summary()).contains("512.0 MiB are free, and it needs 1.1 GiB"));
+    }
+
+    @Test
     void shouldNotClaimThatTheClusterHasNoLeaderOnANodeThatIsCutOff() {
         Scene alone = Scenes.of(AlertCode.NO_MAJORITY);
 

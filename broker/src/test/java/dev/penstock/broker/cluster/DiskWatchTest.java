@@ -55,4 +55,13 @@ class DiskWatchTest {
         assertThat(bounded(new Retention(20_000, 0, 0), 0)).isEqualTo(bytes);
         assertThat(bounded(new Retention(40_000, 0, 0), 0)).isZero();
     }
+
+    @Test
+    void shouldLeaveOutTheRaftLogAndSnapshots() {
+        DiskReport disk = new DiskReport(0, 2 * bytes, bytes + 4_711, 0, false, OptionalLong.empty());
+
+        try (MachineView view = log.openView()) {
+            assertThat(DiskWatch.boundedBytes(view, disk)).isEqualTo(4_711);
+        }
+    }
 }
