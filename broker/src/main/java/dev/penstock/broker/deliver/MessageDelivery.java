@@ -9,6 +9,7 @@ import dev.penstock.broker.ports.LeaderView;
 import dev.penstock.broker.ports.Readers;
 import dev.penstock.broker.ports.Refused;
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.model.ErrorText;
 import dev.penstock.storage.model.UnsettledMessage;
 import java.time.Clock;
 import java.util.List;
@@ -145,11 +146,12 @@ public final class MessageDelivery implements AutoCloseable {
         return results;
     }
 
-    public CompletableFuture<ReceiptResults> nack(String group, List<String> receipts, long delayMillis) {
-        return acknowledgements.nack(
-                group,
-                receipts,
-                (state, leases) -> new Command.Nack(state.id(), state.generation(), leases, delayMillis));
+    /** @param error why the deliveries have failed; empty if unknown. A long text is cut */
+    public CompletableFuture<ReceiptResults> nack(String group, List<String> receipts, long delayMillis, String error) {
+        return acknowledgements.nack(group, receipts, (state, leases) -> {
+            Command.Nack nack = new Command.Nack(state.id(), state.generation(), leases, delayMillis);
+            return error.isEmpty() ? nack : new Command.NackWithError(nack, ErrorText.cut(error));
+        });
     }
 
     public CompletableFuture<ReceiptResults> extend(

@@ -5,6 +5,7 @@ import dev.penstock.broker.plan.GroupEvent;
 import dev.penstock.broker.plan.LogBatch;
 import dev.penstock.broker.ports.AppliedState;
 import dev.penstock.broker.ports.ErrorCode;
+import dev.penstock.broker.ports.GroupCommandExecutor;
 import dev.penstock.broker.ports.Refused;
 import dev.penstock.storage.codec.BatchCodec;
 import dev.penstock.storage.model.Lsn;
@@ -51,6 +52,15 @@ public final class EventSearch {
     /** Opens a scan for a search of the caller's own. */
     public StreamScan scan(String stream, BooleanSupplier timeOver) {
         return StreamScan.open(state, stream, timeOver);
+    }
+
+    /** Opens a scan of the stream that the group reads. */
+    public StreamScan scanForGroup(String group, BooleanSupplier timeOver) {
+        return StreamScan.open(
+                state,
+                view -> view.stream(GroupCommandExecutor.named(view, group).streamId())
+                        .orElseThrow(),
+                timeOver);
     }
 
     /** Returns the events from the position on. */

@@ -12,6 +12,7 @@ import dev.penstock.storage.model.StreamState;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 
 /**
  * Reads the batches of one stream for one request, within its time. It does not use the shared {@link BatchCache}, because a
@@ -47,9 +48,13 @@ public final class StreamScan implements AutoCloseable {
 
     /** Throws {@link Refused} if there is no such stream. */
     public static StreamScan open(AppliedState state, String stream, BooleanSupplier timeOver) {
+        return open(state, view -> Streams.named(stream, state, view), timeOver);
+    }
+
+    static StreamScan open(AppliedState state, Function<MachineView, StreamState> stream, BooleanSupplier timeOver) {
         MachineView view = state.openView();
         try {
-            return new StreamScan(view, Streams.named(stream, state, view), timeOver);
+            return new StreamScan(view, stream.apply(view), timeOver);
         } catch (RuntimeException e) {
             view.close();
             throw e;

@@ -3,6 +3,7 @@ package dev.penstock.broker.groups;
 import dev.penstock.broker.events.EventRenderer;
 import dev.penstock.broker.events.RenderedEvent;
 import dev.penstock.broker.events.ResponseMemory;
+import dev.penstock.broker.inspect.NewestDeadLetters;
 import dev.penstock.broker.plan.GroupEvent;
 import dev.penstock.broker.plan.GroupFilter;
 import dev.penstock.broker.plan.LogBatch;
@@ -57,11 +58,17 @@ public final class DeadLetterService {
      * @param from the first number wanted
      * @param limit 1 to {@link #MAX_LISTED}
      * @param events with their JSON
+     * @param newestFirst by falling numbers
      */
-    public record Query(String group, long from, int limit, boolean events) {}
+    public record Query(String group, long from, int limit, boolean events, boolean newestFirst) {
+
+        public Query(String group, long from, int limit, boolean events) {
+            this(group, from, limit, events, false);
+        }
+    }
 
     /** @param event without JSON unless that was asked for */
-    public record Listed(DeadLetter deadLetter, RenderedEvent event) {}
+    public record Listed(DeadLetter deadLetter, RenderedEvent event, Optional<String> lastError) {}
 
     /**
      * In order of their numbers.
@@ -122,7 +129,10 @@ public final class DeadLetterService {
             String stream = view.stream(group.streamId()).orElseThrow().name();
             List<Listed> listed = new ArrayList<>();
             long bytes = 0;
-            for (DeadLetter deadLetter : view.deadLetters(group, query.from(), query.limit() + 1)) {
+            List<DeadLetter> found = query.newestFirst()
+                    ? NewestDeadLetters.read(view, group, query.from(), query.limit() + 1)
+                    : view.deadLetters(group, query.from(), query.limit() + 1);
+            for (DeadLetter deadLetter : found) {
                 boolean full = listed.size() == query.limit();
                 if (full || (!listed.isEmpty() && (bytes > ResponseMemory.MAX_EVENT_BYTES || isOver(until)))) {
                     return new Page(view.appliedIndex(), listed, OptionalLong.of(deadLetter.number()));
@@ -134,7 +144,7 @@ public final class DeadLetterService {
                 if (!listed.isEmpty() && bytes > ResponseMemory.MAX_EVENT_BYTES) {
                     return new Page(view.appliedIndex(), listed, OptionalLong.of(deadLetter.number()));
                 }
-                listed.add(new Listed(deadLetter, rendered));
+                listed.add(new Listed(deadLetter, rendered, view.lastError(deadLetter)));
             }
             return new Page(view.appliedIndex(), listed, OptionalLong.empty());
         }

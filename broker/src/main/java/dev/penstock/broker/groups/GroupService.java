@@ -40,6 +40,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /**
  * Creates, changes, seeks, describes and deletes groups, and delivers their messages, for every protocol. Thread-safe,
@@ -73,6 +74,7 @@ public final class GroupService implements AutoCloseable {
     private final EventTrace trace;
     private final DeadLetterService deadLetters;
     private final RetryService retries;
+    private final DiscardService discards;
 
     public GroupService(
             CommandSubmitter submitter,
@@ -133,6 +135,7 @@ public final class GroupService implements AutoCloseable {
         this.trace = new EventTrace(leader, state, batches, wallClock, nanoTime);
         this.deadLetters = new DeadLetterService(commands, leader, state, new Readers(readers), nanoTime);
         this.retries = new RetryService(commands, state, new Readers(readers));
+        this.discards = new DiscardService(commands, state, new Readers(readers));
     }
 
     /** The clock of {@link ReceiveResult#plannedNanos}. */
@@ -358,8 +361,8 @@ public final class GroupService implements AutoCloseable {
     }
 
     /** The state of one event in each group. Reads block on the store. */
-    public EventTrace.Trace trace(String stream, String event) {
-        return trace.of(stream, event);
+    public EventTrace.Trace trace(String stream, String event, Predicate<String> groups) {
+        return trace.of(stream, event, groups);
     }
 
     /** Events that this node has delivered to the group since its start because the filter failed on them. */
@@ -373,6 +376,10 @@ public final class GroupService implements AutoCloseable {
 
     public RetryService retries() {
         return retries;
+    }
+
+    public DiscardService discards() {
+        return discards;
     }
 
     /** The blocked keys of an ordered group, and why they are blocked. Reads block on the store. */
@@ -405,7 +412,12 @@ public final class GroupService implements AutoCloseable {
     }
 
     public CompletableFuture<ReceiptResults> nack(String group, List<String> receipts, long delayMillis) {
-        return delivery.nack(group, receipts, delayMillis);
+        return nack(group, receipts, delayMillis, "");
+    }
+
+    /** See {@link MessageDelivery#nack}. */
+    public CompletableFuture<ReceiptResults> nack(String group, List<String> receipts, long delayMillis, String error) {
+        return delivery.nack(group, receipts, delayMillis, error);
     }
 
     public CompletableFuture<ReceiptResults> extend(

@@ -1,9 +1,8 @@
 package dev.penstock.broker.inspect;
 
-import dev.penstock.broker.events.EventId;
 import dev.penstock.broker.events.EventRenderer;
-import dev.penstock.broker.events.Offsets;
 import dev.penstock.broker.events.RenderedEvent;
+import dev.penstock.broker.events.StreamScan;
 import dev.penstock.broker.inspect.GroupInspection.Unsettled;
 import dev.penstock.broker.plan.BatchCache;
 import dev.penstock.broker.plan.GroupEvent;
@@ -11,10 +10,8 @@ import dev.penstock.broker.plan.GroupFilter;
 import dev.penstock.broker.plan.LogBatch;
 import dev.penstock.broker.plan.filter.FilterResult;
 import dev.penstock.broker.ports.AppliedState;
-import dev.penstock.broker.ports.ErrorCode;
 import dev.penstock.broker.ports.LeaderView;
 import dev.penstock.broker.ports.Refused;
-import dev.penstock.broker.ports.Streams;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.BlockedKey;
 import dev.penstock.storage.model.DeadLetter;
@@ -23,7 +20,6 @@ import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.KeyOrder;
 import dev.penstock.storage.model.RedrivenOffset;
 import dev.penstock.storage.model.SourcePosition;
-import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.model.UnsettledMessage;
 import java.time.Clock;
 import java.util.Collection;
@@ -31,9 +27,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.UUID;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
 /**
@@ -77,13 +73,42 @@ public final class EventTrace {
             Optional<Unsettled> message,
             Optional<BlockedReason> why,
             Optional<Unsettled> blockedBy,
-            Optional<DeadLetter> deadLetter) {
+            Optional<DeadLetter> deadLetter,
+            Causes causes) {
+
+        public InGroup(
+                String group,
+                Standing standing,
+                Optional<Unsettled> message,
+                Optional<BlockedReason> why,
+                Optional<Unsettled> blockedBy,
+                Optional<DeadLetter> deadLetter) {
+            this(
+                    group,
+                    standing,
+                    message,
+                    why,
+                    blockedBy,
+                    deadLetter,
+                    new Causes(Optional.empty(), Optional.empty(), Optional.empty()));
+        }
 
         private static InGroup of(GroupState group, Standing standing) {
             return new InGroup(
                     group.name(), standing, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
         }
+
+        private InGroup with(Causes known) {
+            return new InGroup(group, standing, message, why, blockedBy, deadLetter, known);
+        }
     }
+
+    /**
+     * @param mismatch only if the event is not matched
+     * @param filterError why the group's expression fails on the event, which it selects for that reason
+     * @param lastError only of a dead letter, because a message has its own
+     */
+    public record Causes(Optional<Mismatch> mismatch, Optional<String> filterError, Optional<String> lastError) {}
 
     /**
      * @param logIndex applied on this node at the time
@@ -119,67 +144,33 @@ public final class EventTrace {
         this.nanoTime = nanoTime;
     }
 
-    /** @param event its id, as ULID or UUID, or its offset */
-    public Trace of(String stream, String event) {
+    /**
+     * @param event its id, as ULID or UUID, or its offset
+     * @param wanted tests the names of the groups
+     */
+    public Trace of(String stream, String event, Predicate<String> wanted) {
         if (!leader.leadership().leads()) {
             throw Refused.notLeading();
         }
-        try (MachineView view = state.openView()) {
-            StreamState of = Streams.named(stream, state, view);
-            Optional<UUID> id = EventId.parse(event);
-            long offset = id.isPresent() ? id.get().getLeastSignificantBits() : offset(event);
-            LogBatch batch = stored(view, of, offset, event);
-            int i = Math.toIntExact(offset - batch.baseOffset());
-            RenderedEvent metadata = EventRenderer.metadata(new GroupEvent(batch, i, offset));
-            if (id.isPresent() && !id.get().equals(metadata.id())) {
-                throw unknown(of, event);
-            }
+        TimeLimit time = new TimeLimit(nanoTime);
+        try (StreamScan scan = StreamScan.open(state, stream, time::isOver)) {
+            MachineView view = scan.view();
+            GroupEvent found = scan.event(event);
+            // All groups share the time, so those with the most dead letters to search come last.
             List<InGroup> groups = view.groups().stream()
-                    .filter(group -> group.streamId() == of.id())
-                    .sorted(Comparator.comparing(GroupState::name))
-                    .map(group -> new Look(view, group, offset).standing(batch, i))
+                    .filter(group -> group.streamId() == scan.stream().id() && wanted.test(group.name()))
+                    .sorted(Comparator.comparingLong(group -> group.deadLetters() + group.redriven()))
+                    .map(group -> new Look(view, group, found.offset(), time).explained(found.batch(), found.index()))
+                    .sorted(Comparator.comparing(InGroup::group))
                     .toList();
             return new Trace(
                     view.appliedIndex(),
                     wallClock.millis(),
-                    metadata,
-                    batch.columns().position(i),
-                    batch,
+                    EventRenderer.metadata(found),
+                    found.batch().columns().position(found.index()),
+                    found.batch(),
                     groups);
         }
-    }
-
-    private static long offset(String text) {
-        try {
-            return Offsets.parse(text);
-        } catch (IllegalArgumentException notOne) {
-            throw new Refused(
-                    ErrorCode.INVALID_REQUEST,
-                    "expected an event's id, such as 01J5BCFR8F8DBJDXAQ5YJPZ6VY, or its offset, but got '" + text
-                            + "'");
-        }
-    }
-
-    private LogBatch stored(MachineView view, StreamState of, long offset, String event) {
-        if (offset < 0 || offset >= of.end()) {
-            throw unknown(of, event);
-        }
-        if (offset < of.earliest()) {
-            throw new Refused(
-                    ErrorCode.OFFSET_TRIMMED,
-                    "expected an event that is still stored, from offset " + Offsets.format(of.earliest())
-                            + " on, but '" + event + "' would be at " + Offsets.format(offset) + ": it was trimmed",
-                    of.earliest(),
-                    of.end());
-        }
-        return batches.at(view, of.id(), offset).orElseThrow(() -> unknown(of, event));
-    }
-
-    private static Refused unknown(StreamState of, String event) {
-        return new Refused(
-                ErrorCode.UNKNOWN_EVENT,
-                "expected the id or the offset of an event of stream '" + of.name() + "', but it has no '" + event
-                        + "'; the MessageId of a message that was sent is not its event's id");
     }
 
     /** Finds the state in one group. For the life of one view. */
@@ -189,32 +180,59 @@ public final class EventTrace {
         private final long offset;
         private final InspectedLog log;
 
-        Look(MachineView view, GroupState group, long offset) {
+        Look(MachineView view, GroupState group, long offset, TimeLimit time) {
             this.view = view;
             this.group = group;
             this.offset = offset;
-            this.log = new InspectedLog(view, group, batches, nanoTime);
+            this.log = new InspectedLog(view, group, batches, time);
         }
 
-        InGroup standing(LogBatch batch, int i) {
-            Optional<UnsettledMessage> row = view.unsettled(group, offset);
-            if (row.isPresent()) {
-                return unsettled(row.get(), Optional.empty());
-            }
-            Optional<InGroup> dead = group.deadLetters() + group.redriven() == 0 ? Optional.empty() : deadLetter();
-            if (dead.isPresent()) {
-                return dead.get();
-            }
-            if (offset < group.startOffset()) {
-                return InGroup.of(group, Standing.BEFORE_START);
-            }
-            if (!matches(batch, i)) {
+        /** A filter that fails, or cannot be read, lets everything through. */
+        InGroup explained(LogBatch batch, int i) {
+            Optional<GroupFilter> filter = GroupFilter.ifReadable(group);
+            // An expression may have to read megabytes of the event, again for each group.
+            boolean mayEvaluate = !log.isTimeOver()
+                    || filter.filter(GroupFilter::evaluatesValues).isEmpty();
+            Optional<GroupFilter> applied = filter.filter(readable -> mayEvaluate);
+            Optional<Mismatch> mismatch = applied.flatMap(readable -> Mismatch.of(group, readable, batch, i));
+            InGroup found = stored().orElseGet(
+                            () -> mayEvaluate ? inferred(mismatch.isEmpty()) : InGroup.of(group, Standing.UNKNOWN));
+            Optional<String> filterError = applied.filter(readable -> mismatch.isEmpty())
+                    .map(readable -> readable.evaluate(batch, i))
+                    .filter(result -> result.verdict() == FilterResult.Verdict.FAILED)
+                    .map(FilterResult::reason);
+            return found.with(new Causes(
+                    mismatch.filter(known -> found.standing() == Standing.NOT_MATCHED),
+                    filterError,
+                    found.deadLetter()
+                            .filter(dead -> found.standing() == Standing.DEAD)
+                            .flatMap(view::lastError)));
+        }
+
+        /** Returns the standing if the group's rows tell it without the filter. */
+        private Optional<InGroup> stored() {
+            return view.unsettled(group, offset)
+                    .map(row -> unsettled(row, Optional.empty()))
+                    .or(() -> group.deadLetters() + group.redriven() == 0 ? Optional.empty() : deadLetter())
+                    .or(() -> offset < group.startOffset()
+                            ? Optional.of(InGroup.of(group, Standing.BEFORE_START))
+                            : Optional.empty());
+        }
+
+        private InGroup inferred(boolean matches) {
+            if (!matches) {
                 return InGroup.of(group, Standing.NOT_MATCHED);
             }
-            Optional<InGroup> blocked =
-                    group.config().ordering() == GroupConfig.Ordering.KEY ? blocked() : Optional.empty();
-            return blocked.orElseGet(
-                    () -> InGroup.of(group, offset >= group.readPosition() ? Standing.AHEAD : Standing.SETTLED));
+            InGroup unblocked = InGroup.of(group, offset >= group.readPosition() ? Standing.AHEAD : Standing.SETTLED);
+            boolean mayWait = group.config().ordering() == GroupConfig.Ordering.KEY
+                    && group.unsettledRows() + group.blocked() > 0
+                    && offset >= view.lowWatermark(group);
+            if (!mayWait) {
+                return unblocked;
+            }
+            return log.isTimeOver()
+                    ? InGroup.of(group, Standing.UNKNOWN)
+                    : blocked().orElse(unblocked);
         }
 
         private InGroup unsettled(UnsettledMessage row, Optional<DeadLetter> deadLetter) {
@@ -229,16 +247,7 @@ public final class EventTrace {
 
         private Unsettled seen(UnsettledMessage row) {
             OptionalLong remaining = GroupInspection.remaining(row, state.logTimeMillis());
-            return new Unsettled(row, remaining, log.event(row.offset(), false));
-        }
-
-        /** A filter that fails, or cannot be read, lets everything through. */
-        private boolean matches(LogBatch batch, int i) {
-            Optional<GroupFilter> filter = GroupFilter.ifReadable(group);
-            return filter.isEmpty()
-                    || (filter.get().subjects(batch.header())[batch.columns().subject(i)]
-                            && filter.get().wants(batch, i)
-                            && filter.get().evaluate(batch, i).verdict() != FilterResult.Verdict.DOES_NOT_MATCH);
+            return new Unsettled(row, remaining, log.event(row.offset(), false), log.lastError(row));
         }
 
         private Optional<InGroup> deadLetter() {

@@ -41,8 +41,13 @@ public final class GroupInspection {
     /**
      * @param remainingMillis until its lease or delay ends, in log time; empty if it is ready or exhausted
      * @param event empty if it is not stored any more; without JSON unless that was asked for
+     * @param lastError the last one that was reported for it
      */
-    public record Unsettled(UnsettledMessage message, OptionalLong remainingMillis, Optional<RenderedEvent> event) {}
+    public record Unsettled(
+            UnsettledMessage message,
+            OptionalLong remainingMillis,
+            Optional<RenderedEvent> event,
+            Optional<String> lastError) {}
 
     /**
      * In order of offsets.
@@ -106,7 +111,7 @@ public final class GroupInspection {
     public Messages messages(Query query) {
         try (MachineView view = openView()) {
             GroupState group = GroupCommandExecutor.named(view, query.group());
-            InspectedLog log = new InspectedLog(view, group, batches, nanoTime);
+            InspectedLog log = new InspectedLog(view, group, batches, new TimeLimit(nanoTime));
             Rows rows = rows(view, group, query);
             List<Unsettled> messages = new ArrayList<>();
             OptionalLong next = rows.next();
@@ -118,7 +123,7 @@ public final class GroupInspection {
                     next = OptionalLong.of(row.offset());
                     break;
                 }
-                messages.add(new Unsettled(row, remaining(row), event));
+                messages.add(new Unsettled(row, remaining(row), event, log.lastError(row)));
             }
             return new Messages(view.appliedIndex(), wallClock.millis(), messages, next);
         }
@@ -127,7 +132,7 @@ public final class GroupInspection {
     public BlockedKeyPage blocked(BlockedKeyQuery query) {
         try (MachineView view = openView()) {
             GroupState group = GroupCommandExecutor.named(view, query.group());
-            InspectedLog log = new InspectedLog(view, group, batches, nanoTime);
+            InspectedLog log = new InspectedLog(view, group, batches, new TimeLimit(nanoTime));
             Collection<BlockedKey> all = log.waitingKeys(group, view.blocked(group));
             WaitingReasons reasons = new WaitingReasons(view, group, log, all);
             List<BlockedKey> wanted = all.stream()
@@ -168,7 +173,8 @@ public final class GroupInspection {
             table = log.table(blocked.subject(), reason.root().get().offset());
         }
         Optional<Unsettled> blockedBy = reason.root()
-                .map(message -> new Unsettled(message, remaining(message), log.event(message.offset(), false)));
+                .map(message -> new Unsettled(
+                        message, remaining(message), log.event(message.offset(), false), log.lastError(message)));
         return new BlockedKeyEvents(blocked, table, first, reason.why(), blockedBy);
     }
 

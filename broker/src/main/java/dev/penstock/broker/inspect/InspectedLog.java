@@ -21,8 +21,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the log for one inspection, within a time limit. One thread, for the life of one view. */
@@ -33,33 +31,32 @@ final class InspectedLog {
 
     static final int ROWS_AT_ONCE = 1_000;
 
-    /** Time on a reader thread, about. */
-    private static final long MAX_NANOS = TimeUnit.SECONDS.toNanos(1);
-
     private final MachineView view;
     private final GroupState group;
     private final int streamId;
     private final String stream;
     private final BatchCache batches;
     private final EventOrders orders;
-    private final LongSupplier nanoTime;
-    private final long untilNanos;
+    private final TimeLimit time;
     private @Nullable LogBatch last;
     private long[] lastSubjects = new long[0];
 
-    InspectedLog(MachineView view, GroupState group, BatchCache batches, LongSupplier nanoTime) {
+    InspectedLog(MachineView view, GroupState group, BatchCache batches, TimeLimit time) {
         this.view = view;
         this.group = group;
         this.streamId = group.streamId();
         this.stream = view.stream(streamId).orElseThrow().name();
         this.batches = batches;
         this.orders = EventOrders.of(group.config());
-        this.nanoTime = nanoTime;
-        this.untilNanos = nanoTime.getAsLong() + MAX_NANOS;
+        this.time = time;
     }
 
     boolean isTimeOver() {
-        return nanoTime.getAsLong() - untilNanos >= 0;
+        return time.isOver();
+    }
+
+    Optional<String> lastError(UnsettledMessage message) {
+        return view.lastError(group, message);
     }
 
     /**
@@ -79,14 +76,14 @@ final class InspectedLog {
     private void addUnevaluated(GroupState group, GroupFilter filter, Map<Long, BlockedKey> byKey) {
         long at = group.readPosition();
         long end = Math.min(view.stream(streamId).orElseThrow().end(), at + MAX_ROWS);
-        while (at < end && !isHalfOver()) {
+        while (at < end && !time.isHalfOver()) {
             Optional<LogBatch> found = batchAt(at);
             if (found.isEmpty()) {
                 return;
             }
             LogBatch batch = found.get();
             boolean[] wanted = filter.subjects(batch.header());
-            for (; at < Math.min(end, batch.endOffset()) && !isHalfOver(); at++) {
+            for (; at < Math.min(end, batch.endOffset()) && !time.isHalfOver(); at++) {
                 int i = Math.toIntExact(at - batch.baseOffset());
                 if (filter.matches(wanted, batch, i)) {
                     KeyOrder order = orders.at(batch, i, lastSubjects);
@@ -96,10 +93,6 @@ final class InspectedLog {
                 }
             }
         }
-    }
-
-    private boolean isHalfOver() {
-        return nanoTime.getAsLong() - untilNanos + MAX_NANOS / 2 >= 0;
     }
 
     /** The event of a message of the group. Empty if it is not stored any more. */

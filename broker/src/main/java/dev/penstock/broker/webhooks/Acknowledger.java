@@ -1,6 +1,7 @@
 package dev.penstock.broker.webhooks;
 
 import dev.penstock.broker.deliver.DeliveredMessage;
+import dev.penstock.storage.command.CommandType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +54,7 @@ final class Acknowledger {
     }
 
     /** Counts a failed delivery of each message. Those of an ordered group come again together: the first one decides when. */
-    void releaseLater(Endpoint failedAt, List<DeliveredMessage> failed, OptionalLong retryAfterMillis) {
+    void releaseLater(Endpoint failedAt, List<DeliveredMessage> failed, OptionalLong retryAfterMillis, String error) {
         if (failed.isEmpty()) {
             return;
         }
@@ -64,17 +65,18 @@ final class Acknowledger {
             byDelay.computeIfAbsent(RetryDelay.millis(deliveries, retryAfterMillis, random), delay -> new ArrayList<>())
                     .add(delivery);
         }
-        byDelay.forEach((delayMillis, deliveries) -> release(deliveries, delayMillis));
+        byDelay.forEach((delayMillis, deliveries) -> release(deliveries, delayMillis, error));
     }
 
     /** Counts a failed delivery of each message, which comes again after the delay. */
-    void release(List<DeliveredMessage> failed, long delayMillis) {
+    void release(List<DeliveredMessage> failed, long delayMillis, String error) {
         if (failed.isEmpty()) {
             return;
         }
         List<String> receipts = failed.stream().map(DeliveredMessage::receipt).toList();
+        String stored = parts.state().hasFeatureLevel(CommandType.NACK_WITH_ERROR.level()) ? error : "";
         releasing++;
-        repeat(() -> parts.groups().nack(group, receipts, delayMillis), receipts.size(), 0, () -> {
+        repeat(() -> parts.groups().nack(group, receipts, delayMillis, stored), receipts.size(), 0, () -> {
             releasing--;
         });
     }

@@ -36,4 +36,13 @@ public record EndpointResponse(
     public static EndpointResponse failed(String failure, long millis) {
         return new EndpointResponse(0, failure, OptionalLong.empty(), new byte[0], millis);
     }
+
+    /** Says why its events have failed. It has nothing of the body, because keys without the scope admin can read it. */
+    String error() {
+        if (status == 0) {
+            return failure;
+        }
+        return "the endpoint responded with status " + status
+                + (status / 100 == 2 ? ", but its body did not acknowledge the event" : "");
+    }
 }

@@ -206,10 +206,10 @@ final class WebhookDelivery {
         parts.observer().answered(endpoint.group(), response.status(), again, response.millis());
         acknowledger.ack(outcome.accepted());
         if (request.to().url().equals(endpoint.url())) {
-            acknowledger.releaseLater(request.to(), outcome.failed(), response.retryAfterMillis());
+            acknowledger.releaseLater(request.to(), outcome.failed(), response.retryAfterMillis(), response.error());
         } else {
             // A failure at the earlier URL is no reason to keep the new one waiting.
-            acknowledger.release(outcome.failed(), 0);
+            acknowledger.release(outcome.failed(), 0, response.error());
         }
         parts.groups().releaseMessages(batch.leaseOf(outcome.uncounted())).run();
         if (!closed && request.to().revision() == endpoint.revision()) {

@@ -74,7 +74,7 @@ class EventTraceTest {
     }
 
     private InGroup inGroup(String group, long offset) {
-        return groups.trace("main", Long.toString(offset)).groups().stream()
+        return groups.trace("main", Long.toString(offset), any -> true).groups().stream()
                 .filter(one -> one.group().equals(group))
                 .findFirst()
                 .orElseThrow();
@@ -91,7 +91,7 @@ class EventTraceTest {
         events.append(Action.UPDATE, 2, 0);
 
         // when
-        Trace trace = groups.trace("main", "1");
+        Trace trace = groups.trace("main", "1", any -> true);
 
         // then
         String ulid = trace.event().ulid();
@@ -101,7 +101,7 @@ class EventTraceTest {
         assertThat(trace.batch().baseOffset()).isEqualTo(1);
         assertThat(trace.batch().logIndex()).isEqualTo(log.appliedIndex());
         for (String name : List.of(ulid, ulid.toLowerCase(Locale.ROOT), uuid, "0000000000000001")) {
-            assertThat(groups.trace("main", name).event().id())
+            assertThat(groups.trace("main", name, any -> true).event().id())
                     .as(name)
                     .isEqualTo(trace.event().id());
         }
@@ -113,12 +113,12 @@ class EventTraceTest {
         String other = EventId.text(EventId.of(1, 1, 0));
 
         for (String unknown : List.of(other, "1", "0000000000000001")) {
-            assertThatThrownBy(() -> groups.trace("main", unknown))
+            assertThatThrownBy(() -> groups.trace("main", unknown, any -> true))
                     .isInstanceOfSatisfying(
                             Refused.class, refused -> assertThat(refused.code()).isEqualTo(ErrorCode.UNKNOWN_EVENT));
         }
         for (String malformed : List.of("", "x", "-1", "8ZZZZZZZZZZZZZZZZZZZZZZZZZ", ulidWith('U'))) {
-            assertThatThrownBy(() -> groups.trace("main", malformed))
+            assertThatThrownBy(() -> groups.trace("main", malformed, any -> true))
                     .isInstanceOfSatisfying(
                             Refused.class, refused -> assertThat(refused.code()).isEqualTo(ErrorCode.INVALID_REQUEST));
         }
@@ -155,7 +155,7 @@ class EventTraceTest {
         assertThat(inGroup("worker", 2).message().orElseThrow().remainingMillis())
                 .hasValue(30_000);
         assertThat(standing("worker", 3)).isEqualTo(Standing.AHEAD);
-        assertThat(groups.trace("main", "0").groups())
+        assertThat(groups.trace("main", "0", any -> true).groups())
                 .extracting(InGroup::group)
                 .containsExactly("filtered", "idle", "late", "worker");
     }

@@ -336,6 +336,18 @@ public sealed interface Command {
     record Nack(int groupId, long generation, List<LeaseRef> leases, long delayMillis) implements Command {}
 
     /**
+     * Like {@link Nack}, and stores the text as the last error of each message that it releases.
+     * Repeated: as a repeated {@link Nack}.
+     */
+    record NackWithError(Nack nack, String error) implements Command {}
+
+    /**
+     * Settles one message in any state, without a receipt. Refused for another generation.
+     * Repeated: refused, because the message is gone.
+     */
+    record Discard(int groupId, long generation, long offset) implements Command {}
+
+    /**
      * Changes the visibility timeout, from this entry's stamp on. Needs the newest lease. With {@code lenient}, as a
      * standard SQS queue does, any authentic lease of the generation hides the unsettled message, and 0 makes it
      * visible.

@@ -223,13 +223,19 @@ public enum CommandType {
             Command.Ack.class,
             (out, c) -> LeaseCodec.write(out, c.groupId(), c.generation(), c.leases()),
             in -> LeaseCodec.read(in, Command.Ack::new)),
-    NACK(
-            34,
-            Command.Nack.class,
-            (out, c) -> LeaseCodec.write(out, c.groupId(), c.generation(), c.leases())
-                    .zigzag(c.delayMillis()),
-            in -> LeaseCodec.read(
-                    in, (group, generation, leases) -> new Command.Nack(group, generation, leases, in.zigzag()))),
+    NACK(34, Command.Nack.class, LeaseCodec::writeNack, LeaseCodec::readNack),
+    NACK_WITH_ERROR(
+            69,
+            5,
+            Command.NackWithError.class,
+            (out, c) -> LeaseCodec.writeNack(out, c.nack()).text(c.error()),
+            in -> new Command.NackWithError(LeaseCodec.readNack(in), in.text())),
+    DISCARD(
+            70,
+            5,
+            Command.Discard.class,
+            (out, c) -> out.zigzag(c.groupId()).zigzag(c.generation()).zigzag(c.offset()),
+            in -> new Command.Discard(in.integer(), in.zigzag(), in.zigzag())),
     EXTEND(
             35,
             Command.Extend.class,

@@ -50,4 +50,12 @@ final class LeaseCodec {
         }
         return command.of(groupId, generation, leases);
     }
+
+    static ByteWriter writeNack(ByteWriter out, Command.Nack nack) {
+        return write(out, nack.groupId(), nack.generation(), nack.leases()).zigzag(nack.delayMillis());
+    }
+
+    static Command.Nack readNack(ByteReader in) {
+        return read(in, (group, generation, leases) -> new Command.Nack(group, generation, leases, in.zigzag()));
+    }
 }

@@ -3,6 +3,7 @@ package dev.penstock.storage.machine;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.command.Reply.ItemResult;
+import dev.penstock.storage.model.ErrorText;
 import dev.penstock.storage.model.LeaseRef;
 import dev.penstock.storage.model.RedrivenOffset;
 import dev.penstock.storage.model.UnsettledMessage;
@@ -12,8 +13,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Applies ack, nack, extend and release. Results are per lease, so a command is refused as a whole only if its group is
- * gone. Touches at most five rows per lease.
+ * Applies ack, nack, extend, release and discard. Results are per lease, so a command is refused as a whole only if its group is
+ * gone. Touches at most six rows per lease.
  *
  * <p>A lease of another generation, or of a message not yet delivered, is lost. Unordered groups: any lease
  * acknowledges, also an older one; nack and extend need the newest. Ordered groups: only the newest lease counts, and
@@ -40,6 +41,17 @@ final class AcknowledgeHandler {
     }
 
     Reply nack(ApplyContext entry, Command.Nack c) {
+        return nack(entry, c, "");
+    }
+
+    Reply nack(ApplyContext entry, Command.NackWithError c) {
+        return ErrorText.isValid(c.error())
+                ? nack(entry, c.nack(), c.error())
+                : Refusal.malformed("expected an error of 1 to " + ErrorText.MAX_BYTES + " bytes");
+    }
+
+    /** @param error empty if the earlier one stays */
+    private Reply nack(ApplyContext entry, Command.Nack c, String error) {
         if (c.delayMillis() < 0 || c.delayMillis() > GrantHandler.MAX_DELAY_MILLIS) {
             return Refusal.malformed("expected a delay of 0 to " + GrantHandler.MAX_DELAY_MILLIS + " ms");
         }
@@ -49,7 +61,7 @@ final class AcknowledgeHandler {
                 c.generation(),
                 c.leases(),
                 ItemResult.SETTLED,
-                (e, group, row, lease) -> nackOne(e, group, row, lease, c.delayMillis()));
+                (e, group, row, lease) -> nackOne(e, group, row, lease, c.delayMillis(), error));
     }
 
     Reply extend(ApplyContext entry, Command.Extend c) {
@@ -80,6 +92,25 @@ final class AcknowledgeHandler {
                 (e, group, row, lease) -> row.message().dueMillis() == c.deadlineMillis()
                         ? releaseOne(e, group, row, lease)
                         : ItemResult.LEASE_LOST);
+    }
+
+    Reply discard(ApplyContext entry, Command.Discard c) {
+        Group group = state.group(c.groupId());
+        if (group == null) {
+            return Refusal.unknownGroup(c.groupId());
+        }
+        if (group.generation != c.generation()) {
+            return Refusal.staleGeneration(group, c.generation());
+        }
+        Stored row = c.offset() < 0 ? null : messages.find(entry, group, c.offset());
+        if (row == null) {
+            return new Reply.Rejected(
+                    Reply.Rejection.NOT_AVAILABLE, "expected an unsettled message at offset " + c.offset());
+        }
+        messages.settle(entry, group, row);
+        // The message may have held the last place in flight.
+        entry.freedGroups.add(group.id);
+        return new Reply.Done();
     }
 
     /** @param settled result for a message below the read position without a row */
@@ -123,10 +154,12 @@ final class AcknowledgeHandler {
         return ItemResult.OK;
     }
 
-    private ItemResult nackOne(ApplyContext entry, Group group, Stored row, LeaseRef lease, long delayMillis) {
-        if (!mayRelease(entry, group, row.message(), lease)) {
+    private ItemResult nackOne(
+            ApplyContext entry, Group group, Stored prior, LeaseRef lease, long delayMillis, String error) {
+        if (!mayRelease(entry, group, prior.message(), lease)) {
             return ItemResult.LEASE_LOST;
         }
+        Stored row = error.isEmpty() ? prior : messages.putError(entry, group, prior, error);
         if (row.message().state() == State.EXHAUSTED) {
             // The message was released and stays so.
             return ItemResult.OK;

@@ -12,6 +12,7 @@ import dev.penstock.storage.model.UnsettledMessage;
 import dev.penstock.storage.table.BatchMetadata;
 import dev.penstock.storage.table.DeadLetterTable;
 import dev.penstock.storage.table.DeadLetterTable.Stored;
+import dev.penstock.storage.table.ErrorTable;
 import dev.penstock.storage.table.LogTable;
 import dev.penstock.storage.table.MetaTable;
 import dev.penstock.storage.table.StreamChain;
@@ -103,6 +104,12 @@ final class DeadLetters {
         return stored.deadLetter();
     }
 
+    /** Stores the last error of a redriven message. */
+    void putError(ApplyContext entry, Group group, long redrivenOffset, String error) {
+        Stored stored = expect(entry, group.id, RedrivenOffset.deadLetter(redrivenOffset));
+        ErrorTable.put(entry.tx, ErrorTable.key(stored.deadLetter()), error);
+    }
+
     void dropKept(ApplyContext entry, Group group, Stored kept) {
         drop(entry, group.id, Place.KEPT, kept);
         group.deadLetters--;
@@ -133,6 +140,7 @@ final class DeadLetters {
     void drop(ApplyContext entry, int groupId, Place place, Stored stored) {
         DeadLetter deadLetter = stored.deadLetter();
         DeadLetterTable.delete(entry.tx, groupId, place, stored);
+        ErrorTable.delete(entry.tx, ErrorTable.key(deadLetter));
         StreamState stream = state.stream(deadLetter.streamId());
         BatchMetadata metadata = BatchMetadata.get(entry.tx, deadLetter.streamId(), deadLetter.number())
                 .orElseThrow(() -> new BrokenStateException(

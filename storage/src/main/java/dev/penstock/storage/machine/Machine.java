@@ -240,6 +240,8 @@ public final class Machine {
             case REPEAT_ATTEMPT -> attempts.repeat(entry, (Command.RepeatAttempt) command);
             case ACK -> acknowledges.ack(entry, (Command.Ack) command);
             case NACK -> acknowledges.nack(entry, (Command.Nack) command);
+            case NACK_WITH_ERROR -> acknowledges.nack(entry, (Command.NackWithError) command);
+            case DISCARD -> acknowledges.discard(entry, (Command.Discard) command);
             case EXTEND -> acknowledges.extend(entry, (Command.Extend) command);
             case RELEASE -> acknowledges.release(entry, (Command.Release) command);
             case RELEASE_GRANT -> acknowledges.release(entry, (Command.ReleaseGrant) command);

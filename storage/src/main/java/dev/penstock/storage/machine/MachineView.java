@@ -15,6 +15,7 @@ import dev.penstock.storage.model.DiskShare;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.MoveTask;
 import dev.penstock.storage.model.ReceiveAttempt;
+import dev.penstock.storage.model.RedrivenOffset;
 import dev.penstock.storage.model.SendOptions;
 import dev.penstock.storage.model.SkippedEntry;
 import dev.penstock.storage.model.SourceState;
@@ -30,6 +31,7 @@ import dev.penstock.storage.table.BatchMetadata;
 import dev.penstock.storage.table.BlockedKeyTable;
 import dev.penstock.storage.table.DeadLetterTable;
 import dev.penstock.storage.table.DiskShareTable;
+import dev.penstock.storage.table.ErrorTable;
 import dev.penstock.storage.table.ExhaustedTable;
 import dev.penstock.storage.table.GroupTable;
 import dev.penstock.storage.table.MetaTable;
@@ -235,6 +237,17 @@ public final class MachineView implements AutoCloseable {
         }
         return Optional.ofNullable(UnsettledTable.get(view, group.id(), group.generation(), offset))
                 .map(UnsettledTable.Stored::message);
+    }
+
+    /** Returns the last error that was reported for the unsettled message. */
+    public Optional<String> lastError(GroupState group, UnsettledMessage message) {
+        return RedrivenOffset.isRedriven(message.offset())
+                ? deadLetter(group, RedrivenOffset.deadLetter(message.offset())).flatMap(this::lastError)
+                : ErrorTable.get(view, ErrorTable.key(group.id(), group.generation(), message.offset()));
+    }
+
+    public Optional<String> lastError(DeadLetter deadLetter) {
+        return ErrorTable.get(view, ErrorTable.key(deadLetter));
     }
 
     /** True if a receive of the last minutes had this attempt id, and messages. */

@@ -15,6 +15,7 @@ import dev.penstock.storage.model.UnsettledMessage;
 import dev.penstock.storage.model.UnsettledMessage.State;
 import dev.penstock.storage.table.BlockedKeyTable;
 import dev.penstock.storage.table.DueTable;
+import dev.penstock.storage.table.ErrorTable;
 import dev.penstock.storage.table.ExhaustedTable;
 import dev.penstock.storage.table.ReadyTable;
 import dev.penstock.storage.table.UnsettledKeyTable;
@@ -22,6 +23,7 @@ import dev.penstock.storage.table.UnsettledTable;
 import dev.penstock.storage.table.UnsettledTable.Stored;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -121,8 +123,23 @@ final class UnsettledMessages {
 
     /** Stores an exhausted message as a dead letter, and removes it from the group. */
     void moveToDeadLetters(ApplyContext entry, Group group, Stored exhausted, Command.Dead dead, BatchHeader header) {
+        Optional<String> error = exhausted.hasError()
+                ? ErrorTable.get(entry.tx, ErrorTable.key(group.id, group.generation, dead.offset()))
+                : Optional.empty();
         takeOut(entry, group, exhausted);
-        moveToDeadLetters(entry, group, deadLetters.store(entry, group, exhausted.message(), dead, header));
+        DeadLetter deadLetter = deadLetters.store(entry, group, exhausted.message(), dead, header);
+        error.ifPresent(text -> ErrorTable.put(entry.tx, ErrorTable.key(deadLetter), text));
+        moveToDeadLetters(entry, group, deadLetter);
+    }
+
+    /** Stores the last error of a message, and returns its row as it is afterwards. */
+    Stored putError(ApplyContext entry, Group group, Stored prior, String error) {
+        long offset = prior.message().offset();
+        if (!RedrivenOffset.isRedriven(offset)) {
+            return UnsettledTable.putError(entry.tx, group.id, group.generation, prior, error);
+        }
+        deadLetters.putError(entry, group, offset, error);
+        return prior;
     }
 
     private void moveToDeadLetters(ApplyContext entry, Group group, DeadLetter deadLetter) {

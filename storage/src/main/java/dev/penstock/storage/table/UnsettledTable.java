@@ -20,7 +20,16 @@ import org.jspecify.annotations.Nullable;
 public final class UnsettledTable {
 
     /** Message with its stored value, which the next change passes on as known. */
-    public record Stored(UnsettledMessage message, byte[] value) {}
+    public record Stored(UnsettledMessage message, byte[] value) {
+
+        /** Whether {@link ErrorTable} has a row for it. */
+        public boolean hasError() {
+            return (value[FLAGS_AT] & HAS_ERROR) != 0;
+        }
+    }
+
+    /** After the version and the state. */
+    private static final int FLAGS_AT = 2;
 
     private static final int HAS_KEY = 1;
     private static final int HAS_OLD_KEY = 2;
@@ -28,7 +37,10 @@ public final class UnsettledTable {
     /** Flag of a message with several deliveries: the time from the first to the last one ends the row. */
     private static final int HAS_LAST_DELIVERY = 8;
 
-    private static final int ALL_FLAGS = HAS_KEY | HAS_OLD_KEY | HAS_SUBJECT | HAS_LAST_DELIVERY;
+    /** Spares the acknowledgement of a message without an error the search for its row. */
+    private static final int HAS_ERROR = 16;
+
+    private static final int ALL_FLAGS = HAS_KEY | HAS_OLD_KEY | HAS_SUBJECT | HAS_LAST_DELIVERY | HAS_ERROR;
 
     private UnsettledTable() {}
 
@@ -59,20 +71,42 @@ public final class UnsettledTable {
     }
 
     public static void update(Transaction tx, int groupId, long generation, Stored prior, UnsettledMessage next) {
-        tx.updateKnown(ColumnFamily.STATE, key(groupId, generation, next.offset()), prior.value(), encode(next));
+        tx.updateKnown(
+                ColumnFamily.STATE,
+                key(groupId, generation, next.offset()),
+                prior.value(),
+                encode(next, prior.hasError()));
+    }
+
+    /** Stores the last error of a message, and returns its row as it is afterwards. */
+    public static Stored putError(Transaction tx, int groupId, long generation, Stored prior, String error) {
+        long offset = prior.message().offset();
+        Stored flagged = new Stored(prior.message(), encode(prior.message(), true));
+        tx.updateKnown(ColumnFamily.STATE, key(groupId, generation, offset), prior.value(), flagged.value());
+        ErrorTable.put(tx, ErrorTable.key(groupId, generation, offset), error);
+        return flagged;
     }
 
     public static void delete(Transaction tx, int groupId, long generation, Stored prior) {
         tx.deleteKnown(
                 ColumnFamily.STATE, key(groupId, generation, prior.message().offset()), prior.value());
+        if (prior.hasError()) {
+            ErrorTable.delete(
+                    tx, ErrorTable.key(groupId, generation, prior.message().offset()));
+        }
     }
 
     public static byte[] encode(UnsettledMessage message) {
+        return encode(message, false);
+    }
+
+    private static byte[] encode(UnsettledMessage message, boolean hasError) {
         KeyOrder order = message.order();
         int flags = (order.key() != 0 ? HAS_KEY : 0)
                 | (order.oldKey() != 0 ? HAS_OLD_KEY : 0)
                 | (order.subject() != 0 ? HAS_SUBJECT : 0)
-                | (message.lastDeliveredWallMillis() != message.firstDeliveredWallMillis() ? HAS_LAST_DELIVERY : 0);
+                | (message.lastDeliveredWallMillis() != message.firstDeliveredWallMillis() ? HAS_LAST_DELIVERY : 0)
+                | (hasError ? HAS_ERROR : 0);
         ByteWriter out = RowValue.write(48)
                 .u8(message.state().code())
                 .u8(flags)
@@ -100,7 +134,7 @@ public final class UnsettledTable {
         }
         int flags = in.u8();
         if ((flags & ~ALL_FLAGS) != 0) {
-            throw new UnknownFormatException("flag set of an unsettled message", flags, "bits 0 to 3");
+            throw new UnknownFormatException("flag set of an unsettled message", flags, "bits 0 to 4");
         }
         long leaseIndex = in.varint();
         int leaseOrdinal = in.bounded("a lease ordinal", Integer.MAX_VALUE);

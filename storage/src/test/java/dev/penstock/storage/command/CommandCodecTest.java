@@ -25,6 +25,7 @@ class CommandCodecTest {
                     GoldenCommands.added(),
                     GoldenCommands.ofRetries(),
                     GoldenCommands.ofDiskShares(),
+                    GoldenCommands.ofFailedMessages(),
                     GoldenCommands.ofExclusiveBackfills(),
                     GoldenCommands.ofQueues(),
                     GoldenCommands.ofTaggedGroups(),

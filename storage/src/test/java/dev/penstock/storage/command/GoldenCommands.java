@@ -317,6 +317,15 @@ public final class GoldenCommands {
                 new Command.TrimAcknowledged(-1, Long.MIN_VALUE, List.of()));
     }
 
+    /** Commands of feature level 5 for messages that fail. */
+    public static List<Command> ofFailedMessages() {
+        return List.of(
+                new Command.NackWithError(new Command.Nack(4, 1234, List.of(new LeaseRef(7, 1240, 2)), 5_000), "ä 日本"),
+                new Command.NackWithError(new Command.Nack(-1, Long.MIN_VALUE, List.of(), Long.MAX_VALUE), ""),
+                new Command.Discard(4, 1234, 1L << 62),
+                new Command.Discard(-1, Long.MIN_VALUE, Long.MIN_VALUE));
+    }
+
     /** Commands of feature level 5 that start backfills. */
     public static List<Command> ofExclusiveBackfills() {
         return List.of(

@@ -77,7 +77,7 @@ final class CommandGenerator {
         } else if (dice < 504) {
             return leases.anyGrant(anyGroup());
         } else if (dice < 728) {
-            return leases.ack();
+            return dice < 720 ? leases.ack() : leases.discard(anyGroup());
         } else if (dice < 740) {
             return leases.repeat();
         } else if (dice < 790) {

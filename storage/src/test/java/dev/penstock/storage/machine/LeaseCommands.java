@@ -69,7 +69,17 @@ final class LeaseCommands {
 
     Command nack(long delayMillis) {
         Held held = anyHeld();
-        return new Command.Nack(held.group, generationOf(held), someLeases(held), delayMillis);
+        Command.Nack nack = new Command.Nack(held.group, generationOf(held), someLeases(held), delayMillis);
+        return random.nextBoolean()
+                ? nack
+                : new Command.NackWithError(nack, rarely() ? "" : "error " + random.nextInt(9));
+    }
+
+    Command discard(GroupModel g) {
+        List<Long> offsets = new ArrayList<>(new TreeSet<>(g.messages.keySet()));
+        offsets.add(random.nextInt(60) - 2L);
+        return new Command.Discard(
+                g.id, g.generation - (rarely() ? 1 : 0), offsets.get(random.nextInt(offsets.size())));
     }
 
     Command extend(long visibilityMillis, boolean lenient) {

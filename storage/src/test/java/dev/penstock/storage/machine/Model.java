@@ -20,6 +20,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,7 @@ final class Model {
         long firstWall;
         long lastWall;
         KeyOrder order = KeyOrder.NONE;
+        Optional<String> error = Optional.empty();
     }
 
     static final class GroupModel {
@@ -171,7 +173,9 @@ final class Model {
             case GRANT_ATTEMPT -> leases.grantAttempt((Command.GrantAttempt) command);
             case REPEAT_ATTEMPT -> leases.repeatAttempt((Command.RepeatAttempt) command);
             case ACK -> leases.ack((Command.Ack) command);
-            case NACK -> leases.nack((Command.Nack) command);
+            case NACK -> leases.nack((Command.Nack) command, Optional.empty());
+            case NACK_WITH_ERROR -> leases.nack((Command.NackWithError) command);
+            case DISCARD -> leases.discard((Command.Discard) command);
             case EXTEND -> leases.extend((Command.Extend) command);
             case RELEASE -> leases.release((Command.Release) command, m -> true);
             case RELEASE_GRANT -> {

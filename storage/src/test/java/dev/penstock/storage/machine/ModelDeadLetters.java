@@ -54,6 +54,7 @@ final class ModelDeadLetters {
                 ModelPayloads kept = model.payloads.computeIfAbsent(
                         g.stream, stream -> new ModelPayloads(model.sources.nextStreamId()));
                 long number = kept.add(dead.batch().length);
+                m.error.ifPresent(text -> kept.errors.put(number, text));
                 moveToDeadLetters(
                         g,
                         g.deadLetters.exhausted(number, kept.streamId, m, dead.reason(), model.envelope.wallMillis()));
@@ -150,5 +151,10 @@ final class ModelDeadLetters {
 
     void dropPayload(int stream, long deadLetter) {
         model.payloads.getOrDefault(stream, new ModelPayloads(0)).sizes.remove(deadLetter);
+    }
+
+    /** Returns the last errors of the stream's dead letters, by number. */
+    Map<Long, String> errors(int stream) {
+        return model.payloads.getOrDefault(stream, new ModelPayloads(0)).errors;
     }
 }

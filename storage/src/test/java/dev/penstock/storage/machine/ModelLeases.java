@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -266,13 +267,38 @@ final class ModelLeases {
         });
     }
 
-    Reply nack(Command.Nack c) {
+    Reply discard(Command.Discard c) {
+        GroupModel g = model.groups.get(c.groupId());
+        if (g == null) {
+            return Model.no(Rejection.UNKNOWN_GROUP);
+        }
+        if (g.generation != c.generation()) {
+            return Model.no(Rejection.STALE_GENERATION);
+        }
+        Message m = g.messages.get(c.offset());
+        if (m == null) {
+            return Model.no(Rejection.NOT_AVAILABLE);
+        }
+        remove(g, m);
+        return new Reply.Done();
+    }
+
+    Reply nack(Command.NackWithError c) {
+        return c.error().isEmpty() ? Model.no(Rejection.MALFORMED) : nack(c.nack(), Optional.of(c.error()));
+    }
+
+    Reply nack(Command.Nack c, Optional<String> error) {
         if (c.delayMillis() < 0) {
             return Model.no(Rejection.MALFORMED);
         }
         return each(c.groupId(), c.generation(), c.leases(), ItemResult.SETTLED, (g, m, lease) -> {
             if (!holds(g, m, lease, false)) {
                 return ItemResult.LEASE_LOST;
+            }
+            if (RedrivenOffset.isRedriven(m.offset)) {
+                error.ifPresent(text -> deadLetters.errors(g.stream).put(RedrivenOffset.deadLetter(m.offset), text));
+            } else if (error.isPresent()) {
+                m.error = error;
             }
             if (m.state != State.EXHAUSTED) {
                 boolean now = c.delayMillis() == 0;

@@ -1,5 +1,6 @@
 package dev.penstock.storage.machine;
 
+import java.util.Map;
 import java.util.TreeMap;
 
 /** Internal stream with the payloads of dead letters: the size of each. */
@@ -7,6 +8,7 @@ final class ModelPayloads {
 
     final int streamId;
     final TreeMap<Long, Integer> sizes = new TreeMap<>();
+    final Map<Long, String> errors = new TreeMap<>();
     long end;
 
     ModelPayloads(int streamId) {

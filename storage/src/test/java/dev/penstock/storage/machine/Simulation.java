@@ -11,8 +11,10 @@ import dev.penstock.storage.machine.Model.Message;
 import dev.penstock.storage.machine.ModelSources.Source;
 import dev.penstock.storage.machine.Replica.Logged;
 import dev.penstock.storage.model.AddedSource;
+import dev.penstock.storage.model.DeadLetter;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.Losses;
+import dev.penstock.storage.model.RedrivenOffset;
 import dev.penstock.storage.model.SourceState;
 import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.model.UnsettledMessage;
@@ -22,6 +24,7 @@ import dev.penstock.storage.table.Invariants;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -246,7 +249,7 @@ final class Simulation {
         }
     }
 
-    private static void compareGroup(MachineView view, GroupModel expected) {
+    private void compareGroup(MachineView view, GroupModel expected) {
         GroupState seen = view.group(expected.name).orElseThrow();
         assertThat(seen.id()).isEqualTo(expected.id);
         assertThat(seen.generation()).isEqualTo(expected.generation);
@@ -274,6 +277,10 @@ final class Simulation {
         assertThat(view.redriven(seen, 0, Integer.MAX_VALUE))
                 .allSatisfy(deadLetter ->
                         assertThat(deadLetter).isEqualTo(expected.deadLetters.redriven.get(deadLetter.number())));
+        Map<Long, String> errors = model.payloads.getOrDefault(expected.stream, new ModelPayloads(0)).errors;
+        for (DeadLetter deadLetter : expected.deadLetters.kept.values()) {
+            assertThat(view.lastError(deadLetter).orElse(null)).isEqualTo(errors.get(deadLetter.number()));
+        }
         assertThat(view.moves(seen)).isEqualTo(expected.moves);
         assertThat(view.lowWatermark(seen)).isEqualTo(expected.lowWatermark());
         assertThat(seen.blocked()).isEqualTo(expected.blocked.size());
@@ -288,6 +295,11 @@ final class Simulation {
             assertThat(message.dueMillis()).isEqualTo(one.due);
             assertThat(message.deliveries()).isEqualTo(one.deliveries);
             assertThat(message.order()).isEqualTo(one.order);
+            assertThat(view.lastError(seen, message))
+                    .isEqualTo(
+                            RedrivenOffset.isRedriven(one.offset)
+                                    ? Optional.ofNullable(errors.get(RedrivenOffset.deadLetter(one.offset)))
+                                    : one.error);
             assertThat(message.firstDeliveredWallMillis()).isEqualTo(one.firstWall);
             assertThat(message.lastDeliveredWallMillis()).isEqualTo(one.lastWall);
         }

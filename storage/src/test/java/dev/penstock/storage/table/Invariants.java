@@ -59,6 +59,7 @@ public final class Invariants {
         invariants.messages();
         invariants.indexRows();
         invariants.deadLetters();
+        invariants.errors();
         for (StreamState stream : StreamTable.all(reader)) {
             invariants.endOf(stream);
         }
@@ -149,6 +150,10 @@ public final class Invariants {
                         "lease is of one message only",
                         message);
                 count(generation, message);
+                boolean hasError = ErrorTable.get(
+                                reader, ErrorTable.key(generation.group, generation.generation, message.offset()))
+                        .isPresent();
+                require(UnsettledTable.at(cursor).hasError() == hasError, "the flag tells of an error row", message);
                 expect(generation, message);
             }
         }
@@ -305,6 +310,30 @@ public final class Invariants {
             }
         }
         assertThat(payloads).as("dead letters without a payload").isEmpty();
+    }
+
+    /** No error outlives its message or its dead letter. */
+    private void errors() {
+        try (Cursor cursor = reader.cursor(ColumnFamily.STATE, table(RowKey.MESSAGE_ERROR))) {
+            for (; cursor.isValid(); cursor.next()) {
+                byte[] key = cursor.key();
+                Place place = new Place(RowKey.intAt(key, 1), RowKey.longAt(key, 5), RowKey.longAt(key, 13));
+                require(
+                        UnsettledTable.get(reader, place.group, place.generation, place.offset) != null,
+                        "an error has its message",
+                        place);
+            }
+        }
+        try (Cursor cursor = reader.cursor(ColumnFamily.STATE, table(RowKey.DEAD_LETTER_ERROR))) {
+            for (; cursor.isValid(); cursor.next()) {
+                long number = RowKey.longAt(cursor.key(), 5);
+                require(
+                        BatchMetadata.get(reader, RowKey.intAt(cursor.key(), 1), number)
+                                .isPresent(),
+                        "an error has its dead letter",
+                        number);
+            }
+        }
     }
 
     private void payloadsOf(StreamState stream, Set<Place> payloads) {

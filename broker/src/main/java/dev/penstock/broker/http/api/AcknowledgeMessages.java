@@ -20,31 +20,35 @@ final class AcknowledgeMessages implements RouteHandler {
     static final int MAX_RECEIPTS = 10_000;
 
     private interface Operation {
-        CompletableFuture<ReceiptResults> apply(String group, List<String> receipts, long millis);
+        CompletableFuture<ReceiptResults> apply(String group, List<String> receipts, long millis, String error);
     }
 
     private record Time(String member, boolean required) {}
 
     private final Operation operation;
     private final Time time;
+    private final boolean takesError;
 
-    private AcknowledgeMessages(Operation operation, Time time) {
+    private AcknowledgeMessages(Operation operation, Time time, boolean takesError) {
+        this.takesError = takesError;
         this.operation = operation;
         this.time = time;
     }
 
     static RouteHandler ack(GroupService groups) {
-        return new AcknowledgeMessages((group, receipts, millis) -> groups.ack(group, receipts), new Time("", false));
+        return new AcknowledgeMessages(
+                (group, receipts, millis, error) -> groups.ack(group, receipts), new Time("", false), false);
     }
 
     static RouteHandler nack(GroupService groups) {
-        return new AcknowledgeMessages(groups::nack, new Time("delay", false));
+        return new AcknowledgeMessages(groups::nack, new Time("delay", false), true);
     }
 
     static RouteHandler extend(GroupService groups) {
         return new AcknowledgeMessages(
-                (group, receipts, millis) -> groups.extend(group, receipts, millis, ExtensionRule.GROUP),
-                new Time("visibility_timeout", true));
+                (group, receipts, millis, error) -> groups.extend(group, receipts, millis, ExtensionRule.GROUP),
+                new Time("visibility_timeout", true),
+                false);
     }
 
     @Override
@@ -56,6 +60,7 @@ final class AcknowledgeMessages implements RouteHandler {
         OptionalLong millis = time.member().isEmpty()
                 ? OptionalLong.empty()
                 : members.durationMillis(time.member(), ReceiveRequest.MAX_VISIBILITY_MILLIS);
+        String error = takesError ? members.text("error").orElse("") : "";
         members.end();
         if (receipts.isEmpty()) {
             throw HttpFailure.invalid("expected at least one receipt in 'receipts'");
@@ -64,7 +69,7 @@ final class AcknowledgeMessages implements RouteHandler {
             throw HttpFailure.invalid("the member '" + time.member() + "' is missing");
         }
         return operation
-                .apply(group, receipts, millis.orElse(0))
+                .apply(group, receipts, millis.orElse(0), error)
                 .thenApplyAsync(
                         decided -> GroupResponses.json(200, decided.logIndex(), out -> {
                             out.writeStartObject();

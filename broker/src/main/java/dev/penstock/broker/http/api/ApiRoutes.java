@@ -171,7 +171,14 @@ public final class ApiRoutes {
                                 form,
                                 new AcceptLoss(groups, ports.state()))
                         .onLeader(Repeat.SAFE),
-                route("POST", "/v1/groups/{group}/seek", Access.admin(), form, new SeekGroup(groups))
+                route(
+                                "POST",
+                                "/v1/groups/{group}/seek",
+                                Access.admin(),
+                                form,
+                                new SeekGroup(groups, ports.search(), readers))
+                        .onLeader(Repeat.NEVER),
+                route("POST", "/v1/groups/{group}/discard", Access.admin(), form, new DiscardMessage(groups.discards()))
                         .onLeader(Repeat.NEVER),
                 route(
                                 "POST",

@@ -46,27 +46,31 @@ final class DeadLetterApi {
     RouteHandler list() {
         return exchange -> {
             Request request = exchange.request();
-            request.onlyQuery("offset", "limit", "events");
+            request.onlyQuery("offset", "limit", "events", "order", "preview");
+            boolean newestFirst = SearchEvents.isNewestFirst(request);
+            EventPreview preview = EventPreview.of(request);
             Query query = new Query(
                     GroupNames.ofGroup(exchange),
-                    request.query("offset").map(OffsetInput::parse).orElse(0L),
+                    request.query("offset").map(OffsetInput::parse).orElse(newestFirst ? Long.MAX_VALUE : 0),
                     request.query("limit").map(ReadEvents::limit).orElse(DEFAULT_LISTED),
-                    request.query("events").map(InspectMessages::flag).orElse(false));
-            return readers.readEvents(() -> groups.deadLetters().list(query))
-                    .thenApply(page -> InspectionResponses.deadLetters(page, "dead_letters"));
+                    request.query("events").map(InspectMessages::flag).orElse(false),
+                    newestFirst);
+            return readers.readEvents(
+                    () -> InspectionResponses.deadLetters(groups.deadLetters().list(query), "dead_letters", preview));
         };
     }
 
     RouteHandler show() {
         return exchange -> {
-            exchange.request().onlyQuery();
+            exchange.request().onlyQuery("preview");
+            EventPreview preview = EventPreview.of(exchange.request());
             long number = number(exchange);
             Query query = new Query(GroupNames.ofGroup(exchange), number, 1, true);
-            return readers.readEvents(() -> groups.deadLetters().list(query)).thenApply(page -> one(page, number));
+            return readers.readEvents(() -> one(groups.deadLetters().list(query), number, preview));
         };
     }
 
-    private static Response one(Page page, long number) {
+    private static Response one(Page page, long number, EventPreview preview) {
         Listed found = page.deadLetters().stream()
                 .filter(listed -> listed.deadLetter().number() == number)
                 .findFirst()
@@ -75,7 +79,7 @@ final class DeadLetterApi {
                                 "there is no dead letter " + Offsets.format(number)
                                         + " in this group: it was put back, dropped, or never there")
                         .withLogIndex(page.logIndex()));
-        return InspectionResponses.deadLetter(found, page.logIndex());
+        return InspectionResponses.deadLetter(found, page.logIndex(), preview);
     }
 
     private static long number(Exchange exchange) {

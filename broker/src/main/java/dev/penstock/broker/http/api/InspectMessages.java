@@ -34,7 +34,8 @@ final class InspectMessages implements RouteHandler {
     @Override
     public CompletableFuture<Response> handle(Exchange exchange) {
         Request request = exchange.request();
-        request.onlyQuery("state", "offset", "limit", "events");
+        request.onlyQuery("state", "offset", "limit", "events", "preview");
+        EventPreview preview = EventPreview.of(request);
         String group = GroupNames.ofGroup(exchange);
         String state = request.query("state").orElse("");
         String from = request.query("offset").orElse("0");
@@ -43,16 +44,16 @@ final class InspectMessages implements RouteHandler {
         if (state.equals("parked")) {
             GroupInspection.BlockedKeyQuery query =
                     new GroupInspection.BlockedKeyQuery(group, place(from), limit, events);
-            return readers.readEvents(() -> groups.blocked(query)).thenApply(InspectionResponses::blocked);
+            return readers.readEvents(() -> InspectionResponses.blocked(groups.blocked(query), preview));
         }
         if (state.equals("dead")) {
             DeadLetterService.Query query = new DeadLetterService.Query(group, OffsetInput.parse(from), limit, events);
-            return readers.readEvents(() -> groups.deadLetters().list(query))
-                    .thenApply(page -> InspectionResponses.deadLetters(page, "messages"));
+            return readers.readEvents(
+                    () -> InspectionResponses.deadLetters(groups.deadLetters().list(query), "messages", preview));
         }
         GroupInspection.Query query = new GroupInspection.Query(
                 group, request.query("state").map(InspectMessages::state), OffsetInput.parse(from), limit, events);
-        return readers.readEvents(() -> groups.messages(query)).thenApply(InspectionResponses::messages);
+        return readers.readEvents(() -> InspectionResponses.messages(groups.messages(query), preview));
     }
 
     private static State state(String text) {

@@ -33,11 +33,11 @@ final class InspectionResponses {
 
     private InspectionResponses() {}
 
-    static Response messages(Messages found) {
+    static Response messages(Messages found, EventPreview preview) {
         List<byte[]> body = new ArrayList<>();
         body.add(ascii("{\"messages\":["));
         for (Unsettled message : found.messages()) {
-            addItem(body, message.event(), out -> {
+            addItem(body, preview, message.event(), out -> {
                 out.writeStartObject();
                 writeUnsettled(out, message, found.wallMillis());
                 out.writeEndObject();
@@ -47,30 +47,30 @@ final class InspectionResponses {
         return respond(body, next, found.logIndex());
     }
 
-    static Response blocked(BlockedKeyPage found) {
+    static Response blocked(BlockedKeyPage found, EventPreview preview) {
         List<byte[]> body = new ArrayList<>();
         body.add(ascii("{\"parked\":["));
         for (BlockedKeyEvents waiting : found.keys()) {
-            addItem(body, waiting.first(), out -> writeWaiting(out, waiting, found.wallMillis()));
+            addItem(body, preview, waiting.first(), out -> writeWaiting(out, waiting, found.wallMillis()));
         }
         String next = found.next().map(InspectionResponses::text).orElse(null);
         return respond(body, next, found.logIndex());
     }
 
     /** @param member the name of the list */
-    static Response deadLetters(Page found, String member) {
+    static Response deadLetters(Page found, String member, EventPreview preview) {
         List<byte[]> body = new ArrayList<>();
         body.add(ascii("{\"" + member + "\":["));
         for (Listed deadLetter : found.deadLetters()) {
-            addItem(body, Optional.of(deadLetter.event()), out -> writeDeadLetter(out, deadLetter));
+            addItem(body, preview, Optional.of(deadLetter.event()), out -> writeDeadLetter(out, deadLetter));
         }
         String next = found.next().isPresent() ? Offsets.format(found.next().getAsLong()) : null;
         return respond(body, next, found.logIndex());
     }
 
-    static Response deadLetter(Listed deadLetter, long logIndex) {
+    static Response deadLetter(Listed deadLetter, long logIndex, EventPreview preview) {
         List<byte[]> body = new ArrayList<>();
-        addItem(body, Optional.of(deadLetter.event()), out -> writeDeadLetter(out, deadLetter));
+        addItem(body, preview, Optional.of(deadLetter.event()), out -> writeDeadLetter(out, deadLetter));
         return Response.of(200, Response.JSON, body).withLogIndex(logIndex);
     }
 
@@ -85,6 +85,7 @@ final class InspectionResponses {
         out.writeStringField("action", event.action().word());
         out.writeStringField("state", "dead");
         writeDeath(out, deadLetter);
+        writeIfPresent(out, "last_error", listed.lastError());
         out.writeEndObject();
     }
 
@@ -153,13 +154,20 @@ final class InspectionResponses {
             out.writeStringField(
                     "ends_at", Instant.ofEpochMilli(wallMillis + remaining).toString());
         }
+        writeIfPresent(out, "last_error", unsettled.lastError());
+    }
+
+    static void writeIfPresent(JsonGenerator out, String name, Optional<String> text) throws IOException {
+        if (text.isPresent()) {
+            out.writeStringField(name, text.get());
+        }
     }
 
     static Optional<String> table(RenderedEvent event) {
         return event.table().isEmpty() ? Optional.empty() : Optional.of(TableName.text(event.schema(), event.table()));
     }
 
-    private static String word(UnsettledMessage.State state) {
+    static String word(UnsettledMessage.State state) {
         return switch (state) {
             case LEASED -> "in_flight";
             case DELAYED -> "delayed";
@@ -179,8 +187,9 @@ final class InspectionResponses {
         };
     }
 
-    /** The event's bytes go out as they are. */
-    private static void addItem(List<byte[]> body, Optional<RenderedEvent> event, Json.Writer item) {
+    /** The event's bytes go out as they are, unless the preview cuts it. */
+    private static void addItem(
+            List<byte[]> body, EventPreview preview, Optional<RenderedEvent> event, Json.Writer item) {
         String text = (body.size() > 1 ? "," : "") + new String(Json.bytes(item), StandardCharsets.UTF_8);
         byte[] json = event.map(RenderedEvent::json).orElse(new byte[0]);
         if (json.length == 0) {
@@ -188,7 +197,7 @@ final class InspectionResponses {
             return;
         }
         body.add((text.substring(0, text.length() - 1) + ",\"event\":").getBytes(StandardCharsets.UTF_8));
-        body.add(json);
+        body.add(preview.of(json));
         body.add(CLOSE);
     }
 

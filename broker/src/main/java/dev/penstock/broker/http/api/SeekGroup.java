@@ -1,22 +1,33 @@
 package dev.penstock.broker.http.api;
 
+import dev.penstock.broker.events.EventSearch;
 import dev.penstock.broker.events.Offsets;
+import dev.penstock.broker.events.StreamScan;
 import dev.penstock.broker.groups.GroupService;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.JsonMembers;
 import dev.penstock.broker.http.Response;
+import dev.penstock.broker.http.groups.ReaderPool;
 import dev.penstock.broker.http.route.Exchange;
 import dev.penstock.broker.http.route.RouteHandler;
+import dev.penstock.broker.inspect.SeekPreview;
+import dev.penstock.broker.ports.GroupCommandExecutor;
 import dev.penstock.storage.model.StartPosition;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 
 /** {@code POST /v1/groups/{group}/seek}. */
 final class SeekGroup implements RouteHandler {
 
     private final GroupService groups;
+    private final EventSearch search;
+    private final ReaderPool readers;
 
-    SeekGroup(GroupService groups) {
+    SeekGroup(GroupService groups, EventSearch search, ReaderPool readers) {
         this.groups = groups;
+        this.search = search;
+        this.readers = readers;
     }
 
     @Override
@@ -29,13 +40,34 @@ final class SeekGroup implements RouteHandler {
                 .orElseThrow(() -> HttpFailure.invalid("the member 'to' is missing"));
         boolean dryRun = members.flag("dry_run", false);
         members.end();
-        return groups.seek(group, to, dryRun)
-                .thenApply(result -> GroupResponses.json(200, result.logIndex(), out -> {
-                    out.writeStartObject();
-                    out.writeStringField("from", Offsets.format(result.from()));
-                    out.writeStringField("to", Offsets.format(result.to()));
-                    out.writeNumberField("events", result.events());
-                    out.writeEndObject();
-                }));
+        CompletableFuture<GroupService.SeekResult> sought = groups.seek(group, to, dryRun);
+        return dryRun
+                ? sought.thenCompose(result -> readers.search(
+                        timeOver -> response(result, Optional.of(preview(group, result.to(), timeOver)))))
+                : sought.thenApply(result -> response(result, Optional.empty()));
+    }
+
+    private SeekPreview preview(String group, long to, BooleanSupplier timeOver) {
+        try (StreamScan scan = search.scanForGroup(group, timeOver)) {
+            return SeekPreview.of(scan, GroupCommandExecutor.named(scan.view(), group), to);
+        }
+    }
+
+    private static Response response(GroupService.SeekResult result, Optional<SeekPreview> preview) {
+        return GroupResponses.json(200, result.logIndex(), out -> {
+            out.writeStartObject();
+            out.writeStringField("from", Offsets.format(result.from()));
+            out.writeStringField("to", Offsets.format(result.to()));
+            out.writeNumberField("events", result.events());
+            if (preview.isPresent()) {
+                out.writeObjectFieldStart("matching");
+                out.writeNumberField("events", preview.get().events());
+                out.writeNumberField("again", preview.get().again());
+                out.writeNumberField("skipped", preview.get().skipped());
+                out.writeBooleanField("exact", preview.get().exact());
+                out.writeEndObject();
+            }
+            out.writeEndObject();
+        });
     }
 }

@@ -25,6 +25,7 @@ final class Parser {
     private Token token;
     private int end;
     private int depth;
+    private List<String> lastJoined = List.of();
 
     Parser(String text) {
         this.source = new SourceText(text);
@@ -61,6 +62,11 @@ final class Parser {
         return slots;
     }
 
+    /** The texts of the operands of the {@code and} or {@code or} that was completed last. */
+    List<String> lastJoined() {
+        return lastJoined;
+    }
+
     private Part or() {
         return joined(Value.Bool.TRUE, "||", "or", this::and);
     }
@@ -76,10 +82,16 @@ final class Parser {
         }
         List<Expression> parts = new ArrayList<>();
         parts.add(condition(first));
+        List<Part> places = new ArrayList<>(List.of(first));
         while (token.isSign(sign) || token.isWord(word)) {
             advance();
-            parts.add(condition(next.get()));
+            Part part = next.get();
+            parts.add(condition(part));
+            places.add(part);
         }
+        lastJoined = places.stream()
+                .map(part -> source.text().substring(part.from(), part.to()))
+                .toList();
         return new Part(new Expression.Joined(decisive, parts), first.from(), end);
     }
 

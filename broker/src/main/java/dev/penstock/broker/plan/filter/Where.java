@@ -2,6 +2,7 @@ package dev.penstock.broker.plan.filter;
 
 import dev.penstock.broker.plan.filter.FilterResult.Verdict;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -14,7 +15,18 @@ public final class Where {
 
     public static final int MAX_CHARACTERS = 4_096;
 
+    /**
+     * A condition that is not true for an event.
+     *
+     * @param isNull true if it is not false either, because a value is missing or null
+     */
+    public record Unmet(String condition, boolean isNull) {}
+
     private final Expression expression;
+
+    /** The texts of the operands if the expression is an {@code and}, else its own. */
+    private final List<String> conditions;
+
     private final Map<Fragment, MemberTree> members;
     private final int slots;
     private final Set<String> columns;
@@ -22,11 +34,13 @@ public final class Where {
 
     private Where(
             Expression expression,
+            List<String> conditions,
             Map<Fragment, MemberTree> members,
             int slots,
             Set<String> columns,
             Set<String> oldValues) {
         this.expression = expression;
+        this.conditions = conditions;
         this.members = members;
         this.slots = slots;
         this.columns = Set.copyOf(columns);
@@ -41,8 +55,20 @@ public final class Where {
         }
         Parser parser = new Parser(text);
         Expression expression = parser.parse();
+        List<String> conditions = conjuncts(expression).size() > 1 ? parser.lastJoined() : List.of(text.strip());
         return new Where(
-                expression, parser.members(), parser.slots(), columns(parser), names(parser, Fragment.CHANGES));
+                expression,
+                conditions,
+                parser.members(),
+                parser.slots(),
+                columns(parser),
+                names(parser, Fragment.CHANGES));
+    }
+
+    private static List<Expression> conjuncts(Expression expression) {
+        return expression instanceof Expression.Joined joined && joined.decisive() == Value.Bool.FALSE
+                ? joined.parts()
+                : List.of(expression);
     }
 
     private static Set<String> columns(Parser parser) {
@@ -96,5 +122,18 @@ public final class Where {
         }
         Verdict verdict = value == Value.Bool.TRUE ? Verdict.MATCHES : Verdict.DOES_NOT_MATCH;
         return new FilterResult(verdict, "", evaluation.cost());
+    }
+
+    /** Returns the first condition that keeps the event out. Call it only if {@link #evaluate} says that it does not match. */
+    public Unmet unmet(EventAt event) {
+        Evaluation evaluation = new Evaluation(event, members, slots);
+        List<Expression> parts = conjuncts(expression);
+        for (int i = 0; i < parts.size(); i++) {
+            Value value = parts.get(i).on(evaluation);
+            if (value != Value.Bool.TRUE && !(value instanceof Value.Failed)) {
+                return new Unmet(conditions.get(i), value != Value.Bool.FALSE);
+            }
+        }
+        throw new IllegalStateException("expected an event that does not match");
     }
 }

@@ -318,6 +318,58 @@ paths:
         '409': { $ref: '#/components/responses/NotRetried' }
         '503': { $ref: '#/components/responses/Unavailable' }
 
+  /v1/groups/{group}/discard:
+    parameters: [{ $ref: '#/components/parameters/Group' }]
+    post:
+      operationId: discardMessage
+      tags: [groups]
+      summary: Remove one unacknowledged message from a group or webhook, without a receipt.
+      description: The event stays in the stream and in other groups. A consumer that has received the message may still handle it.
+      security: [{ bearer: [admin] }]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [offset]
+              properties:
+                offset: { $ref: '#/components/schemas/OffsetInput', description: 'Of a message that is `in_flight`, `delayed`, `ready` or `dying`.' }
+            examples:
+              discarded:
+                value: { offset: '0000000000000000' }
+              no_message:
+                value: { offset: '0000000000999999' }
+      responses:
+        '200':
+          description: The group does not deliver the message again, unless a seek moves it back.
+          headers: { penstock-log-index: { $ref: '#/components/headers/LogIndex' } }
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [discarded]
+                properties:
+                  discarded: { type: integer, minimum: 1, maximum: 1 }
+              examples:
+                discarded:
+                  value: { discarded: 1 }
+        '400': { $ref: '#/components/responses/Invalid' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '404':
+          description: The group does not exist, or has no such message.
+          content:
+            application/problem+json:
+              schema: { $ref: '#/components/schemas/Problem' }
+              examples:
+                no_message:
+                  value: { type: 'urn:penstock:problem:not-found', title: Not found, status: 404, code: NOT_FOUND,
+                      detail: "group 'orders-worker' has no message at offset 0000000000999999: …", request_id: 9f0c }
+        '409': { $ref: '#/components/responses/NotRetried' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+
   /v1/groups/{group}/seek:
     parameters: [{ $ref: '#/components/parameters/Group' }]
     post:
@@ -356,11 +408,20 @@ paths:
                   from: { $ref: '#/components/schemas/Offset' }
                   to: { $ref: '#/components/schemas/Offset' }
                   events: { type: integer, minimum: 0, description: 'Number of events from `to` to the end, before any filter.' }
+                  matching:
+                    type: object
+                    description: Only in a dry run. Counts the events that the group's current filter selects.
+                    required: [events, again, skipped, exact]
+                    properties:
+                      events: { type: integer, minimum: 0, description: From `to` to the end. }
+                      again: { type: integer, minimum: 0, description: 'Those of them before `from`, which the group has passed already.' }
+                      skipped: { type: integer, minimum: 0, description: 'From `from` to `to`, if the seek moves forwards. Unacknowledged messages are dropped too.' }
+                      exact: { type: boolean, description: 'False if the numbers are estimated from samples, because counting took too long.' }
               examples:
                 replay:
                   value: { from: '0000000000004711', to: '0000000000000000', events: 4711 }
                 to_a_time:
-                  value: { from: '0000000000004711', to: '0000000000001234', events: 3477 }
+                  value: { from: '0000000000004711', to: '0000000000001234', events: 3477, matching: { events: 120, again: 120, skipped: 0, exact: true } }
         '400':
           description: The position is not valid.
           content:
@@ -512,9 +573,10 @@ paths:
               properties:
                 receipts: { type: array, maxItems: 10000, items: { type: string } }
                 delay: { $ref: '#/components/schemas/DurationInput', description: 'Time until the next delivery, 0 (the default) to 12h.' }
+                error: { type: string, description: 'Why the delivery has failed. The first 1,024 bytes become the `last_error` of each message.' }
             examples:
               later:
-                value: { receipts: [receipt-of-a-lease], delay: 5s }
+                value: { receipts: [receipt-of-a-lease], delay: 5s, error: no such customer }
       responses:
         '200':
           description: One result for each receipt, in the same order.
@@ -601,6 +663,7 @@ paths:
           description: Include the `event` of each message, up to 4 MiB in all.
           schema: { type: boolean, default: false }
           examples: { in_flight: { value: true }, parked: { value: true } }
+        - $ref: '#/components/parameters/Preview'
       responses:
         '200':
           description: Messages sorted by offset, redriven ones last; with the state `parked` the blocked keys, the longest wait first. A page may have fewer than `limit` entries without being the last.
@@ -682,6 +745,8 @@ paths:
           in: query
           schema: { type: boolean, default: false }
           examples: { with_events: { value: true } }
+        - $ref: '#/components/parameters/Order'
+        - $ref: '#/components/parameters/Preview'
       responses:
         '200':
           description: A page may have fewer than `limit` dead letters without being the last.
@@ -696,6 +761,11 @@ paths:
                   next: { $ref: '#/components/schemas/Next' }
               examples:
                 listed:
+                  value: { dead_letters: [{ dead_letter: '0000000000000007', offset: '0000000000000042', id: 01HF7YAT00002000000000001A,
+                      table: public.orders, action: update, state: dead, reason: max_deliveries, delivery_count: 5,
+                      first_delivered_at: '2026-11-21T10:00:01.5Z', last_delivered_at: '2026-11-21T10:04:02Z',
+                      died_at: '2026-11-21T10:04:32.1Z' }], next: null }
+                newest_first:
                   value: { dead_letters: [{ dead_letter: '0000000000000007', offset: '0000000000000042', id: 01HF7YAT00002000000000001A,
                       table: public.orders, action: update, state: dead, reason: max_deliveries, delivery_count: 5,
                       first_delivered_at: '2026-11-21T10:00:01.5Z', last_delivered_at: '2026-11-21T10:04:02Z',
@@ -752,6 +822,7 @@ paths:
       tags: [dead letters]
       summary: Get a dead letter with its event.
       security: [{ bearer: [consume] }, { bearer: [view] }]
+      parameters: [{ $ref: '#/components/parameters/Preview' }]
       responses:
         '200':
           description: The dead letter.
@@ -1781,6 +1852,29 @@ paths:
       tags: [streams]
       summary: 'Trace an event: its position at the source and in the log, and its state in each group that the key may see.'
       security: [{ bearer: [read] }, { bearer: [view] }]
+      parameters:
+        - name: group
+          in: query
+          description: Only the group with this name.
+          schema: { type: string }
+          examples: { dead: { value: orders-worker } }
+        - name: search
+          in: query
+          description: Only groups whose names contain this text, in any case.
+          schema: { type: string }
+        - name: state
+          in: query
+          description: Only groups in one of these states, separated by commas.
+          schema: { type: string }
+          examples: { dead: { value: 'dying,dead' } }
+        - name: after
+          in: query
+          description: The member `next` of the previous response.
+          schema: { type: string }
+        - name: limit
+          in: query
+          description: 'Number of groups. Default: all.'
+          schema: { type: integer, minimum: 1, maximum: 1000 }
       responses:
         '200':
           description: The event, its positions and its groups.
@@ -3853,6 +3947,7 @@ components:
     TimeOrNull: { type: [string, 'null'], format: date-time }
     Lsn: { type: string, pattern: '^[0-9A-F]{1,8}/[0-9A-F]{1,8}$' }
     EventId: { type: string, pattern: '^[0-7][0-9A-HJKMNP-TV-Z]{25}$', description: 'A ULID; as a UUID it is the MessageId in SQS.' }
+    LastError: { type: string, description: 'The last `error` of a nack, or the last failure of a webhook''s request. Missing if there was none.' }
     PreviewBytes: { type: integer, minimum: 256, maximum: 1048576,
         description: 'Cuts the longest values of an event whose row is larger than this many bytes. Default: events are whole.' }
     Action: { enum: [insert, update, delete, truncate, read, message, gap] }
@@ -4178,6 +4273,9 @@ components:
           properties:
             offset: { $ref: '#/components/schemas/Offset' }
             events: { type: integer, minimum: 1 }
+        counts: { type: object, additionalProperties: { type: integer, minimum: 1 },
+            description: 'Number of groups in each state, before `state`, `after` and `limit` are applied.' }
+        next: { $ref: '#/components/schemas/Next' }
         groups:
           type: array
           items:
@@ -4201,6 +4299,18 @@ components:
               blocked_by: { $ref: '#/components/schemas/Unsettled' }
               reason: { type: string }
               died_at: { $ref: '#/components/schemas/Time' }
+              dead_letter: { $ref: '#/components/schemas/Offset', description: Number of the dead letter. }
+              last_error: { $ref: '#/components/schemas/LastError' }
+              filter_error: { type: string, description: 'Why the expression of the group fails on the event, which it gets for that reason.' }
+              mismatch:
+                type: object
+                description: Why the state is `not_matched`.
+                required: [kind]
+                properties:
+                  kind: { enum: [table, action, where, mode, queue, duplicate, backfill] }
+                  detail: { type: string }
+                  condition: { type: string, description: The first condition of the expression that is not true. }
+                  withheld: { $ref: '#/components/schemas/Withheld' }
               withheld: { $ref: '#/components/schemas/Withheld' }
 
     Start:
@@ -4437,6 +4547,7 @@ components:
         redriven_from: { $ref: '#/components/schemas/Offset', description: Number that the message had as a dead letter. }
         ends_in: { $ref: '#/components/schemas/Duration', description: 'Remaining time of the lease or of the delay, by the clock of the cluster.' }
         ends_at: { $ref: '#/components/schemas/Time', description: 'End of that time, estimated by the clock of the leader.' }
+        last_error: { $ref: '#/components/schemas/LastError' }
         event: { $ref: '#/components/schemas/Event' }
         withheld: { $ref: '#/components/schemas/Withheld' }
     ParkedKey:
@@ -4466,6 +4577,7 @@ components:
         first_delivered_at: { $ref: '#/components/schemas/Time' }
         last_delivered_at: { $ref: '#/components/schemas/Time' }
         died_at: { $ref: '#/components/schemas/Time' }
+        last_error: { $ref: '#/components/schemas/LastError' }
         event: { $ref: '#/components/schemas/Event' }
         withheld: { $ref: '#/components/schemas/Withheld' }
     Dropped:

@@ -304,7 +304,7 @@ class GroupsApiTest extends OnTestNode {
         node.groups.receive("orders", 5);
         assertThat(post("/v1/groups/orders/seek", "{\"to\":{\"offset\":\"7\"},\"dry_run\":true}")
                         .text())
-                .isEqualTo("{\"from\":\"0000000000000005\",\"to\":\"0000000000000007\",\"events\":2}");
+                .startsWith("{\"from\":\"0000000000000005\",\"to\":\"0000000000000007\",\"events\":2,\"matching\":");
         assertThat(post("/v1/groups/orders/seek", "{\"to\":{\"time\":\"2026-11-21T10:00:00+01:00\"},\"dry_run\":true}")
                         .status())
                 .isEqualTo(200);

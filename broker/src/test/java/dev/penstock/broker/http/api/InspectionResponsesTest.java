@@ -6,8 +6,6 @@ import dev.penstock.broker.events.RenderedEvent;
 import dev.penstock.broker.http.FakeEvents;
 import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.Response;
-import dev.penstock.broker.http.auth.Identity;
-import dev.penstock.broker.http.auth.Permission;
 import dev.penstock.broker.inspect.BlockedReason;
 import dev.penstock.broker.inspect.EventTrace.InGroup;
 import dev.penstock.broker.inspect.EventTrace.Standing;
@@ -35,7 +33,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Messages in flight and blocked, and traces, as JSON. */
@@ -51,7 +48,7 @@ class InspectionResponsesTest {
             long offset, State state, OptionalLong remaining, Optional<RenderedEvent> event) {
         UnsettledMessage message = new UnsettledMessage(
                 offset, state, new LeaseRef(offset, 7, 0), 5_000, 3, 1_790_000_001_500L, KeyOrder.NONE);
-        return new Unsettled(message, remaining, event);
+        return new Unsettled(message, remaining, event, Optional.empty());
     }
 
     private static RenderedEvent withoutJson(long offset) {
@@ -79,7 +76,7 @@ class InspectionResponsesTest {
                 OptionalLong.of(9));
 
         // when
-        Response response = InspectionResponses.messages(found);
+        Response response = InspectionResponses.messages(found, EventPreview.NONE);
 
         // then
         assertThat(response.status()).isEqualTo(200);
@@ -106,7 +103,7 @@ class InspectionResponsesTest {
                         unsettled(4, State.LEASED, OptionalLong.of(1), Optional.of(event))),
                 OptionalLong.empty());
 
-        String text = text(InspectionResponses.messages(found));
+        String text = text(InspectionResponses.messages(found, EventPreview.NONE));
 
         assertThat(text).contains(",\"event\":" + new String(event.json(), StandardCharsets.UTF_8) + "}");
         assertThat(Json.object(text.getBytes(StandardCharsets.UTF_8)).path("messages"))
@@ -136,7 +133,7 @@ class InspectionResponsesTest {
                 Optional.of(new Place(9, 0xabcL)));
 
         // when
-        Response response = InspectionResponses.blocked(found);
+        Response response = InspectionResponses.blocked(found, EventPreview.NONE);
 
         // then
         assertThat(response.logIndex()).isEqualTo(91);
@@ -152,7 +149,7 @@ class InspectionResponsesTest {
     }
 
     @Test
-    void shouldTraceAnEventThroughTheGroupsThatTheKeyMaySee() {
+    void shouldTraceAnEventThroughTheGroups() {
         // given
         LogBatch batch = batchOf(4);
         InGroup blocked = new InGroup(
@@ -173,7 +170,7 @@ class InspectionResponsesTest {
                 92, 0, withoutJson(4), new SourcePosition(1, new Lsn(0x16B3748L), 2), batch, List.of(blocked, out));
 
         // when
-        String all = text(TraceEvent.response("main", trace, new Identity("a", Set.of(Permission.parse("admin")))));
+        String all = text(TraceEvent.response("main", trace, TraceEvent.Page.ALL));
 
         // then
         assertThat(all)
@@ -181,7 +178,8 @@ class InspectionResponsesTest {
                         + "\",\"stream\":\"main\",\"offset\":\"0000000000000004\",\"table\":\"public.orders\","
                         + "\"action\":\"insert\",\"position\":{\"epoch\":1,\"commit_lsn\":\"0/16B3748\",\"commit_ordinal\":2},"
                         + "\"committed_at\":\"2026-09-21T14:13:20.123456Z\",\"appended_at\":\"2026-09-21T14:13:21Z\","
-                        + "\"log_index\":17,\"batch\":{\"offset\":\"0000000000000004\",\"events\":1},\"groups\":["
+                        + "\"log_index\":17,\"batch\":{\"offset\":\"0000000000000004\",\"events\":1},"
+                        + "\"counts\":{\"delayed\":1,\"parked\":1},\"next\":null,\"groups\":["
                         + "{\"group\":\"orders\",\"state\":\"parked\",\"why\":\"key\",\"blocked_by\":{\"offset\":\"0000000000000003\",\"id\":\""
                         + withoutJson(3).ulid()
                         + "\",\"table\":\"public.orders\",\"action\":\"insert\",\"state\":\"in_flight\",\"delivery_count\":3,"
@@ -190,7 +188,6 @@ class InspectionResponsesTest {
                         + "{\"group\":\"secret\",\"state\":\"delayed\",\"delivery_count\":3,"
                         + "\"first_delivered_at\":\"2026-09-21T14:13:21.500Z\",\"last_delivered_at\":\"2026-09-21T14:13:21.500Z\","
                         + "\"ends_in\":\"1s\",\"ends_at\":\"1970-01-01T00:00:01Z\"}]}");
-        assertThat(text(TraceEvent.response("main", trace, Identity.NOBODY))).endsWith("\"groups\":[]}");
     }
 
     private static LogBatch batchOf(long offset) {
