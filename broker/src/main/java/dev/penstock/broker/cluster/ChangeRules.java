@@ -147,9 +147,12 @@ record ChangeRules(String clusterId, List<Member> members, Set<String> inStep) {
             throw refused(there + " is the present member " + id + ", with its data; start the node that replaces it"
                     + " with an empty data directory and `node.join: true`, and give its address");
         }
+        if (!node.takesPart()) {
+            throw refused(there + " has not finished starting; its log says what it waits for");
+        }
         if (!node.joining()) {
-            throw refused(there + " does not wait to be added; if it has not just been started, start it with an empty"
-                    + " data directory and `node.join: true`");
+            throw refused(
+                    there + " does not wait to be added; start it with an empty data directory and `node.join: true`");
         }
         members.stream()
                 .filter(member -> replaced.filter(member.nodeId()::equals).isEmpty())

@@ -161,9 +161,9 @@ public record ChangeSteps(
         try {
             return introductions.ask(urls.at(http)).join();
         } catch (CompletionException e) {
-            throw ChangeRules.refused("no node of this cluster answers at " + http + " ("
-                    + Optional.ofNullable(e.getCause()).orElse(e).getMessage()
-                    + "); start the new node there, with this cluster's `cluster.secret`");
+            throw ChangeRules.refused("no node of this cluster answers at " + http
+                    + "; start the new node there, with this cluster's configuration ("
+                    + Optional.ofNullable(e.getCause()).orElse(e).getMessage() + ")");
         }
     }
 

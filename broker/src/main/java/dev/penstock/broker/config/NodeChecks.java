@@ -91,7 +91,10 @@ final class NodeChecks {
             add(
                     "peers",
                     "expected an odd number of nodes up to " + MAX_PEERS + ", usually 3, but got " + size
-                            + (size == 2 ? "; two nodes stop as soon as one of them does" : ""));
+                            + (size == 2 ? "; two nodes stop as soon as one of them does" : "")
+                            + (size < MAX_PEERS
+                                    ? "; to add this node to a running cluster, set 'node.join: true'"
+                                    : ""));
         }
         Map<String, String> ids = new HashMap<>();
         Map<String, String> addresses = new HashMap<>();

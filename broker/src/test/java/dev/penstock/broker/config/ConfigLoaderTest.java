@@ -52,7 +52,7 @@ class ConfigLoaderTest {
                                 + " can act as a node of the cluster; bind to 127.0.0.1, give raft.tls, or set"
                                 + " 'raft.insecure: true' if you trust that network",
                         "7 peers: expected an odd number of nodes up to 7, usually 3, but got 2; two nodes stop as soon as"
-                                + " one of them does",
+                                + " one of them does; to add this node to a running cluster, set 'node.join: true'",
                         "9 peers[1].raft: expected another value than peers[0].raft, but both are 'a:7900'",
                         "11 source.url: expected postgresql://user@host:port/database, but it holds a password; move that"
                                 + " to 'password'",

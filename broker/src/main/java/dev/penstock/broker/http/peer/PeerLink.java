@@ -38,6 +38,7 @@ final class PeerLink extends SimpleChannelInboundHandler<Frame> {
     /** Known to the caller and to the event loop before either uses it, whichever comes first. */
     private volatile @Nullable Channel channel;
 
+    private boolean switched;
     private boolean up;
     private volatile boolean closed;
     private long nextId = 1;
@@ -154,6 +155,7 @@ final class PeerLink extends SimpleChannelInboundHandler<Frame> {
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         if (event instanceof PeerHandshake.Switched) {
+            switched = true;
             Ignored.outcome(
                     context.writeAndFlush(new Frame(Frame.Type.HELLO, 0, nodeId.getBytes(StandardCharsets.UTF_8))));
         } else {
@@ -213,7 +215,11 @@ final class PeerLink extends SimpleChannelInboundHandler<Frame> {
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        fail("the channel was closed by the peer");
+        // A node closes the channel if it cannot verify the first frame.
+        fail(
+                switched && !up
+                        ? "the channel was closed by the peer, which seems to belong to another cluster or to have another cluster.secret"
+                        : "the channel was closed by the peer");
         context.fireChannelInactive();
     }
 

@@ -102,12 +102,12 @@ final class Formation {
             if (ownUuid.equals(report.members().get(nodeId))) {
                 return Optional.of(new Decision.TakePart(report.members()));
             }
-            return Optional.of(
-                    new Decision.Refuse(
-                            Reason.WIPED,
-                            "The data directory of node " + nodeId + " is empty, but node " + peer
-                                    + " says that the cluster is formed already: mount its disk, if that is missing, or, if its"
-                                    + " content is lost for good, start this node once with --join. No backup of it can be used."));
+            return Optional.of(new Decision.Refuse(
+                    Reason.WIPED,
+                    "The data directory of node " + nodeId + " is empty, but node " + peer
+                            + " says that the cluster is formed already: mount its disk, if that is missing, or, if its"
+                            + " content is lost for good, start this node once with --join. No backup of it can be used."
+                            + " If the node is new, set 'node.join: true' and add it (docs/members.md)."));
         }
         return Optional.empty();
     }

@@ -154,6 +154,7 @@ class PeerChannelIT {
             PeerFailure failure = failure(stranger.call(node.uri(), "/echo", bytes("x"), LONG));
 
             assertThat(failure.kind()).isEqualTo(PeerFailure.Cause.NOT_SENT);
+            assertThat(failure).hasMessageContaining("another cluster");
         }
         assertThat(calls).hasValue(0);
     }
