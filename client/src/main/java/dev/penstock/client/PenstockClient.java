@@ -85,6 +85,17 @@ public final class PenstockClient {
         return list("/v1/groups", "groups", GroupInfo.class);
     }
 
+    public GroupPage groups(GroupPage.Query query) {
+        return get(query.path(), GroupPage.class);
+    }
+
+    /** Returns the rates of the last minute to hour: of one group, or with null of the whole cluster. */
+    public Stats stats(Duration range, @Nullable String group) {
+        return get(
+                "/v1/stats?range=" + range.toSeconds() + "s" + (group == null ? "" : "&group=" + encoded(group)),
+                Stats.class);
+    }
+
     public GroupInfo group(String group) {
         return await(groupAsync(group));
     }

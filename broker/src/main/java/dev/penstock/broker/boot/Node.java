@@ -5,6 +5,7 @@ import dev.penstock.broker.cluster.ClusterPeers;
 import dev.penstock.broker.cluster.ClusterWatch;
 import dev.penstock.broker.cluster.DiskWatch;
 import dev.penstock.broker.cluster.Handover;
+import dev.penstock.broker.cluster.HistoryCopy;
 import dev.penstock.broker.cluster.JoinRequests;
 import dev.penstock.broker.cluster.OwnMembership;
 import dev.penstock.broker.cluster.RepairPeers;
@@ -35,6 +36,7 @@ import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.setup.SourcePreflight;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -230,6 +232,15 @@ public final class Node implements AutoCloseable {
         open.add("leader tasks", services.tasks);
         services.webhooks.task().start();
         open.add("webhooks", services.webhooks.task());
+        HistoryCopy copy = new HistoryCopy(
+                services.sampler.history(),
+                services.ports,
+                services.ports,
+                network.peers()::others,
+                network.client(),
+                Clock.systemUTC());
+        copy.serve(network.handlers());
+        open.add("history", new HistoryTimer(services.sampler, copy, services.ports));
         Handover handover = new Handover(
                 started,
                 services.groups,

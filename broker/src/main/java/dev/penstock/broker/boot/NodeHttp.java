@@ -8,10 +8,12 @@ import dev.penstock.broker.groups.GroupService;
 import dev.penstock.broker.http.HttpLimits;
 import dev.penstock.broker.http.api.ApiRoutes;
 import dev.penstock.broker.http.api.AuditApi;
+import dev.penstock.broker.http.api.ClusterKeyUses;
 import dev.penstock.broker.http.api.KeyRoutes;
 import dev.penstock.broker.http.api.LeaderWarnings;
 import dev.penstock.broker.http.api.MemberRoutes;
 import dev.penstock.broker.http.api.SourceRoutes;
+import dev.penstock.broker.http.api.StatsApi;
 import dev.penstock.broker.http.api.WebhookRoutes;
 import dev.penstock.broker.http.auth.Authenticator;
 import dev.penstock.broker.http.auth.KeyLookup;
@@ -140,6 +142,7 @@ final class NodeHttp implements AutoCloseable {
         List<Route> routes = new ArrayList<>(ApiRoutes.of(
                 new ApiRoutes.Ports(
                         groups,
+                        services.sampler,
                         services.backfills,
                         services.events::read,
                         new EventSearch(services.ports),
@@ -167,7 +170,10 @@ final class NodeHttp implements AutoCloseable {
                 readers));
         routes.add(AuditApi.route(services.audit, network.peers()::others, network.client(), network.handlers()));
         routes.addAll(MemberRoutes.of(services.members));
-        routes.addAll(KeyRoutes.of(services.keys, NodeSettings.keys(config), readers));
+        routes.add(StatsApi.route(services.sampler.history(), groups, services.ports, readers, Clock.systemUTC()));
+        ClusterKeyUses uses = new ClusterKeyUses(
+                services.keyRing.uses(), services.ports, network.peers()::others, network.client(), network.handlers());
+        routes.addAll(KeyRoutes.of(services.keys, NodeSettings.keys(config), uses, readers));
         routes.addAll(WebhookRoutes.of(
                 groups, services.backfills, services.webhooks.service(), services.webhooks.task(), readers, stream));
         SqsDefaults sqs = new SqsDefaults(

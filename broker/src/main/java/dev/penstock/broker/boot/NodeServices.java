@@ -37,6 +37,8 @@ import dev.penstock.broker.send.SendService;
 import dev.penstock.broker.sources.BackfillService;
 import dev.penstock.broker.sources.ClusterSources;
 import dev.penstock.broker.sources.SourceService;
+import dev.penstock.broker.stats.DeadLetterCounter;
+import dev.penstock.broker.stats.Sampler;
 import dev.penstock.replicator.SourceConfig;
 import java.time.Clock;
 import java.util.Optional;
@@ -77,6 +79,7 @@ final class NodeServices {
             System::nanoTime,
             MemberChanges.WAIT_MILLIS);
     final GroupService groups;
+    final Sampler sampler;
     final NodeWebhooks webhooks;
     final SendService sending;
     private final NodeSamples samples;
@@ -96,7 +99,6 @@ final class NodeServices {
 
         sources = new ClusterSources(NodeSettings.sources(config), ports, added -> NodeSettings.source(config, added));
         readers = new SourceReaders(submitter, ports, sources);
-        tasks = new LeaderTasks(submitter, ports, ports, readers);
         backfills = new BackfillService(submitter, ports, ports, readers);
 
         Optional<MasterKey> masterKey = NodeSettings.masterKey(config);
@@ -105,6 +107,9 @@ final class NodeServices {
         keys = new KeyService(submitter, ports, ports, masterKey, NodeSettings.keyIds(config));
 
         groups = openGroups(config, submitter, batches, network, open);
+        tasks = new LeaderTasks(new DeadLetterCounter(submitter, ports, groups.activities()), ports, ports, readers);
+        sampler = new Sampler(ports, ports, groups, readers::status, Clock.systemUTC(), System::nanoTime);
+        metrics.countWith(groups.activities()::counts, sampler::tables);
         webhooks = NodeWebhooks.open(config, ports, groups, masterKey, network, metrics.webhooks(), open);
         status = open.add("status", openStatus(config, disk, network));
         report = open.add("alerts", new NodeReport(config, ports, network.peers(), status));

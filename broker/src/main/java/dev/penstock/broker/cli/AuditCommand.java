@@ -35,6 +35,21 @@ final class AuditCommand extends ClientCommand implements Runnable {
     @Option(names = "--administrative", description = "Only changes by keys with the scope admin, without tokens.")
     private boolean administrative;
 
+    @Option(
+            names = "--since",
+            paramLabel = "TIME",
+            description = "Only entries from this time on, such as 2026-11-21T10:00:00Z or -2h.")
+    private String since = "";
+
+    @Option(names = "--until", paramLabel = "TIME", description = "Only entries before this time.")
+    private String until = "";
+
+    @Option(
+            names = "--cursor",
+            paramLabel = "CURSOR",
+            description = "Continue with the entries that are older than those of an earlier list.")
+    private String cursor = "";
+
     @ArgGroup
     private Outcome outcome = new Outcome();
 
@@ -51,7 +66,8 @@ final class AuditCommand extends ClientCommand implements Runnable {
         String response = session.client()
                 .json("/v1/audit?limit=" + limit
                         + (key.isEmpty() ? "" : "&key=" + URLEncoder.encode(key, StandardCharsets.UTF_8))
-                        + (administrative ? "&administrative=true" : "")
+                        + (administrative ? "&administrative=true" : "") + time("since", since) + time("until", until)
+                        + (cursor.isEmpty() ? "" : "&cursor=" + URLEncoder.encode(cursor, StandardCharsets.UTF_8))
                         + (outcome.denied ? "&outcome=denied" : outcome.allowed ? "&outcome=allowed" : ""));
         if (session.isJson()) {
             session.out().println(response);
@@ -68,11 +84,22 @@ final class AuditCommand extends ClientCommand implements Runnable {
                     .toArray());
         }
         table.print(session.out());
+        if (found.hasNonNull("next")) {
+            session.err()
+                    .println("for older entries, repeat this with --cursor "
+                            + found.path("next").asText());
+        }
         List<String> silent = new ArrayList<>();
         found.path("unanswered").forEach(node -> silent.add(node.asText()));
         if (!silent.isEmpty()) {
             session.err().println("without the entries of " + String.join(", ", silent) + ", which did not answer");
         }
+    }
+
+    private static String time(String name, String text) {
+        return text.isEmpty()
+                ? ""
+                : "&" + name + "=" + StartPositionOption.time(text, "a time (2026-11-21T10:00:00Z or -2h)");
     }
 
     private static JsonNode parsed(String json) {

@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
         name = "groups",
         description = "Creates, lists, changes, seeks and deletes consumer groups.",
         subcommands = {
-            GroupsCommand.Ls.class,
+            GroupListCommand.class,
             GroupsCommand.Create.class,
             GroupInspectCommands.Show.class,
             GroupInspectCommands.Messages.class,
@@ -78,20 +78,6 @@ final class GroupsCommand extends ParentCommand {
         String moved = Quantities.count(Math.abs(forward), "event") + " of the stream";
         return (forward > 0 ? "it skips " + moved + ", " : forward < 0 ? "it reads " + moved + " again, " : "it ")
                 + "drops its unacknowledged messages before the new position, and its receipts become invalid";
-    }
-
-    @Command(name = "ls", aliases = "list", description = "Lists all groups.")
-    static final class Ls extends ClientCommand implements Runnable {
-
-        @Override
-        public void run() {
-            PenstockClient client = session.client();
-            if (session.isJson()) {
-                session.out().println(client.json("/v1/groups"));
-            } else {
-                print(session.out(), client.groups());
-            }
-        }
     }
 
     @Command(

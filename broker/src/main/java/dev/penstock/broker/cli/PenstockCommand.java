@@ -92,6 +92,7 @@ public final class PenstockCommand extends ParentCommand {
         commands.put("completion", CompletionCommand::new);
         commands.put("types", () -> new TypesCommand(cli));
         commands.put("status", StatusCommand::new);
+        commands.put("stats", StatsCommand::new);
         commands.put("cluster", ClusterCommand::new);
         commands.put("streams", StreamsCommand::new);
         commands.put("tail", TailCommand::new);

@@ -56,13 +56,19 @@ final class Acknowledgements {
     private final ReceiptHandles receiptHandles;
     private final AppliedState state;
     private final Readers readers;
+    private final Activities activities;
 
     Acknowledgements(
-            GroupCommandExecutor commands, ReceiptHandles receiptHandles, AppliedState state, Readers readers) {
+            GroupCommandExecutor commands,
+            ReceiptHandles receiptHandles,
+            AppliedState state,
+            Readers readers,
+            Activities activities) {
         this.commands = commands;
         this.receiptHandles = receiptHandles;
         this.state = state;
         this.readers = readers;
+        this.activities = activities;
     }
 
     CompletableFuture<ReceiptResults> ack(String name, List<String> receipts) {
@@ -175,9 +181,19 @@ final class Acknowledgements {
                             outcomes[items.get(i).place] =
                                     changed.gone()[i] ? ItemOutcome.SETTLED : outcomeOf(changed.results()[i]);
                         }
+                        if (operation.acks) {
+                            activities.acknowledged(group.name(), accepted(items));
+                        }
                         return index;
                     })
                     .thenCompose(index -> findDeadLetters(items, index));
+        }
+
+        private List<LeaseRef> accepted(List<Item> items) {
+            return items.stream()
+                    .filter(item -> outcomes[item.place] == ItemOutcome.OK)
+                    .map(Item::lease)
+                    .toList();
         }
 
         /** @param index Raft index of the command for the rest */

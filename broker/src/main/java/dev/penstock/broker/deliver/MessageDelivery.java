@@ -31,6 +31,7 @@ public final class MessageDelivery implements AutoCloseable {
     private final CommandSubmitter submitter;
     private final Clock wallClock;
     private final FilterFailures filterFailures = new FilterFailures();
+    private final Activities activities;
     private final Function<CommandSubmitter, Acknowledgements> acknowledgementsBy;
     private final Acknowledgements acknowledgements;
     private final GrantResponder responder;
@@ -51,9 +52,10 @@ public final class MessageDelivery implements AutoCloseable {
             LongSupplier nanoTime) {
         this.submitter = submitter;
         this.wallClock = wallClock;
+        this.activities = new Activities(leader, wallClock);
         GroupCommandExecutor commands = new GroupCommandExecutor(submitter, leader, state);
         this.acknowledgementsBy = log -> new Acknowledgements(
-                new GroupCommandExecutor(log, leader, state), receiptHandles, state, new Readers(readers));
+                new GroupCommandExecutor(log, leader, state), receiptHandles, state, new Readers(readers), activities);
         this.acknowledgements = acknowledgementsBy.apply(submitter);
         this.responder = new GrantResponder(
                 submitter, new MessageReader(state, batches), receiptHandles, readers, memory, filterFailures);
@@ -70,6 +72,10 @@ public final class MessageDelivery implements AutoCloseable {
         receives.round();
     }
 
+    public Activities activities() {
+        return activities;
+    }
+
     public FilterFailures filterFailures() {
         return filterFailures;
     }
@@ -79,7 +85,8 @@ public final class MessageDelivery implements AutoCloseable {
      * is released uncounted.
      */
     public CompletableFuture<ReceiveResult> receive(ReceiveRequest request) {
-        return request.attempt().isPresent() ? attempts.receive(request) : receives.receive(request);
+        return activities.observe(
+                request.group(), request.attempt().isPresent() ? attempts.receive(request) : receives.receive(request));
     }
 
     /**
@@ -89,7 +96,8 @@ public final class MessageDelivery implements AutoCloseable {
     public CompletableFuture<ReceiveResult> receive(ReceiveRequest request, List<String> receipts) {
         HeldAcknowledgements held = HeldAcknowledgements.ofReceive(submitter);
         CompletableFuture<ReceiptResults> acks = acknowledgementsBy.apply(held).ack(request.group(), receipts);
-        CompletableFuture<ReceiveResult> received = receives.receive(request, held);
+        CompletableFuture<ReceiveResult> received =
+                activities.observe(request.group(), receives.receive(request, held));
         CompletableFuture<?> unused = acks.whenComplete((decided, failure) -> {
             if (failure != null) {
                 received.cancel(false);
@@ -108,6 +116,7 @@ public final class MessageDelivery implements AutoCloseable {
     /** Drops what is planned ahead of the log for a group that was deleted. */
     public void deleted(String group) {
         receives.deleted(group);
+        activities.deleted(group);
     }
 
     /**

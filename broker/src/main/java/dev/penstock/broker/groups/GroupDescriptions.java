@@ -10,8 +10,11 @@ import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.StoredBatch;
 import dev.penstock.storage.model.StreamState;
 import java.time.Clock;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -51,9 +54,10 @@ final class GroupDescriptions {
             filterFailures.keepOnly(ids);
             backlogs.keepOnly(ids);
             long untilNanos = nanoTime.getAsLong() + MAX_COUNTING_NANOS;
+            Map<List<Long>, Long> ages = new HashMap<>();
             return groups.stream()
                     .sorted(Comparator.comparing(GroupState::name))
-                    .map(group -> described(view, group, untilNanos))
+                    .map(group -> described(view, group, untilNanos, ages))
                     .toList();
         }
     }
@@ -61,11 +65,23 @@ final class GroupDescriptions {
     GroupDescription describe(String name) {
         try (MachineView view = state.openView()) {
             long untilNanos = nanoTime.getAsLong() + MAX_COUNTING_NANOS;
-            return described(view, GroupCommandExecutor.named(view, name), untilNanos);
+            return described(view, GroupCommandExecutor.named(view, name), untilNanos, new HashMap<>());
         }
     }
 
-    private GroupDescription described(MachineView view, GroupState group, long untilNanos) {
+    /** Leaves out the groups that the view does not have. */
+    List<GroupDescription> describe(MachineView view, Collection<Integer> ids) {
+        long untilNanos = nanoTime.getAsLong() + MAX_COUNTING_NANOS;
+        Map<List<Long>, Long> ages = new HashMap<>();
+        return ids.stream()
+                .flatMap(id -> view.group(id).stream())
+                .map(group -> described(view, group, untilNanos, ages))
+                .toList();
+    }
+
+    /** @param ages by stream and offset, for one response: many groups wait at the same event, and its age takes a read of its batch */
+    private GroupDescription described(
+            MachineView view, GroupState group, long untilNanos, Map<List<Long>, Long> ages) {
         StreamState stream = view.stream(group.streamId()).orElseThrow();
         long lowWatermark = view.lowWatermark(group);
         GroupBacklogs.Backlog backlog = backlogs.of(view, group, untilNanos, state.logTimeMillis());
@@ -80,11 +96,17 @@ final class GroupDescriptions {
                 lowWatermark,
                 backlog.events(),
                 backlog.delayed(),
-                oldest.isEmpty() ? 0 : ageMillis(view, stream, oldest.getAsLong()),
+                oldest.isEmpty()
+                        ? 0
+                        : ages.computeIfAbsent(
+                                List.of((long) stream.id(), oldest.getAsLong()),
+                                key -> ageMillis(view, stream, oldest.getAsLong())),
                 filterFailures.of(group.id()),
-                view.deadLetters(group, 0, 1).stream()
-                        .mapToLong(DeadLetter::deadLetteredWallMillis)
-                        .findFirst());
+                group.deadLetters() == 0
+                        ? OptionalLong.empty()
+                        : view.deadLetters(group, 0, 1).stream()
+                                .mapToLong(DeadLetter::deadLetteredWallMillis)
+                                .findFirst());
     }
 
     private long ageMillis(MachineView view, StreamState stream, long offset) {

@@ -1,5 +1,6 @@
 package dev.penstock.broker.groups;
 
+import dev.penstock.broker.deliver.Activities;
 import dev.penstock.broker.deliver.ExtensionRule;
 import dev.penstock.broker.deliver.LeaseClock;
 import dev.penstock.broker.deliver.MessageDelivery;
@@ -70,6 +71,7 @@ public final class GroupService implements AutoCloseable {
     private final GroupLimits.Count groupCount;
     private final GroupLimits.Count webhookCount;
     private final GroupDescriptions descriptions;
+    private final GroupCatalog catalog;
     private final GroupInspection inspection;
     private final EventTrace trace;
     private final DeadLetterService deadLetters;
@@ -131,6 +133,7 @@ public final class GroupService implements AutoCloseable {
         this.groupCount = limits.ofGroups(state);
         this.webhookCount = limits.ofWebhooks(state);
         this.descriptions = new GroupDescriptions(state, batches, delivery.filterFailures(), wallClock, nanoTime);
+        this.catalog = new GroupCatalog(state, leader, descriptions, nanoTime);
         this.inspection = new GroupInspection(leader, state, batches, wallClock, nanoTime);
         this.trace = new EventTrace(leader, state, batches, wallClock, nanoTime);
         this.deadLetters = new DeadLetterService(commands, leader, state, new Readers(readers), nanoTime);
@@ -219,6 +222,7 @@ public final class GroupService implements AutoCloseable {
                 name, group -> new Command.DeleteGroup(group.id(), group.generation()), (group, index, reply) -> {
                     CommandExecutor.expect(Reply.Done.class, reply);
                     delivery.deleted(name);
+                    catalog.deleted();
                     return index;
                 });
     }
@@ -321,6 +325,14 @@ public final class GroupService implements AutoCloseable {
     /** All groups, in order of name. */
     public List<GroupDescription> list() {
         return descriptions.list();
+    }
+
+    public GroupCatalog catalog() {
+        return catalog;
+    }
+
+    public Activities activities() {
+        return delivery.activities();
     }
 
     /** The group without its backlog. */

@@ -68,6 +68,7 @@ public final class KeyRing {
     /** Time at which an entry was applied here, by both clocks. */
     private record Moment(long logMillis, long nanos) {}
 
+    private final KeyUses uses = new KeyUses();
     private final AppliedState state;
     private final Optional<MasterKey> masterKey;
     private final LongSupplier nanoTime;
@@ -218,5 +219,9 @@ public final class KeyRing {
                 : "the key '" + key.id() + "' is encrypted with the master key with fingerprint " + encryptedWith
                         + ", but this node's cluster.master_key has " + own.fingerprint()
                         + "; all nodes need the same one";
+    }
+
+    public KeyUses uses() {
+        return uses;
     }
 }

@@ -164,6 +164,41 @@ enum Metric {
             "Messages that failed for the last time and are not yet stored as dead letters.",
             "group"),
     GROUP_DEAD_LETTERS("penstock_group_dead_letters", Type.GAUGE, "Dead letters that the group keeps.", "group"),
+    GROUP_DELIVERED(
+            "penstock_group_delivered_messages_total",
+            Type.COUNTER,
+            "Deliveries by this leader, including repeated ones.",
+            "group"),
+    GROUP_REDELIVERED(
+            "penstock_group_redelivered_messages_total",
+            Type.COUNTER,
+            "Deliveries that were not the first of their message.",
+            "group"),
+    GROUP_ACKNOWLEDGED(
+            "penstock_group_acknowledged_messages_total",
+            Type.COUNTER,
+            "Messages that were acknowledged under this leader.",
+            "group"),
+    GROUP_DEAD(
+            "penstock_group_dead_messages_total",
+            Type.COUNTER,
+            "Messages that became dead letters under this leader.",
+            "group"),
+    GROUP_LATENCY(
+            "penstock_group_commit_to_ack_seconds",
+            Type.TIMER,
+            "Time from the commit in Postgres, by its clock, to the acknowledgement. It has no `_max`.",
+            "group"),
+    LATENCY(
+            "penstock_commit_to_ack_seconds",
+            Type.TIMER,
+            "The same time for all groups together, also those that are not shown."),
+    TABLE_EVENTS(
+            "penstock_table_events_total",
+            Type.COUNTER,
+            "Events that were stored under this leader. Tables beyond the first 2,000 count as `other`.",
+            "stream",
+            "table"),
     GROUPS("penstock_groups", Type.GAUGE, "All consumer groups."),
     GROUPS_NOT_SHOWN(
             "penstock_groups_not_shown",

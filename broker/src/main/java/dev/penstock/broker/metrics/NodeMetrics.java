@@ -2,6 +2,8 @@ package dev.penstock.broker.metrics;
 
 import dev.penstock.broker.Build;
 import dev.penstock.broker.alerts.Alert;
+import dev.penstock.broker.deliver.Activities;
+import dev.penstock.broker.stats.TableEvents;
 import dev.penstock.broker.webhooks.WebhookObserver;
 import dev.penstock.storage.command.CommandCodec;
 import io.micrometer.core.instrument.Counter;
@@ -73,6 +75,8 @@ public final class NodeMetrics implements AutoCloseable {
 
     private volatile Samples.Raft raft = NO_RAFT;
     private volatile Samples.Http http = NO_HTTP;
+    private volatile Supplier<Activities.Counts> messages = () -> Activities.Counts.NONE;
+    private volatile Supplier<Map<TableEvents.Table, Long>> tables = Map::of;
     private volatile int groups;
     private volatile long freeDiskBytes;
 
@@ -215,6 +219,12 @@ public final class NodeMetrics implements AutoCloseable {
         return timers;
     }
 
+    /** Names the counters of groups and tables, which exist only after the metrics. */
+    public void countWith(Supplier<Activities.Counts> ofMessages, Supplier<Map<TableEvents.Table, Long>> ofTables) {
+        messages = ofMessages;
+        tables = ofTables;
+    }
+
     public WebhookObserver webhooks() {
         return webhooks;
     }
@@ -228,8 +238,8 @@ public final class NodeMetrics implements AutoCloseable {
         freeDiskBytes = sample(samples.freeDiskBytes()::getAsLong, freeDiskBytes);
         sampleSources(sample(samples.sources(), List.of()));
         sampleStreams(sample(samples.streams(), List.of()));
-        sampleGroups(sample(samples.groups(), List.of()));
-        return registry.scrape();
+        List<String> shown = sampleGroups(sample(samples.groups(), List.of()));
+        return registry.scrape() + CountedMetrics.text(shown, messages.get(), sample(tables, Map.of()));
     }
 
     /** Samples one part. If it fails, as it may while a node starts or stops, the others are still reported. */
@@ -315,7 +325,8 @@ public final class NodeMetrics implements AutoCloseable {
         rows(Metric.STREAM_END, "stream", streams, Samples.Stream::name, Samples.Stream::endOffset);
     }
 
-    private void sampleGroups(List<Samples.Group> all) {
+    /** Returns the names of the groups that have metrics of their own. */
+    private List<String> sampleGroups(List<Samples.Group> all) {
         groups = all.size();
         List<Samples.Group> shown = all.stream()
                 .sorted(Comparator.comparing((Samples.Group group) -> group.missing() > 0)
@@ -334,6 +345,7 @@ public final class NodeMetrics implements AutoCloseable {
         rows(Metric.GROUP_DYING, "group", shown, Samples.Group::name, Samples.Group::exhausted);
         rows(Metric.GROUP_DEAD_LETTERS, "group", shown, Samples.Group::name, Samples.Group::deadLetters);
         rows(Metric.GROUP_OLDEST, "group", shown, Samples.Group::name, Samples.Group::oldestUnsettledSeconds);
+        return shown.stream().map(Samples.Group::name).toList();
     }
 
     /** Replaces all rows of a labelled gauge, so that old ones disappear. */

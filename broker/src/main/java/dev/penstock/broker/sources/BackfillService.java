@@ -53,12 +53,16 @@ public final class BackfillService {
     private final SourceView sources;
     private final ExclusiveBackfills exclusive;
     private final CompiledFilters filters = new CompiledFilters();
+    private final PublicationCache<GroupNeeds> needs;
+    private final FilterCheck filterCheck;
 
     public BackfillService(CommandSubmitter submitter, LeaderView leader, AppliedState state, SourceView sources) {
         this.commands = new CommandExecutor(submitter, leader);
         this.leader = leader;
         this.state = state;
         this.sources = sources;
+        this.needs = new PublicationCache<>(sources);
+        this.filterCheck = new FilterCheck(sources, filters);
         this.exclusive = new ExclusiveBackfills(commands, state);
     }
 
@@ -185,11 +189,11 @@ public final class BackfillService {
 
     /** Tables and columns that the group selects and the source does not publish. */
     public GroupNeeds missing(GroupState group, String source) {
-        return GroupNeeds.missing(group, filters, sources.published(source));
+        return needs.get(source, group.config(), published -> GroupNeeds.missing(group, filters, published));
     }
 
     public FilterCheck filterCheck() {
-        return new FilterCheck(sources, filters);
+        return filterCheck;
     }
 
     /** The reason why a running backfill waits; empty if it makes progress, or does not run. */

@@ -20,10 +20,12 @@ public final class FilterCheck {
 
     private final SourceView sources;
     private final CompiledFilters filters;
+    private final PublicationCache<List<String>> ofGroups;
 
     FilterCheck(SourceView sources, CompiledFilters filters) {
         this.sources = sources;
         this.filters = filters;
+        this.ofGroups = new PublicationCache<>(sources);
     }
 
     /**
@@ -36,11 +38,13 @@ public final class FilterCheck {
 
     public List<String> warnings(GroupState group, String source) {
         GroupConfig config = group.config();
-        return filters.of(group)
-                .filter(filter -> config.queue().isEmpty())
-                .map(filter ->
-                        FilterWarnings.of(config.filter(), filter, config.keyColumns(), sources.published(source)))
-                .orElse(List.of());
+        return ofGroups.get(
+                source,
+                config,
+                published -> filters.of(group)
+                        .filter(filter -> config.queue().isEmpty())
+                        .map(filter -> FilterWarnings.of(config.filter(), filter, config.keyColumns(), published))
+                        .orElse(List.of()));
     }
 
     public List<String> warnings(EventFilter written, GroupFilter filter, String source) {

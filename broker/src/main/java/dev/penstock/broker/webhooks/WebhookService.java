@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -330,14 +331,10 @@ public final class WebhookService {
         try (MachineView view = state.openView()) {
             view.webhooks().forEach(webhook -> webhooks.put(webhook.groupId(), webhook));
         }
-        List<Shown> shown = new ArrayList<>();
-        for (GroupDescription group : groups.list()) {
-            WebhookState webhook = webhooks.get(group.group().id());
-            if (webhook != null) {
-                shown.add(shown(group, webhook));
-            }
-        }
-        return shown;
+        return groups.catalog().describe(webhooks.keySet()).stream()
+                .map(group -> shown(
+                        group, Objects.requireNonNull(webhooks.get(group.group().id()))))
+                .toList();
     }
 
     /** Refused if there is no such webhook. Reads the store. */

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
 
@@ -132,6 +133,36 @@ class OpenApiIT {
         }
         assertThat(tests).hasSizeGreaterThan(150);
         return tests;
+    }
+
+    /** The leader counts and samples; the node that is asked is a follower. */
+    @Test
+    void shouldShowTheLeadersFiguresAndTheUsesOfKeysOnEveryNode() throws Exception {
+        expect(201, send("POST", "/v1/groups", ADMIN, GROUP.replace("orders-worker", "counted")));
+        JsonNode messages = expect(200, send("POST", "/v1/groups/counted/receive", ADMIN, "{\"max\":2}"))
+                .get("messages");
+        expect(
+                200,
+                send("POST", "/v1/groups/counted/ack", ADMIN, "{\"receipts\":[" + messages.at("/0/receipt") + "]}"));
+        expect(
+                200,
+                send("POST", "/v1/groups/counted/nack", ADMIN, "{\"receipts\":[" + messages.at("/1/receipt") + "]}"));
+        expect(200, send("GET", "/v1/me", STRANGER, ""));
+
+        await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> {
+            assertThat(cluster.get(cluster.leader(), "/metrics"))
+                    .contains(
+                            "penstock_group_dead_messages_total{group=\"counted\"} 1",
+                            "penstock_group_commit_to_ack_seconds_count{group=\"counted\"} 1",
+                            "penstock_table_events_total{stream=\"main\",table=\"public.orders\"}");
+            assertThat(expect(200, send("GET", "/v1/stats?group=counted", ADMIN, ""))
+                            .at("/series/backlog"))
+                    .anyMatch(backlog -> backlog.asLong() > 0);
+        });
+        assertThat(JSON.readTree(cluster.get((node + 1) % 3, "/v1/keys")).path("keys"))
+                .anyMatch(key -> key.path("id").asText().equals("STRANGER")
+                        && key.path("last_used_at").isTextual());
+        send("DELETE", "/v1/groups/counted", ADMIN, "");
     }
 
     private List<Example> examples(Operation operation) {

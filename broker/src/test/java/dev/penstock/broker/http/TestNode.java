@@ -11,12 +11,14 @@ import dev.penstock.broker.groups.GroupService;
 import dev.penstock.broker.groups.StreamRetention;
 import dev.penstock.broker.http.api.ApiRoutes;
 import dev.penstock.broker.http.api.AuditApi;
+import dev.penstock.broker.http.api.ClusterKeyUses;
 import dev.penstock.broker.http.api.ClusterReport;
 import dev.penstock.broker.http.api.KeyRoutes;
 import dev.penstock.broker.http.api.LeaderWarnings;
 import dev.penstock.broker.http.api.MemberRoutes;
 import dev.penstock.broker.http.api.NodeHealth;
 import dev.penstock.broker.http.api.SourceRoutes;
+import dev.penstock.broker.http.api.StatsApi;
 import dev.penstock.broker.http.api.WebhookRoutes;
 import dev.penstock.broker.http.audit.AuditTrail;
 import dev.penstock.broker.http.auth.ApiKey;
@@ -64,6 +66,7 @@ import dev.penstock.broker.sources.BackfillService;
 import dev.penstock.broker.sources.ClusterSources;
 import dev.penstock.broker.sources.FakeDatabases;
 import dev.penstock.broker.sources.SourceService;
+import dev.penstock.broker.stats.Sampler;
 import dev.penstock.broker.status.Statuses;
 import dev.penstock.broker.webhooks.ServedWebhooks;
 import dev.penstock.replicator.SourceConfig;
@@ -147,6 +150,9 @@ public final class TestNode implements AutoCloseable {
     public final ServedWebhooks webhooks = new ServedWebhooks();
 
     public final EventReader storedEvents;
+
+    /** Takes a sample only when a test asks for it, by the clock of the groups. */
+    public final Sampler sampler;
 
     /** Of the streams of Prisma Pulse's client. */
     public final Cursors cursors;
@@ -264,8 +270,10 @@ public final class TestNode implements AutoCloseable {
                 readers,
                 new LeaderCall.Ports(stored, leader, node -> Optional.ofNullable(peers.get(node)), peerClient));
         peerHandlers.add(LeaderWarnings.PATH, warnings::respond);
+        sampler = new Sampler(stored, stored, service, List::of, groups.clock, () -> groups.clock.millis() * 1_000_000);
         ApiRoutes.Ports ports = new ApiRoutes.Ports(
                 service,
+                sampler,
                 backfills,
                 this::read,
                 new EventSearch(stored),
@@ -290,7 +298,10 @@ public final class TestNode implements AutoCloseable {
         trail = new AuditTrail(id, trailDirectory, Clock.systemUTC());
         routes.add(AuditApi.route(trail, () -> peers, peerClient, peerHandlers));
         routes.addAll(MemberRoutes.of(memberControl));
-        routes.addAll(KeyRoutes.of(keys, KEYS, readers));
+        routes.add(StatsApi.route(sampler.history(), service, stored, readers, groups.clock));
+        KeyRing ring = new KeyRing(keyLog, masterKey, System::nanoTime);
+        routes.addAll(KeyRoutes.of(
+                keys, KEYS, new ClusterKeyUses(ring.uses(), keyLog, () -> peers, peerClient, peerHandlers), readers));
         routes.addAll(WebhookRoutes.of(webhooks.groups, backfills, webhooks.service, webhooks.task, readers, "main"));
         routes.addAll(
                 SqsRoutes.of(service, groupCache, readers, responses, groups.sending::send, SqsDefaults.defaults()));
@@ -304,7 +315,6 @@ public final class TestNode implements AutoCloseable {
         routes.addAll(PulseRoutes.of(storedEvents::read, stored, readers, cursors, "main"));
         LeaderForward forward = new LeaderForward(
                 id, leader, node -> Optional.ofNullable(peers.get(node)), peerClient, counters, service.clock());
-        KeyRing ring = new KeyRing(keyLog, masterKey, System::nanoTime);
         router = new Router(
                 routes.stream().map(this::observed).toList(),
                 new ProblemForm(),

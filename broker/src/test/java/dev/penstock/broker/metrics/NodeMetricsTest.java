@@ -6,7 +6,11 @@ import dev.penstock.broker.Build;
 import dev.penstock.broker.alerts.Alert;
 import dev.penstock.broker.alerts.Severity;
 import dev.penstock.broker.alerts.Subject;
+import dev.penstock.broker.deliver.Activities;
+import dev.penstock.broker.deliver.Latencies;
+import dev.penstock.broker.deliver.MessageCounts;
 import dev.penstock.broker.metrics.NodeMetrics.Lane;
+import dev.penstock.broker.stats.TableEvents;
 import dev.penstock.storage.command.CommandCodec;
 import java.util.ArrayList;
 import java.util.List;
@@ -88,6 +92,8 @@ class NodeMetricsTest {
         sources.add(new Samples.Source("main", true, false, 10, 0.5, 4096, true, 2.5, 3, 1, 2, 500, 60, 7, 9000, 1.5));
         streams.add(new Samples.Stream("main", 9, 100, 3, 12));
         groups.add(new Samples.Group("workers", 12, 3, 1, 2, 4.5, 6, 5, 8, 7, 9));
+        metrics.countWith(
+                () -> Activities.Counts.NONE, () -> Map.of(new TableEvents.Table("main", "public.orders"), 1L));
         metrics.committed(Lane.APPEND, 1);
         metrics.undecided(Lane.APPEND, "unknown");
         metrics.answered("receive", 200, 1);
@@ -110,6 +116,33 @@ class NodeMetricsTest {
             promised.add(metric.prometheusName() + " " + metric.kind().word());
         }
         assertThat(shown).isEqualTo(promised);
+    }
+
+    @Test
+    void shouldShowTheCountsOfGroupsAndTables() {
+        Latencies latencies = new Latencies();
+        List.of(-5L, 10_000L, 10_001L, 200_000_000_000L).forEach(latencies::add);
+        MessageCounts counts = new MessageCounts(7, 4, 2, 1, latencies);
+        groups.add(new Samples.Group("a", 0, 0, 0, 0, 0, 0, 0, 0, 0, 0));
+        groups.add(new Samples.Group("idle", 0, 0, 0, 0, 0, 0, 0, 0, 0, 0));
+
+        metrics.countWith(
+                () -> new Activities.Counts(counts.plus(counts), Map.of("a", counts)),
+                () -> Map.of(new TableEvents.Table("main", "public.\"a\\\nb\""), 3L));
+
+        assertThat(lines())
+                .contains(
+                        "penstock_group_delivered_messages_total{group=\"a\"} 7",
+                        "penstock_group_acknowledged_messages_total{group=\"a\"} 4",
+                        "penstock_group_redelivered_messages_total{group=\"a\"} 2",
+                        "penstock_group_dead_messages_total{group=\"a\"} 1",
+                        "penstock_group_dead_messages_total{group=\"idle\"} 0",
+                        "penstock_group_commit_to_ack_seconds_bucket{group=\"a\",le=\"0.002\"} 1",
+                        "penstock_group_commit_to_ack_seconds_bucket{group=\"a\",le=\"0.01\"} 2",
+                        "penstock_group_commit_to_ack_seconds_bucket{group=\"a\",le=\"3600.0\"} 3",
+                        "penstock_group_commit_to_ack_seconds_bucket{group=\"a\",le=\"+Inf\"} 4",
+                        "penstock_commit_to_ack_seconds_count 8",
+                        "penstock_table_events_total{stream=\"main\",table=\"public.\\\"a\\\\\\nb\\\"\"} 3");
     }
 
     @Test

@@ -18,6 +18,7 @@ import dev.penstock.broker.http.route.RouteHandler;
 import dev.penstock.broker.ports.AppliedState;
 import dev.penstock.broker.sources.BackfillService;
 import dev.penstock.broker.sources.FilterCheck;
+import dev.penstock.broker.stats.Sampler;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -43,6 +44,7 @@ public final class ApiRoutes {
      */
     public record Ports(
             GroupService groups,
+            Sampler sampler,
             BackfillService backfills,
             EventPages pages,
             EventSearch search,
@@ -105,14 +107,15 @@ public final class ApiRoutes {
                                 "/v1/groups",
                                 Access.any(LISTS_COVERED, Scope.CONSUME).orView(),
                                 form,
-                                ViewFilter.groups(new ListGroups(groups, ports.backfills(), readers)))
+                                ViewFilter.groups(new ListGroups(groups, ports.sampler(), ports.backfills(), readers)))
                         .onLeader(Repeat.SAFE),
                 route(
                                 "GET",
                                 "/v1/groups/{group}",
                                 Access.group().orView(),
                                 form,
-                                ViewFilter.groups(new DescribeGroup(groups, ports.backfills(), readers)))
+                                ViewFilter.groups(
+                                        new DescribeGroup(groups, ports.sampler(), ports.backfills(), readers)))
                         .onLeader(Repeat.SAFE),
                 route(
                                 "GET",

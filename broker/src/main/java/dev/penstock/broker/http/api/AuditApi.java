@@ -6,6 +6,7 @@ import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.Request;
 import dev.penstock.broker.http.RequestHead;
 import dev.penstock.broker.http.Response;
+import dev.penstock.broker.http.audit.AuditCursor;
 import dev.penstock.broker.http.audit.AuditQuery;
 import dev.penstock.broker.http.audit.AuditTrail;
 import dev.penstock.broker.http.peer.PeerCall;
@@ -59,7 +60,7 @@ public final class AuditApi implements RouteHandler {
     private static CompletableFuture<byte[]> respond(AuditTrail trail, PeerCall call) {
         String target = "/?" + new String(call.body(), StandardCharsets.US_ASCII);
         Request request = new Request(new RequestHead("GET", target, true, new Headers(List.of())), new byte[0]);
-        return trail.newest(AuditQuery.of(request)).thenApply(entries -> json(entries, List.of()));
+        return trail.newest(AuditQuery.of(request)).thenApply(entries -> json(entries, List.of(), Optional.empty()));
     }
 
     @Override
@@ -79,7 +80,10 @@ public final class AuditApi implements RouteHandler {
                     List<String> silent = new ArrayList<>();
                     asked.forEach(
                             (node, response) -> response.join().ifPresentOrElse(all::addAll, () -> silent.add(node)));
-                    return Response.of(200, Response.JSON, json(AuditTrail.merged(all, query), silent));
+                    List<ObjectNode> page = AuditTrail.merged(all, query);
+                    Optional<AuditCursor> next =
+                            page.stream().skip(query.limit() - 1L).findFirst().map(AuditCursor::of);
+                    return Response.of(200, Response.JSON, json(page, silent, next));
                 });
     }
 
@@ -89,7 +93,7 @@ public final class AuditApi implements RouteHandler {
         return entries;
     }
 
-    private static byte[] json(List<ObjectNode> entries, List<String> unanswered) {
+    private static byte[] json(List<ObjectNode> entries, List<String> unanswered, Optional<AuditCursor> next) {
         return Json.bytes(out -> {
             out.writeStartObject();
             out.writeArrayFieldStart("entries");
@@ -98,6 +102,7 @@ public final class AuditApi implements RouteHandler {
             }
             out.writeEndArray();
             out.writeObjectField("unanswered", unanswered);
+            out.writeStringField("next", next.map(AuditCursor::text).orElse(null));
             out.writeEndObject();
         });
     }

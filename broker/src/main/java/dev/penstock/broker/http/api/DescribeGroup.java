@@ -6,17 +6,20 @@ import dev.penstock.broker.http.groups.ReaderPool;
 import dev.penstock.broker.http.route.Exchange;
 import dev.penstock.broker.http.route.RouteHandler;
 import dev.penstock.broker.sources.BackfillService;
+import dev.penstock.broker.stats.Sampler;
 import java.util.concurrent.CompletableFuture;
 
 /** {@code GET /v1/groups/{group}}. */
 final class DescribeGroup implements RouteHandler {
 
     private final GroupService groups;
+    private final ActivityMember activity;
     private final BackfillService backfills;
     private final ReaderPool readers;
 
-    DescribeGroup(GroupService groups, BackfillService backfills, ReaderPool readers) {
+    DescribeGroup(GroupService groups, Sampler sampler, BackfillService backfills, ReaderPool readers) {
         this.groups = groups;
+        this.activity = new ActivityMember(groups.activities(), sampler);
         this.backfills = backfills;
         this.readers = readers;
     }
@@ -27,6 +30,6 @@ final class DescribeGroup implements RouteHandler {
         String name = GroupNames.ofGroup(exchange);
         return readers.read(() -> groups.describe(name))
                 .thenApply(group -> GroupResponses.json(
-                        200, group.logIndex(), out -> GroupResponses.writeDescribed(out, group, backfills)));
+                        200, group.logIndex(), out -> GroupResponses.writeDescribed(out, group, backfills, activity)));
     }
 }

@@ -31,7 +31,8 @@ final class GroupResponses {
         return Response.of(status, Response.JSON, Json.bytes(body)).withLogIndex(logIndex);
     }
 
-    static void writeDescribed(JsonGenerator out, GroupDescription described, BackfillService backfills)
+    static void writeDescribed(
+            JsonGenerator out, GroupDescription described, BackfillService backfills, ActivityMember activity)
             throws IOException {
         GroupState group = described.group();
         out.writeStartObject();
@@ -67,6 +68,7 @@ final class GroupResponses {
                 described.filterFailures() + missing.columns().size());
         out.writeFieldName("oldest_unsettled_age");
         out.writeNumber(Durations.seconds(described.oldestUnsettledMillis()));
+        activity.write(out, group.name());
         writeMissing(out, missing);
         writeWarnings(out, backfills.filterCheck(), group, described.stream());
         out.writeEndObject();

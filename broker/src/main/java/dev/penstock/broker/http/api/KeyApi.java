@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** API keys. A secret is returned once, by the request that creates it. Thread-safe. */
 final class KeyApi {
@@ -30,13 +31,15 @@ final class KeyApi {
 
     private final KeyService keys;
     private final List<ApiKey> configured;
+    private final ClusterKeyUses uses;
     private final ReaderPool readers;
 
     /** @param configured those of this node's configuration, for the list */
-    KeyApi(KeyService keys, List<ApiKey> configured, ReaderPool readers) {
+    KeyApi(KeyService keys, List<ApiKey> configured, ClusterKeyUses uses, ReaderPool readers) {
         this.keys = keys;
         this.configured =
                 configured.stream().sorted(Comparator.comparing(ApiKey::id)).toList();
+        this.uses = uses;
         this.readers = readers;
     }
 
@@ -103,18 +106,31 @@ final class KeyApi {
     CompletableFuture<Response> list(Exchange exchange) {
         exchange.request().onlyQuery();
         return readers.read(keys::list)
-                .thenApply(listed -> Response.of(200, Response.JSON, Json.bytes(out -> {
-                    out.writeStartObject();
-                    out.writeArrayFieldStart("keys");
-                    for (ApiKey key : configured) {
-                        write(out, key);
-                    }
-                    for (KeyService.Listed key : listed) {
-                        write(out, key);
-                    }
-                    out.writeEndArray();
-                    out.writeEndObject();
-                })));
+                .thenCombine(
+                        uses.latest(),
+                        (listed, used) -> Response.of(200, Response.JSON, Json.bytes(out -> {
+                            out.writeStartObject();
+                            out.writeArrayFieldStart("keys");
+                            for (ApiKey key : configured) {
+                                out.writeStartObject();
+                                write(out, key);
+                                endWithLastUse(out, used.get(key.id()));
+                            }
+                            for (KeyService.Listed key : listed) {
+                                out.writeStartObject();
+                                write(out, key);
+                                endWithLastUse(out, used.get(key.key().id()));
+                            }
+                            out.writeEndArray();
+                            out.writeEndObject();
+                        })));
+    }
+
+    private static void endWithLastUse(JsonGenerator out, @Nullable Long seconds) throws IOException {
+        out.writeStringField(
+                "last_used_at",
+                seconds == null ? null : Instant.ofEpochSecond(seconds).toString());
+        out.writeEndObject();
     }
 
     private static String checked(String id) {
@@ -149,17 +165,14 @@ final class KeyApi {
     }
 
     private static void write(JsonGenerator out, ApiKey key) throws IOException {
-        out.writeStartObject();
         out.writeStringField("id", key.id());
         out.writeStringField("origin", "configuration");
         out.writeStringField("state", "active");
         writeScopes(out, key.permissions());
-        out.writeEndObject();
     }
 
     private static void write(JsonGenerator out, KeyService.Listed listed) throws IOException {
         ApiKeyState key = listed.key();
-        out.writeStartObject();
         out.writeStringField("id", key.id());
         out.writeStringField("origin", "cluster");
         out.writeStringField("state", key.revoked() ? "revoked" : listed.previousMillis() > 0 ? "rotating" : "active");
@@ -169,7 +182,6 @@ final class KeyApi {
         out.writeStringField(
                 "changed_at", Instant.ofEpochMilli(key.changedWallMillis()).toString());
         writePrevious(out, listed.previousMillis());
-        out.writeEndObject();
     }
 
     private static void writePrevious(JsonGenerator out, long millis) throws IOException {

@@ -17,9 +17,9 @@ public final class KeyRoutes {
     private KeyRoutes() {}
 
     /** @param configured keys of this node's configuration */
-    public static List<Route> of(KeyService keys, List<ApiKey> configured, ReaderPool readers) {
+    public static List<Route> of(KeyService keys, List<ApiKey> configured, ClusterKeyUses uses, ReaderPool readers) {
         ErrorForm form = new ProblemForm();
-        KeyApi api = new KeyApi(keys, configured, readers);
+        KeyApi api = new KeyApi(keys, configured, uses, readers);
         return List.of(
                 Route.of("GET", "/v1/me", Access.any("it describes the key itself", Scope.values()), form, KeyApi::me),
                 Route.of("GET", "/v1/keys", Access.admin().orView(), form, api::list)

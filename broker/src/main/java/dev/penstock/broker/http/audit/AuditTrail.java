@@ -10,7 +10,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -46,6 +45,9 @@ public final class AuditTrail implements AutoCloseable {
     private static final int MAX_WAITING_ENTRIES = 8_000;
 
     private static final int MAX_WAITING_READS = 1_000;
+
+    /** Threads take the time before they queue an entry, so a file is only nearly in the order of time. */
+    private static final int MAX_OUT_OF_ORDER = 100;
 
     private record Part(AuditFile file, Semaphore room) {}
 
@@ -159,16 +161,14 @@ public final class AuditTrail implements AutoCloseable {
                 .filter(line -> line.startsWith("{") && line.endsWith("}"))
                 .map(line -> Json.trustedObject(line.getBytes(StandardCharsets.US_ASCII)))
                 .filter(query::wants)
-                .limit(query.limit())
+                .limit((long) query.limit() + MAX_OUT_OF_ORDER)
                 .toList();
     }
 
     /** The newest of several nodes or files, by their clocks. */
     public static List<ObjectNode> merged(List<ObjectNode> entries, AuditQuery query) {
         return entries.stream()
-                .sorted(Comparator.comparing((ObjectNode entry) ->
-                                Instant.parse(entry.path("at").asText()))
-                        .reversed())
+                .sorted(Comparator.comparing(AuditCursor::of).reversed())
                 .limit(query.limit())
                 .toList();
     }

@@ -64,11 +64,13 @@ public final class Authenticator {
     private final KeyCatchUp catchUp;
     private final SigV4 signatures;
     private final StreamTokens tokens;
+    private final Clock clock;
 
     public Authenticator(KeyLookup keys, KeyCatchUp catchUp, StreamTokens tokens, Clock clock) {
         this.keys = keys;
         this.catchUp = catchUp;
         this.tokens = tokens;
+        this.clock = clock;
         this.signatures = new SigV4(keys, clock);
     }
 
@@ -84,7 +86,7 @@ public final class Authenticator {
                         ? StreamTokens.in(request)
                         : Optional.empty();
         Supplier<Outcome> evaluate =
-                () -> token.map(text -> tokens.verify(text, keys)).orElseGet(() -> evaluate(request));
+                () -> noted(token.map(text -> tokens.verify(text, keys)).orElseGet(() -> evaluate(request)));
         Outcome outcome = evaluate.get();
         if (catchUp.isLeader()
                 || !(outcome instanceof Denied denied && denied.reason().mayBeNews())) {
@@ -99,6 +101,13 @@ public final class Authenticator {
                                         "this node does not know the key, and no leader says whether there is one; come"
                                                 + " again"),
                         executor);
+    }
+
+    private Outcome noted(Outcome outcome) {
+        if (outcome instanceof Granted granted) {
+            keys.used(granted.key().id(), clock.millis() / 1_000);
+        }
+        return outcome;
     }
 
     /**

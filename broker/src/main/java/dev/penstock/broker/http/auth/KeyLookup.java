@@ -69,4 +69,8 @@ public final class KeyLookup {
             return List.of();
         }
     }
+
+    void used(String id, long nowSeconds) {
+        ring.uses().used(id, nowSeconds);
+    }
 }

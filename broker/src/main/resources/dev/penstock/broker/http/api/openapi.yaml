@@ -113,7 +113,19 @@ paths:
       operationId: listGroups
       tags: [groups]
       summary: List the groups that the key may consume.
+      description: Without parameters the response has all groups. With any of them it has one page, with `total` and `next`.
       security: [{ bearer: [consume] }, { bearer: [view] }]
+      parameters:
+        - { name: limit, in: query, schema: { type: integer, minimum: 1, maximum: 200, default: 50 }, examples: { page: { value: 5 } } }
+        - { name: skip, in: query, description: The member `next` of the previous page., schema: { type: integer, minimum: 0, default: 0 } }
+        - { name: search, in: query, description: 'Part of the name, in any case.', schema: { type: string }, examples: { page: { value: orders } } }
+        - { name: stream, in: query, schema: { $ref: '#/components/schemas/Name' }, examples: { unknown_stream: { value: no-such-stream } } }
+        - { name: delivery, in: query, schema: { enum: [pull, webhook, pulse] } }
+        - name: sort
+          in: query
+          description: '`backlog` puts the largest first. With thousands of groups, that order is some seconds old.'
+          schema: { enum: [name, backlog], default: name }
+          examples: { page: { value: backlog } }
       responses:
         '200':
           description: The groups, sorted by name.
@@ -125,11 +137,17 @@ paths:
                 required: [groups]
                 properties:
                   groups: { type: array, items: { $ref: '#/components/schemas/DescribedGroup' } }
+                  total: { type: integer, minimum: 0, description: Number of groups that match. }
+                  next: { type: [integer, 'null'], description: '`skip` of the next page.' }
               examples:
                 all:
                   value: { groups: [] }
+                page:
+                  value: { groups: [], total: 0, next: null }
+        '400': { $ref: '#/components/responses/Invalid' }
         '401': { $ref: '#/components/responses/Unauthenticated' }
         '403': { $ref: '#/components/responses/Forbidden' }
+        '404': { $ref: '#/components/responses/UnknownStream' }
         '503': { $ref: '#/components/responses/Unavailable' }
 
   /v1/groups/{group}:
@@ -2172,6 +2190,9 @@ paths:
           in: query
           description: Return only changes by keys with the scope `admin`, without new tokens. Nodes before version 0.2.0 do not answer this.
           schema: { type: boolean, default: false }
+        - { name: since, in: query, description: Return only entries from this time on., schema: { $ref: '#/components/schemas/Time' } }
+        - { name: until, in: query, description: Return only entries before this time., schema: { $ref: '#/components/schemas/Time' } }
+        - { name: cursor, in: query, description: The member `next` of the previous page., schema: { type: string } }
       responses:
         '200':
           description: The entries, and the nodes that did not respond.
@@ -2183,6 +2204,7 @@ paths:
                 properties:
                   entries: { type: array, items: { $ref: '#/components/schemas/AuditEntry' } }
                   unanswered: { type: array, items: { type: string } }
+                  next: { type: [string, 'null'], description: '`cursor` of the next older page, which may be empty; null if this page is not full.' }
               examples:
                 usual:
                   value: { entries: [{ at: '2026-11-21T10:00:00.123456Z', node: n1, outcome: allowed, status: 201, key: ops, operation: POST /v1/keys,
@@ -3204,6 +3226,72 @@ paths:
         '409': { $ref: '#/components/responses/MemberChangeRefused' }
         '503': { $ref: '#/components/responses/Unavailable' }
 
+  /v1/stats:
+    get:
+      operationId: stats
+      tags: [node]
+      summary: Get rates, backlogs and the time from commit to acknowledgement, with up to an hour of history.
+      description: Any node responds, from its copy of the leader's samples. Each series has a value for each of `times`.
+      security: [{ bearer: [monitor] }, { bearer: [view] }]
+      parameters:
+        - name: range
+          in: query
+          description: From `1m` to `1h`. A step has 5 seconds up to `10m`, else 30.
+          schema: { type: string, default: 10m }
+          examples: { usual: { value: 1m } }
+        - name: group
+          in: query
+          description: Return the series of this group or webhook, without `events`, `sources`, `tables` and `groups`.
+          schema: { $ref: '#/components/schemas/GroupName' }
+          examples: { unknown_group: { value: no-such-group } }
+      responses:
+        '200':
+          description: The history, oldest first.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [step_seconds, times, leaders, series]
+                properties:
+                  step_seconds: { type: integer }
+                  times: { type: array, items: { type: integer }, description: 'End of each step, in seconds since 1970.' }
+                  leaders:
+                    type: array
+                    description: The nodes that took the samples.
+                    items: { type: object, required: [node, term, since], properties: { node: { type: string }, term: { type: integer }, since: { $ref: '#/components/schemas/Time' } } }
+                  series:
+                    type: object
+                    description: >-
+                      `events`, `delivered`, `acknowledged`, `redelivered` and `dead` per second; `backlog`, `in_flight` and `oldest_unsettled_seconds`;
+                      `latency_p50_seconds` and `latency_p99_seconds` from commit to acknowledgement.
+                    additionalProperties: { $ref: '#/components/schemas/Series' }
+                  sources:
+                    type: array
+                    items:
+                      type: object
+                      required: [name, events, lag_bytes, retained_wal_bytes]
+                      properties:
+                        name: { type: string }
+                        events: { $ref: '#/components/schemas/Series' }
+                        lag_bytes: { $ref: '#/components/schemas/Series' }
+                        retained_wal_bytes: { $ref: '#/components/schemas/Series' }
+                  tables:
+                    type: array
+                    description: The 100 busiest tables, with their mean rate.
+                    items: { type: object, required: [stream, table, events_per_second],
+                        properties: { stream: { type: string }, table: { type: string }, events_per_second: { type: number } } }
+                  groups: { type: [integer, 'null'], description: Number of groups. }
+              examples:
+                usual:
+                  value: { step_seconds: 5, times: [1795255200, 1795255205], leaders: [], sources: [], tables: [], groups: 2,
+                      series: { events: [null, 120], acknowledged: [null, 240], backlog: [null, 0], latency_p99_seconds: [null, 0.012] } }
+        '400': { $ref: '#/components/responses/Invalid' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '404': { $ref: '#/components/responses/UnknownGroup' }
+        '409': { $ref: '#/components/responses/UpgradeUnfinished' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+
   /v1/cluster/finalize-upgrade:
     post:
       operationId: finalizeUpgrade
@@ -4137,6 +4225,7 @@ components:
         wal_limit_bytes: { type: [integer, 'null'], description: 'Retained WAL at which Postgres may invalidate the slot; -1 without a limit. Null if unknown.' }
         warnings: { type: array, items: { type: string }, description: 'Only when the source is added: an adopted slot, or tables that its publication lacks.' }
 
+    Series: { type: array, items: { type: [number, 'null'] }, description: 'A value for each step; null if it is unknown.' }
     ConnectionString: { type: string, maxLength: 4096,
         description: '`postgresql://user:password@host:port/database?sslmode=require`, or another form that a provider shows. A `password` beside it takes precedence.' }
     FixStatements: { type: array, maxItems: 3000, items: { type: string },
@@ -4437,6 +4526,19 @@ components:
         filter_failures: { type: integer, minimum: 0,
             description: 'Events that were delivered because the filter failed on them, since the leader started. Each of `missing_columns` counts as one.' }
         oldest_unsettled_age: { type: number, minimum: 0, description: Age of the oldest unacknowledged message in seconds. }
+        activity:
+          type: object
+          description: What the present leader has counted, from `since` on.
+          required: [since, delivered, acknowledged, redelivered, dead, acknowledged_per_second, last_receive_at, waiting_receives]
+          properties:
+            since: { $ref: '#/components/schemas/Time' }
+            delivered: { type: integer, minimum: 0, description: 'All deliveries, including the repeated ones.' }
+            acknowledged: { type: integer, minimum: 0 }
+            redelivered: { type: integer, minimum: 0 }
+            dead: { type: integer, minimum: 0 }
+            acknowledged_per_second: { type: [number, 'null'], description: 'In the last step of five seconds; null until the leader has finished one.' }
+            last_receive_at: { type: [string, 'null'], format: date-time, description: When the last receive began; null if there was none. }
+            waiting_receives: { type: integer, minimum: 0 }
         withheld: { $ref: '#/components/schemas/Withheld' }
     DescribedGroup:
       allOf:
@@ -4613,6 +4715,7 @@ components:
       type: object
       required: [id, origin, state, scopes]
       properties:
+        last_used_at: { type: [string, 'null'], format: date-time, description: 'Only in the list. Null if no node that responds has accepted the key since its start.' }
         id: { type: string }
         origin: { enum: [cluster, configuration], description: Where the key is stored. A key of the configuration can only be changed there. }
         state: { enum: [active, rotating, revoked], description: '`rotating`: the old secret is valid too, for `previous_valid_for`.' }

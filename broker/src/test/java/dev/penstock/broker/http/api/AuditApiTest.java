@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Entries for changes and denials, as the node returns them. */
@@ -40,6 +41,31 @@ class AuditApiTest extends OnTestNode {
                     entry.get("object").asText()));
         }
         return lines;
+    }
+
+    @Test
+    void shouldPageBackwardsAndWithinTimes() throws IOException {
+        for (int i = 0; i < 5; i++) {
+            client.call("POST", "/v1/groups", TestNode.ADMIN, "{\"name\":\"g" + i + "\"}");
+        }
+        JsonNode first = audit("?limit=2");
+        client.call("POST", "/v1/groups", TestNode.ADMIN, "{\"name\":\"later\"}");
+        JsonNode second = audit("?limit=2&cursor=" + first.path("next").asText());
+        JsonNode last = audit("?limit=2&cursor=" + second.path("next").asText());
+
+        assertThat(Stream.of(first, second, last).flatMap(page -> page.findValuesAsText("object").stream()))
+                .containsExactly("g4", "g3", "g2", "g1", "g0");
+        assertThat(last.path("next").isNull()).isTrue();
+        assertThat(audit("?since=" + second.at("/entries/1/at").asText() + "&until="
+                                + first.at("/entries/1/at").asText())
+                        .findValuesAsText("object"))
+                .containsExactly("g2", "g1");
+        for (String query : List.of("cursor=%21", "cursor=AAAA", "since=yesterday", "until=2026-11-21")) {
+            assertThat(client.call("GET", "/v1/audit?" + query, TestNode.ADMIN, "")
+                            .status())
+                    .as(query)
+                    .isEqualTo(400);
+        }
     }
 
     @Test
