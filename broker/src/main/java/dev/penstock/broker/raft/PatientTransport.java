@@ -3,6 +3,7 @@ package dev.penstock.broker.raft;
 import dev.penstock.broker.raft.state.ReplicatedState.Position;
 import dev.penstock.broker.raft.state.Snapshots;
 import dev.penstock.broker.raft.tls.RaftTls;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
@@ -21,6 +22,7 @@ import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.impl.Appenders;
 import org.apache.ratis.server.impl.MemberFollower;
+import org.apache.ratis.server.impl.Staging;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
@@ -129,6 +131,22 @@ public final class PatientTransport implements RpcType {
          */
         private boolean isMember() {
             return getServer().getRaftConf().getPeer(getFollower().getId()) != null;
+        }
+
+        /**
+         * Ratis starts no other appender for a node that is still to be taken in. It takes that node for caught up, and
+         * makes it a member that gets nothing. So the attempt is given up, and {@link RaftMembers} makes another one.
+         */
+        @Override
+        public void run() throws IOException {
+            try {
+                super.run();
+            } catch (IOException | RuntimeException e) {
+                if (isRunning() && !isMember()) {
+                    Staging.giveUp(getServer());
+                }
+                throw e;
+            }
         }
 
         @Override

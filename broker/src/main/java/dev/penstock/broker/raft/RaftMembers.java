@@ -15,7 +15,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
@@ -38,6 +40,12 @@ public final class RaftMembers {
     /** A new node that has responded may be silent for longer, while it checks a large state. */
     private static final long LATER_RESPONSE_MILLIS = 120_000;
 
+    /** Copying the log to a new node can fail by a race within Ratis, and then begins again. */
+    private static final int ATTEMPTS = 5;
+
+    /** Ratis reports a failed attempt while it holds its lock. */
+    private static final Executor LATER = CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS);
+
     private final RaftServer.Division division;
     private final MemberBook book;
     private final PeerConnections connections;
@@ -50,7 +58,9 @@ public final class RaftMembers {
 
     private volatile BooleanSupplier removal = () -> false;
 
-    private record Change(Optional<Member> added, long startNanos) {}
+    /** @param silent set when the new node is given up */
+    private record Change(
+            Optional<Member> added, Optional<String> removed, AtomicLong attemptNanos, AtomicBoolean silent) {}
 
     /** Call it before the server starts. */
     RaftMembers(RaftServer.Division division, MemberBook book, Optional<RaftTls> tls) {
@@ -106,23 +116,37 @@ public final class RaftMembers {
      * @param removed node id, which need not be that of a member
      */
     public CompletableFuture<Void> change(Optional<Member> added, Optional<String> removed) {
-        if (!running.compareAndSet(null, new Change(added, System.nanoTime()))) {
+        Change change = new Change(added, removed, new AtomicLong(System.nanoTime()), new AtomicBoolean());
+        if (!running.compareAndSet(null, change)) {
             return CompletableFuture.failedFuture(anotherChange());
         }
         added.ifPresent(member -> addedHere.put(member.peerId(), member));
+        return attempt(change, 1).whenComplete((done, failure) -> running.set(null));
+    }
+
+    private CompletableFuture<Void> attempt(Change change, int number) {
+        change.attemptNanos().set(System.nanoTime());
         CompletableFuture<RaftClientReply> reply;
         try {
-            reply = division.getRaftServer().setConfigurationAsync(request(added, removed));
+            reply = division.getRaftServer().setConfigurationAsync(request(change.added(), change.removed()));
         } catch (IOException | RuntimeException e) {
             reply = CompletableFuture.failedFuture(e);
         }
-        return reply.handle((result, failure) -> {
-            running.set(null);
-            if (failure != null || !result.isSuccess()) {
-                throw refusal(failure != null ? failure : result.getException(), added);
-            }
-            return null;
-        });
+        return reply.thenAccept(result -> {
+                    if (!result.isSuccess()) {
+                        throw new CompletionException(result.getException());
+                    }
+                })
+                .exceptionallyComposeAsync(
+                        failure -> {
+                            Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+                            boolean broken = cause instanceof ReconfigurationTimeoutException
+                                    && !change.silent().get();
+                            return broken && number < ATTEMPTS
+                                    ? attempt(change, number + 1)
+                                    : CompletableFuture.failedFuture(refusal(cause, change));
+                        },
+                        LATER);
     }
 
     private SetConfigurationRequest request(Optional<Member> added, Optional<String> removed) {
@@ -149,10 +173,16 @@ public final class RaftMembers {
                 ErrorCode.MEMBER_CHANGE_RUNNING, "another change of members is running; wait until it has ended");
     }
 
-    private static Refused refusal(@Nullable Throwable failure, Optional<Member> added) {
-        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    private static Refused refusal(@Nullable Throwable cause, Change change) {
+        Optional<Member> added = change.added();
         if (cause instanceof ReconfigurationInProgressException) {
             return anotherChange();
+        }
+        if (cause instanceof ReconfigurationTimeoutException && !change.silent().get()) {
+            return new Refused(
+                    ErrorCode.MEMBER_CHANGE_REFUSED,
+                    "copying the log failed " + ATTEMPTS
+                            + " times, so the node was not added; the leader's log says why");
         }
         if (cause instanceof ReconfigurationTimeoutException && added.isPresent()) {
             return new Refused(
@@ -173,20 +203,22 @@ public final class RaftMembers {
         committed();
         Change change = running.get();
         if (change != null) {
-            change.added().ifPresent(added -> giveUpIfSilent(added, change.startNanos()));
+            change.added().ifPresent(added -> giveUpIfSilent(added, change));
         }
         connections.closeOutdated();
     }
 
     /** While Ratis waits for a new node, it refuses other changes and a handover. */
-    private void giveUpIfSilent(Member added, long startNanos) {
-        long runningMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+    private void giveUpIfSilent(Member added, Change change) {
+        long runningMillis = TimeUnit.NANOSECONDS.toMillis(
+                System.nanoTime() - change.attemptNanos().get());
         Map<String, Long> silent = new HashMap<>();
         RaftAdmin.followers(division.getInfo(), silent, new HashMap<>());
         long silentMillis = silent.getOrDefault(added.peerId(), 0L);
         if (silentMillis >= runningMillis
                 ? runningMillis > FIRST_RESPONSE_MILLIS
                 : silentMillis > LATER_RESPONSE_MILLIS) {
+            change.silent().set(true);
             Staging.giveUp(division);
         }
     }
