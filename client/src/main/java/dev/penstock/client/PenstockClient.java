@@ -1,14 +1,10 @@
 package dev.penstock.client;
 
-import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,8 +14,6 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,27 +45,10 @@ public final class PenstockClient {
     }
 
     static PenstockClient fromEnvironment(Map<String, String> environment) {
-        List<URI> urls = Stream.of(variable(environment, "PENSTOCK_URL").split(","))
-                .map(url -> URI.create(url.strip()))
-                .collect(Collectors.toCollection(ArrayList::new));
-        // Spreads the clients over the nodes.
-        Collections.shuffle(urls);
-        ClientOptions options = ClientOptions.defaults();
-        String authorities = environment.getOrDefault("PENSTOCK_CA_FILE", "").strip();
-        try {
-            options = authorities.isEmpty() ? options : options.withCaFile(Path.of(authorities));
-        } catch (IOException e) {
-            throw new IllegalStateException("expected certificates in the file that PENSTOCK_CA_FILE names", e);
-        }
-        return new PenstockClient(urls, variable(environment, "PENSTOCK_TOKEN"), options);
-    }
-
-    private static String variable(Map<String, String> environment, String name) {
-        String value = environment.get(name);
-        if (value == null || value.isBlank()) {
-            throw new IllegalStateException("expected the environment variable " + name + ", but it is not set");
-        }
-        return value.strip();
+        ClientVariables variables = new ClientVariables(environment);
+        List<URI> urls = variables.urls();
+        ClientOptions options = variables.options();
+        return new PenstockClient(urls, variables.token(), options);
     }
 
     // ---- Groups
