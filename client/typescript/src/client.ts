@@ -5,6 +5,7 @@ import {GroupRequests, type Duration, type Filter, type Group, type GroupSetting
 import type {Message} from './leases.js';
 import {Nodes} from './nodes.js';
 import {createQueue, send, type SendOptions} from './queues.js';
+import {eventPath, history, search, transaction, type Get, type GroupTrace, type SearchOptions, type Version} from './search.js';
 import {Transport, type Call, type TokenSource} from './transport.js';
 
 /** For single requests: repeated for longer than an election or the restart of a node takes. */
@@ -41,6 +42,8 @@ export interface DeadLetter<E extends AnyEvent = ChangeEvent> {
     first_delivered_at: string;
     last_delivered_at: string;
     died_at: string;
+    /** The last error that a consumer has reported. */
+    last_error?: string;
     event: E;
 }
 
@@ -51,6 +54,7 @@ export interface DeadLetter<E extends AnyEvent = ChangeEvent> {
  */
 export class PenstockClient<T extends object = Record<string, Row>> {
     readonly #transport: Transport;
+    readonly #get: Get = (path) => this.#json({method: 'GET', path});
 
     /** Takes what is not given from the environment at the first request: `next build` loads a program without it. */
     constructor({url, token}: ClientOptions = {}) {
@@ -69,6 +73,39 @@ export class PenstockClient<T extends object = Record<string, Row>> {
         options: StreamOptions<P, A> = {},
     ): AsyncGenerator<EventOf<T, P, A>, void, undefined> {
         return follow(this.#transport, stream, options);
+    }
+
+    /** The stored events of a stream, newest first unless the options say otherwise. */
+    search<P extends TablePattern<T> = keyof T & string, A extends Action = Action>(
+        stream: string,
+        options: SearchOptions<P, A> = {},
+    ): AsyncGenerator<EventOf<T, P, A> & {filter_error?: string}, void, undefined> {
+        return search(this.#get, stream, options);
+    }
+
+    /** One event, by its id or its offset. */
+    event(stream: string, event: string): Promise<EventOf<T>> {
+        return this.#get(eventPath(stream, event));
+    }
+
+    /** The events that were committed together with this one, oldest first. */
+    transaction(stream: string, event: string): AsyncGenerator<EventOf<T>, void, undefined> {
+        return transaction(this.#get, stream, event);
+    }
+
+    /** The events of one row, newest first. The key is its value, or an object such as `metadata.key` of an event. */
+    history<P extends keyof T & string>(
+        stream: string,
+        table: P,
+        key: string | number | bigint | Row,
+    ): AsyncGenerator<Version<EventOf<T, P>>, void, undefined> {
+        return history(this.#get, stream, table, typeof key === 'object' ? JSON.stringify(key) : String(key));
+    }
+
+    /** What became of an event in each group that the key may see. */
+    async trace(stream: string, event: string): Promise<GroupTrace[]> {
+        const {groups} = await this.#get<{groups: GroupTrace[]}>(`${eventPath(stream, event)}/trace`);
+        return groups;
     }
 
     /** Handles the messages of a group until the signal is aborted. */
@@ -103,16 +140,17 @@ export class PenstockClient<T extends object = Record<string, Row>> {
         return send(this.#transport, queue, body, options, RETRY);
     }
 
-    /** The dead letters of a group with their events. */
+    /** The dead letters of a group with their events, oldest first unless the order is `desc`. */
     async *deadLetters<P extends TablePattern<T> = keyof T & string>(
         group: string,
+        {order = 'asc'}: {order?: 'asc' | 'desc'} = {},
     ): AsyncGenerator<DeadLetter<EventOf<T, P>>, void, undefined> {
-        const path = `/v1/groups/${encodeURIComponent(group)}/dead-letters?events=true`;
-        let next: string | null = '0';
+        const path = `/v1/groups/${encodeURIComponent(group)}/dead-letters?events=true${order === 'desc' ? '&order=desc' : ''}`;
+        let next: string | null = '';
         while (next !== null) {
             const page: {dead_letters: DeadLetter<EventOf<T, P>>[]; next: string | null} = await this.#json({
                 method: 'GET',
-                path: `${path}&offset=${next}`,
+                path: next === '' ? path : `${path}&offset=${next}`,
             });
             yield* page.dead_letters;
             next = page.next;

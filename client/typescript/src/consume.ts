@@ -7,6 +7,9 @@ import {isAborted, Watchdog} from './watchdog.js';
 
 const DEFAULT_BATCH = 10;
 
+/** The cluster stores no more of an error. */
+const MAX_ERROR_CHARACTERS = 1_024;
+
 /** Container runtimes end a process 10 seconds after they asked it to stop, or later. */
 const FINISH_MILLIS = 8_000;
 
@@ -49,7 +52,7 @@ export async function consume<E extends AnyEvent>(
             await handler(message.event, message);
             leases.ack(message.receipt);
         } catch (error) {
-            leases.release([message.receipt], redeliveryMillis(message.deliveryCount));
+            leases.release([message.receipt], redeliveryMillis(message.deliveryCount), described(error));
             onError(error, message);
         }
     };
@@ -145,6 +148,11 @@ class Work<E extends AnyEvent> {
     #wake(): void {
         this.#waiting.splice(0).forEach((resolve) => { resolve(); });
     }
+}
+
+/** A handler can throw any value, also one that cannot be turned into text. */
+function described(error: unknown): string | undefined {
+    return error instanceof Error || typeof error === 'string' ? String(error).slice(0, MAX_ERROR_CHARACTERS) : undefined;
 }
 
 function printed(error: unknown, {event, deliveryCount}: Message<AnyEvent>): void {

@@ -1,5 +1,9 @@
+import {PenstockError} from './errors.js';
 import type {Action, AnyEvent, ChangeEvent} from './events.js';
 import type {RequestOptions, Transport} from './transport.js';
+
+/** How an old node, and a cluster that is being upgraded, refuse the member `error`. */
+const ERROR_REFUSED = ['INVALID_REQUEST', 'UPGRADE_UNFINISHED'];
 
 /** A duration such as `30s`, `5m` or `250ms`, or a number of seconds. */
 export type Duration = string | number;
@@ -78,9 +82,16 @@ export class GroupRequests {
         return this.#settle('ack', {receipts}, options);
     }
 
-    /** Releases messages, to be delivered again after the delay. */
-    nack(receipts: readonly string[], delayMillis: number, options: RequestOptions): Promise<Outcome[]> {
-        return this.#settle('nack', {receipts, delay: millis(delayMillis)}, options);
+    /** Releases messages, to be delivered again after the delay; without the error if the cluster is too old to store it. */
+    async nack(receipts: readonly string[], delayMillis: number, options: RequestOptions, error?: string): Promise<Outcome[]> {
+        try {
+            return await this.#settle('nack', {receipts, delay: millis(delayMillis), error}, options);
+        } catch (failure) {
+            if (error !== undefined && failure instanceof PenstockError && ERROR_REFUSED.includes(failure.code)) {
+                return this.nack(receipts, delayMillis, options);
+            }
+            throw failure;
+        }
     }
 
     extend(receipts: readonly string[], leaseMillis: number, options: RequestOptions): Promise<Outcome[]> {

@@ -5,5 +5,6 @@ export type {Action, ChangeEvent, EventOf, Metadata, Records, Row} from './event
 export type {Duration, Filter, Group, GroupSettings} from './groups.js';
 export type {Message} from './leases.js';
 export {bodyOf, type SendOptions} from './queues.js';
+export type {GroupTrace, SearchOptions, Version} from './search.js';
 export {isOfTable} from './tables.js';
 export type {OnRetry, TokenSource} from './transport.js';

@@ -91,9 +91,9 @@ export class Leases {
     }
 
     /** Releases messages, to be delivered again after the delay. */
-    release(receipts: readonly string[], delayMillis: number): void {
+    release(receipts: readonly string[], delayMillis: number, error?: string): void {
         receipts.forEach((receipt) => this.#held.delete(receipt));
-        const release = this.#attempt(this.#requests.nack(receipts, delayMillis, this.#options)).finally(() => {
+        const release = this.#attempt(this.#requests.nack(receipts, delayMillis, this.#options, error)).finally(() => {
             this.#releases.delete(release);
         });
         this.#releases.add(release);

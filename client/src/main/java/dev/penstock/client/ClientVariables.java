@@ -1,14 +1,15 @@
 package dev.penstock.client;
 
-import java.util.Collections;
-import java.net.URI;
-import java.util.List;
-import java.util.stream.Collectors;
-import java.nio.file.Path;
-import java.util.stream.Stream;
-import java.util.ArrayList;
-import java.util.Map;
 import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /** Reads the settings of a client from environment variables. Each method throws {@link IllegalStateException} for a bad one. */
 record ClientVariables(Map<String, String> environment) {
 

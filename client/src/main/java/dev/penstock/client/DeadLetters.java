@@ -73,6 +73,11 @@ public final class DeadLetters {
             return json.path("died_at").asText();
         }
 
+        /** The last error that a consumer has reported; empty if there is none. */
+        public String lastError() {
+            return json.path("last_error").asText("");
+        }
+
         /** Empty unless asked for. */
         public Optional<Event> event() {
             return json.path("event") instanceof ObjectNode event ? Optional.of(new Event(event)) : Optional.empty();
@@ -85,7 +90,7 @@ public final class DeadLetters {
     }
 
     /**
-     * Page of dead letters, by rising number.
+     * Page of dead letters, in order of their numbers.
      *
      * @param json the whole answer; not to be changed
      */
@@ -208,7 +213,16 @@ public final class DeadLetters {
      * @param events true to include the events
      */
     public Page list(@Nullable String offset, int limit, boolean events) {
-        String path = groupPath + "/dead-letters?limit=" + limit
+        return list(offset, limit, events, "");
+    }
+
+    /** Like {@link #list}, but from the newest dead letter to the oldest. */
+    public Page listNewestFirst(@Nullable String offset, int limit, boolean events) {
+        return list(offset, limit, events, "&order=desc");
+    }
+
+    private Page list(@Nullable String offset, int limit, boolean events, String order) {
+        String path = groupPath + "/dead-letters?limit=" + limit + order
                 + (offset == null ? "" : "&offset=" + PenstockClient.encoded(offset)) + (events ? "&events=true" : "");
         return client.call("GET", path, null, true, Page.class);
     }

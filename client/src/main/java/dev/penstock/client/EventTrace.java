@@ -54,6 +54,26 @@ public record EventTrace(@JsonValue ObjectNode json) {
             return json.path("why").asText(json.path("reason").asText(""));
         }
 
+        /** The last error that a consumer has reported; empty if there is none. */
+        public String lastError() {
+            return json.path("last_error").asText("");
+        }
+
+        /** Why the group's filter does not select the event, in sentences; empty unless it is {@code not_matched}. */
+        public String mismatch() {
+            return json.path("mismatch").path("detail").asText("");
+        }
+
+        /** The condition of the group's expression that is not true for the event; else empty. */
+        public String unmetCondition() {
+            return json.path("mismatch").path("condition").asText("");
+        }
+
+        /** Why the group's expression fails on the event; else empty. */
+        public String filterError() {
+            return json.path("filter_error").asText("");
+        }
+
         /** For a blocked event: the unacknowledged message that it waits for. */
         public Optional<GroupMessages.Unsettled> blockedBy() {
             return json.path("blocked_by") instanceof ObjectNode found

@@ -155,7 +155,7 @@ public final class GroupConsumer implements Runnable, AutoCloseable {
             callHandler(message);
             leases.ack(message.receipt());
         } catch (Throwable e) {
-            leases.release(List.of(message.receipt()), redeliveryDelay(message.deliveryCount()));
+            leases.fail(message.receipt(), redeliveryDelay(message.deliveryCount()), e.toString());
             options.onError().accept(e, message);
         }
     }

@@ -60,6 +60,11 @@ public record GroupMessages(@JsonValue ObjectNode json) {
             return json.path("ends_in").asText("");
         }
 
+        /** The last error that a consumer has reported; empty if there is none. */
+        public String lastError() {
+            return json.path("last_error").asText("");
+        }
+
         /** Empty unless asked for. */
         public Optional<Event> event() {
             return eventOf(json);

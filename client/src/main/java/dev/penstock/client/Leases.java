@@ -22,6 +22,9 @@ final class Leases {
 
     private static final int MAX_RECEIPTS = 10_000;
 
+    /** The cluster stores no more. */
+    private static final int MAX_ERROR_CHARACTERS = 1_024;
+
     private final PenstockClient client;
     private final String group;
     private final Duration length;
@@ -91,6 +94,16 @@ final class Leases {
     void release(List<String> receipts, Duration delay) {
         receipts.forEach(held::remove);
         attempt(() -> client.nackAsync(group, receipts, delay));
+    }
+
+    /** Releases a message with its error, or without it if the cluster is too old to store one. */
+    void fail(String receipt, Duration delay, String error) {
+        held.remove(receipt);
+        String beginning = error.substring(0, Math.min(error.length(), MAX_ERROR_CHARACTERS));
+        if (attempt(() -> client.nackAsync(group, List.of(receipt), delay, beginning))
+                .isEmpty()) {
+            release(List.of(receipt), delay);
+        }
     }
 
     private void extend() {

@@ -165,6 +165,20 @@ public final class PenstockClient {
         return settle(group, "/nack", Map.of("receipts", receipts, "delay", Json.duration(delay)));
     }
 
+    /** @param error why the work has failed; the first 1,024 bytes become the last error of each message */
+    public Settled nack(String group, List<String> receipts, Duration delay, String error) {
+        return await(nackAsync(group, receipts, delay, error));
+    }
+
+    public CompletableFuture<Settled> nackAsync(String group, List<String> receipts, Duration delay, String error) {
+        return settle(group, "/nack", Map.of("receipts", receipts, "delay", Json.duration(delay), "error", error));
+    }
+
+    /** Removes an unacknowledged message without a receipt. The client does not repeat this request. */
+    public void discard(String group, String offset) {
+        await(send("POST", groupPath(group, "/discard"), Json.write(Map.of("offset", offset)), Duration.ZERO, false));
+    }
+
     /** Extends leases: they end this time after the server applies the request. */
     public Settled extend(String group, List<String> receipts, Duration visibilityTimeout) {
         return await(extendAsync(group, receipts, visibilityTimeout));
@@ -214,6 +228,11 @@ public final class PenstockClient {
      */
     public EventStream follow(String stream, FollowOptions options) {
         return new EventStream(transport, stream, options);
+    }
+
+    /** Searches of the stream's events, and the histories of its rows. */
+    public EventSearch search(String stream) {
+        return new EventSearch(this, stream);
     }
 
     public List<StreamInfo> streams() {
@@ -296,8 +315,7 @@ public final class PenstockClient {
      * @param event id as ULID or UUID, or offset
      */
     public EventTrace trace(String stream, String event) {
-        String path = "/v1/streams/" + encoded(stream) + "/events/" + encoded(event) + "/trace";
-        return get(path, EventTrace.class);
+        return search(stream).trace(event, null, List.of());
     }
 
     // ---- Keys

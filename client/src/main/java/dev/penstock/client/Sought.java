@@ -1,13 +1,35 @@
 package dev.penstock.client;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Result of a seek.
  *
  * @param from offset before the seek
  * @param to offset after the seek; with a dry run the offset that the group would have
  * @param events number of events from {@code to} on, before the filter
+ * @param matching what the group's filter selects; null unless it was a dry run
  */
-public record Sought(String from, String to, long events) {
+public record Sought(
+        String from,
+        String to,
+        long events,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Matching matching) {
+
+    /**
+     * Numbers of events that the group's filter selects.
+     *
+     * @param events from {@code to} on
+     * @param again those of them that the group has passed already
+     * @param skipped those that a seek forwards passes
+     * @param exact false if the numbers are estimates
+     */
+    public record Matching(long events, long again, long skipped, boolean exact) {}
+
+    public Sought(String from, String to, long events) {
+        this(from, to, events, null);
+    }
 
     /** JSON of the HTTP API, in one line. */
     public String toJson() {

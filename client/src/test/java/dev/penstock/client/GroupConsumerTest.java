@@ -89,9 +89,33 @@ class GroupConsumerTest {
         // then
         assertThat(asked("ack")).containsExactly("POST /v1/groups/work/ack {\"receipts\":[\"r2\"]}");
         assertThat(asked("nack")).hasSize(2);
-        assertThat(asked("nack").get(0)).contains("[\"r1\"]").contains("\"1s\"");
+        assertThat(asked("nack").get(0))
+                .contains("[\"r1\"]")
+                .contains("\"1s\"", "\"error\":\"java.lang.IllegalStateException: no\"");
         assertThat(asked("nack").get(1)).contains("[\"r3\"]").contains("\"4s\"");
         assertThat(failed).containsExactly("r1", "r3");
+    }
+
+    @Test
+    void shouldReleaseWithoutTheErrorWhereThatIsRefused() throws Exception {
+        group(0, "30s");
+        GroupConsumer consumer = client.consumer(
+                "work",
+                message -> {
+                    throw new IllegalStateException("no");
+                },
+                ConsumeOptions.defaults().onError((error, message) -> drained.countDown()));
+        node.responses(200, "{\"visibility_timeout\":\"30s\"}")
+                .responses(200, "{\"messages\":[" + message(1) + "]}")
+                .responses(409, "{\"code\":\"UPGRADE_UNFINISHED\"}");
+
+        new Thread(consumer).start();
+        drained.await();
+        consumer.close();
+
+        assertThat(asked("nack"))
+                .extracting(request -> request.contains("\"error\""))
+                .containsExactly(true, false);
     }
 
     @Test

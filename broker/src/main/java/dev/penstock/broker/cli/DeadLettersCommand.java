@@ -45,7 +45,7 @@ final class DeadLettersCommand extends ParentCommand {
         @Option(
                 names = "--offset",
                 paramLabel = "NUMBER",
-                description = "First dead letter to list. Default: the oldest.")
+                description = "First dead letter to list. Default: the oldest, or the newest.")
         private @Nullable String offset;
 
         @Option(
@@ -58,6 +58,9 @@ final class DeadLettersCommand extends ParentCommand {
         @Option(names = "--events", description = "Show the keys of the events, with -o json the whole events.")
         private boolean events;
 
+        @Option(names = "--newest-first", description = "List from new to old.")
+        private boolean newestFirst;
+
         @Override
         public void run() {
             checkPositive("--limit", limit);
@@ -65,7 +68,10 @@ final class DeadLettersCommand extends ParentCommand {
             List<DeadLetters.Letter> letters = new ArrayList<>();
             String from = offset;
             do {
-                DeadLetters.Page page = deadLetters.list(from, Math.min(PAGE_LETTERS, limit - letters.size()), events);
+                int wanted = Math.min(PAGE_LETTERS, limit - letters.size());
+                DeadLetters.Page page = newestFirst
+                        ? deadLetters.listNewestFirst(from, wanted, events)
+                        : deadLetters.list(from, wanted, events);
                 letters.addAll(page.letters());
                 from = page.next().orElse(null);
             } while (from != null && letters.size() < limit);
@@ -80,14 +86,16 @@ final class DeadLettersCommand extends ParentCommand {
         }
 
         private void print(List<DeadLetters.Letter> letters) {
-            TextTable table = new TextTable("number", "died", "deliveries", "action", "table").below("key");
+            TextTable table =
+                    new TextTable("number", "died", "deliveries", "action", "table").below("key", "last error");
             letters.forEach(letter -> table.row(
                     letter.number(),
                     Quantities.time(letter.diedAt()),
                     letter.deliveryCount(),
                     letter.action(),
                     letter.table(),
-                    letter.event().map(event -> Event.text(event.key())).orElse("")));
+                    letter.event().map(event -> Event.text(event.key())).orElse(""),
+                    letter.lastError()));
             table.print(session.out());
         }
     }
@@ -111,7 +119,7 @@ final class DeadLettersCommand extends ParentCommand {
                 session.out().println(letter);
                 return;
             }
-            new TextTable("property", "value")
+            TextTable table = new TextTable("property", "value")
                     .row("number", letter.number())
                     .row("event", letter.id())
                     .row("offset", letter.offset())
@@ -119,8 +127,11 @@ final class DeadLettersCommand extends ParentCommand {
                     .row("table", letter.table())
                     .row("reason", letter.reason())
                     .row("deliveries", letter.deliveryCount())
-                    .row("died", letter.diedAt())
-                    .print(session.out());
+                    .row("died", letter.diedAt());
+            if (!letter.lastError().isEmpty()) {
+                table.row("last error", letter.lastError());
+            }
+            table.print(session.out());
             letter.event().ifPresent(event -> session.out().println(event));
         }
     }

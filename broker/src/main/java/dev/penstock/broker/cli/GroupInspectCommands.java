@@ -138,7 +138,8 @@ final class GroupInspectCommands {
         }
 
         private void printMessages(List<GroupMessages.Unsettled> messages) {
-            TextTable table = new TextTable("offset", "state", "deliveries", "ends in", "action", "table").below("key");
+            TextTable table = new TextTable("offset", "state", "deliveries", "ends in", "action", "table")
+                    .below("key", "last error");
             messages.forEach(message -> table.row(
                     message.offset(),
                     message.state(),
@@ -146,13 +147,14 @@ final class GroupInspectCommands {
                     message.endsIn(),
                     message.action(),
                     message.table(),
-                    message.event().map(event -> Event.text(event.key())).orElse("")));
+                    message.event().map(event -> Event.text(event.key())).orElse(""),
+                    message.lastError()));
             table.print(session.out());
         }
 
         private void printBlocked(List<GroupMessages.Parked> keys) {
             TextTable table = new TextTable("waits from", "why", "blocked by", "state", "deliveries", "ends in")
-                    .below("table", "key");
+                    .below("table", "key", "last error");
             keys.forEach(key -> table.row(
                     key.offset(),
                     key.why(),
@@ -161,7 +163,8 @@ final class GroupInspectCommands {
                     key.blockedBy().map(one -> one.deliveryCount() + "x").orElse(""),
                     key.blockedBy().map(GroupMessages.Unsettled::endsIn).orElse(""),
                     key.table(),
-                    key.event().map(event -> Event.text(event.key())).orElse(key.keyHash())));
+                    key.event().map(event -> Event.text(event.key())).orElse(key.keyHash()),
+                    key.blockedBy().map(GroupMessages.Unsettled::lastError).orElse("")));
             table.print(session.out());
         }
     }

@@ -8,6 +8,7 @@ import dev.penstock.client.StartAt;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -26,6 +27,7 @@ import picocli.CommandLine.Parameters;
             GroupChangeCommands.Pause.class,
             GroupChangeCommands.Resume.class,
             GroupChangeCommands.RetryNow.class,
+            DiscardCommand.class,
             GroupChangeCommands.AcceptLoss.class,
             GroupsCommand.Seek.class,
             GroupsCommand.Remove.class
@@ -56,7 +58,8 @@ final class GroupsCommand extends ParentCommand {
             GroupInfo before = client.group(group);
             Sought planned = client.seek(group, position, true);
             consent.ask("group '" + group + "', which has a backlog of " + before.backlog() + ", would move from "
-                    + planned.from() + " to " + planned.to() + ": " + effect(planned));
+                    + planned.from() + " to " + planned.to() + ": " + effect(planned)
+                    + matching(planned).map(text -> "; " + text).orElse(""));
         }
         Sought sought = client.seek(group, position, dryRun);
         if (session.isJson()) {
@@ -67,10 +70,18 @@ final class GroupsCommand extends ParentCommand {
                     .print(session.out());
         }
         if (dryRun) {
+            matching(sought).ifPresent(session.err()::println);
             session.err().println("nothing was changed (--dry-run)");
         } else {
             session.err().println("moved " + group + ": " + effect(sought));
         }
+    }
+
+    private static Optional<String> matching(Sought seek) {
+        return Optional.ofNullable(seek.matching())
+                .map(found -> "its filter selects " + (found.exact() ? "" : "about ")
+                        + Quantities.count(found.events(), "event") + " from there on; " + found.again()
+                        + " would come again, and " + found.skipped() + " would be skipped");
     }
 
     private static String effect(Sought seek) {

@@ -19,7 +19,7 @@ final class HelpPages {
 
     static final List<Section> SECTIONS = List.of(
             new Section("Set up", List.of("init", "certificates", "start", "doctor", "completion")),
-            new Section("See", List.of("status", "stats", "cluster", "streams", "tail", "trace")),
+            new Section("See", List.of("status", "stats", "cluster", "streams", "tail", "events", "history", "trace")),
             new Section(
                     "Consume", List.of("groups", "filters", "receive", "replay", "webhooks", "dead-letters", "types")),
             new Section("Administer", List.of("sources", "backfill", "keys", "audit")));

@@ -96,6 +96,8 @@ public final class PenstockCommand extends ParentCommand {
         commands.put("cluster", ClusterCommand::new);
         commands.put("streams", StreamsCommand::new);
         commands.put("tail", TailCommand::new);
+        commands.put("events", EventsCommand::new);
+        commands.put("history", HistoryCommand::new);
         commands.put("groups", GroupsCommand::new);
         commands.put("webhooks", WebhooksCommand::new);
         commands.put("dead-letters", DeadLettersCommand::new);

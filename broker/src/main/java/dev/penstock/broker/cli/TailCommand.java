@@ -60,7 +60,7 @@ final class TailCommand extends ClientCommand implements Runnable {
     public void run() {
         PenstockClient client = session.client();
         if (stream.isEmpty()) {
-            stream = onlyOne(client.streams());
+            stream = onlyOne(client.streams(), "STREAM");
         }
         left = limit > 0 ? limit : Long.MAX_VALUE;
         String offset = firstOffset(client);
@@ -127,11 +127,14 @@ final class TailCommand extends ClientCommand implements Runnable {
         }
     }
 
-    private static String onlyOne(List<StreamInfo> streams) {
+    /** @param argument the one that names a stream */
+    static String onlyOne(List<StreamInfo> streams, String argument) {
         if (streams.size() != 1) {
             throw new CommandFailed(
                     ExitCode.USAGE,
-                    streams.isEmpty() ? "there is no stream yet" : "expected STREAM, because there are several streams",
+                    streams.isEmpty()
+                            ? "there is no stream yet"
+                            : "expected " + argument + ", because there are several streams",
                     streams.isEmpty()
                             ? "penstock status shows whether a source is read"
                             : "name one of "

@@ -6,6 +6,7 @@ import dev.penstock.client.PenstockClient;
 import dev.penstock.client.PenstockException;
 import dev.penstock.client.StreamInfo;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -37,6 +38,16 @@ final class TraceCommand extends ClientCommand implements Runnable {
             description = "Stream of the event. Default: searches all streams.")
     private String stream = "";
 
+    @Option(names = "--group", paramLabel = "GROUP", description = "Show only this group.")
+    private @Nullable String onlyGroup;
+
+    @Option(
+            names = "--state",
+            paramLabel = "STATE",
+            split = ",",
+            description = "Show only groups in this state; may be repeated.")
+    private List<String> states = List.of();
+
     @Override
     public void run() {
         EventTrace trace = find(session.client());
@@ -49,7 +60,7 @@ final class TraceCommand extends ClientCommand implements Runnable {
 
     private EventTrace find(PenstockClient client) {
         if (!stream.isEmpty()) {
-            return client.trace(stream, event);
+            return trace(client, stream);
         }
         List<String> streams = client.streams().stream().map(StreamInfo::name).toList();
         if (streams.size() > 1 && event.matches("[0-9]{1,19}")) {
@@ -60,7 +71,7 @@ final class TraceCommand extends ClientCommand implements Runnable {
         }
         for (int i = 0; i < streams.size() - 1; i++) {
             try {
-                return client.trace(streams.get(i), event);
+                return trace(client, streams.get(i));
             } catch (PenstockException failure) {
                 if (failure.status() != NOT_FOUND) {
                     throw failure;
@@ -70,7 +81,11 @@ final class TraceCommand extends ClientCommand implements Runnable {
         if (streams.isEmpty()) {
             throw new CommandFailed(ExitCode.NOT_FOUND, "there is no stream yet", "penstock status shows the source");
         }
-        return client.trace(streams.get(streams.size() - 1), event);
+        return trace(client, streams.get(streams.size() - 1));
+    }
+
+    private EventTrace trace(PenstockClient client, String in) {
+        return client.search(in).trace(event, onlyGroup, states);
     }
 
     private void print(EventTrace trace) {
@@ -88,8 +103,8 @@ final class TraceCommand extends ClientCommand implements Runnable {
                 .row("raft index", trace.logIndex())
                 .print(session.out());
         session.out().println();
-        TextTable groups =
-                new TextTable("group", "state", "deliveries", "ends in", "why").below("last delivered", "behind");
+        TextTable groups = new TextTable("group", "state", "deliveries", "ends in", "why")
+                .below("last delivered", "behind", "last error", "not selected", "condition", "filter error");
         trace.groups()
                 .forEach(group -> groups.row(
                         group.group(),
@@ -98,7 +113,11 @@ final class TraceCommand extends ClientCommand implements Runnable {
                         group.endsIn(),
                         group.why(),
                         group.lastDeliveredAt(),
-                        group.blockedBy().map(GroupMessages.Unsettled::offset).orElse("")));
+                        group.blockedBy().map(GroupMessages.Unsettled::offset).orElse(""),
+                        group.lastError(),
+                        group.mismatch(),
+                        group.unmetCondition(),
+                        group.filterError()));
         groups.print(session.out());
     }
 }

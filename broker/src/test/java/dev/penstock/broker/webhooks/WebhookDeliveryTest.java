@@ -183,6 +183,19 @@ class WebhookDeliveryTest {
     }
 
     @Test
+    void shouldStoreTheStatusOfAFailedRequestWithoutItsBody() {
+        create(UNORDERED, 1, 1);
+        insert(1);
+
+        respond(sent.remove(), 500, "only for administrators");
+
+        try (MachineView view = webhooks.log.openView()) {
+            assertThat(view.lastError(group(), view.unsettled(group(), 0).orElseThrow()))
+                    .hasValue("the endpoint responded with status 500");
+        }
+    }
+
+    @Test
     void shouldLeaseAheadInFewEntries() {
         workOffABacklog(UNORDERED);
         long before = appliedIndex();

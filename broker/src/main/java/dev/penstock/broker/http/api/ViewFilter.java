@@ -32,7 +32,7 @@ final class ViewFilter {
                     + " id offset stream table action group state why blocked_by dead_letter redriven_from"
                     + " delivery_count first_delivered_at last_delivered_at died_at ends_in ends_at"
                     + " position epoch commit_lsn commit_ordinal committed_at appended_at log_index batch events"
-                    + " at failed status failure took mismatch kind")
+                    + " at failed status failure took mismatch kind detail")
             .split(" ", -1));
 
     private static final String COUNTS_BY_STATE = "counts";

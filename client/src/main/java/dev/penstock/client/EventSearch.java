@@ -1,0 +1,145 @@
+package dev.penstock.client;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Searches the events of one stream. Needs the scope {@code read}, and changes nothing. Thread-safe. */
+public final class EventSearch {
+
+    private static final int MAX_PAGE_ITEMS = 1_000;
+
+    /**
+     * The offsets that a request has covered, and those that the stream has.
+     *
+     * @param to exclusive
+     * @param complete true if nothing is left in the direction of the search
+     */
+    public record Scan(String from, String to, boolean complete, String earliest, String end) {}
+
+    /**
+     * The result of one request, which stops after about half a second. So it may have no events, although more follow.
+     *
+     * @param next the offset at which the search continues; null if there is nothing to continue with
+     */
+    public record Page(List<Event> events, @Nullable String next, Scan scan) {
+        public Page {
+            events = List.copyOf(events);
+        }
+    }
+
+    /** One response about a row. */
+    record Versions(
+            String table,
+            List<ObjectNode> versions,
+            List<ObjectNode> revised,
+            List<ObjectNode> similarKeys,
+            @Nullable String next,
+            Scan scan) {}
+
+    private final PenstockClient client;
+    private final String streamPath;
+
+    EventSearch(PenstockClient client, String stream) {
+        this.client = client;
+        this.streamPath = "/v1/streams/" + PenstockClient.encoded(stream);
+    }
+
+    /** @param limit 1 to 1,000 */
+    public Page list(EventQuery query, int limit) {
+        Map<String, String> parameters = query.parameters();
+        parameters.put("limit", Integer.toString(limit));
+        return get("/events", parameters, Page.class);
+    }
+
+    /** @param event its id as ULID or UUID, or its offset */
+    public Event event(String event) {
+        return get(eventPath(event), Map.of(), Event.class);
+    }
+
+    /**
+     * Lists the events that were committed together with this one, oldest first.
+     *
+     * @param offset {@link Page#next} of the previous page; null for the first one
+     * @param limit 1 to 1,000
+     */
+    public Page transaction(String event, @Nullable String offset, int limit) {
+        return get(
+                eventPath(event) + "/transaction",
+                Map.of("offset", Objects.requireNonNullElse(offset, ""), "limit", Integer.toString(limit)),
+                Page.class);
+    }
+
+    /**
+     * Returns the state of an event in some groups.
+     *
+     * @param group null for all
+     * @param states such as {@code dead}; empty for all
+     */
+    public EventTrace trace(String event, @Nullable String group, List<String> states) {
+        return get(
+                eventPath(event) + "/trace",
+                Map.of("group", Objects.requireNonNullElse(group, ""), "state", String.join(",", states)),
+                EventTrace.class);
+    }
+
+    /**
+     * Returns the newest events of a row. It sends as many requests as the stream needs.
+     *
+     * @param key such as {@code 42}, or for several columns {@code 7,42} or {@code tenant=7,id=42}
+     * @param progress gets what each request has covered
+     */
+    public RowHistory history(String table, String key, int limit, Consumer<Scan> progress) {
+        Map<String, ObjectNode> byOffset = new LinkedHashMap<>();
+        Set<ObjectNode> similarKeys = new LinkedHashSet<>();
+        // Not among the other parameters, because the empty text is a key too.
+        String path = "/rows?key=" + PenstockClient.encoded(key);
+        String cursor = "";
+        while (true) {
+            String left = Integer.toString(Math.min(MAX_PAGE_ITEMS, limit - byOffset.size()));
+            Versions page = get(path, Map.of("table", table, "limit", left, "cursor", cursor), Versions.class);
+            page.versions()
+                    .forEach(version -> byOffset.put(version.at("/event/offset").asText(), version));
+            for (ObjectNode update : page.revised()) {
+                byOffset.computeIfPresent(
+                        update.remove("offset").asText(), (offset, version) -> version.setAll(update));
+            }
+            similarKeys.addAll(page.similarKeys());
+            progress.accept(page.scan());
+            String next = page.next();
+            if (next == null || byOffset.size() >= limit) {
+                return new RowHistory(
+                        page.table(),
+                        byOffset.values().stream().map(RowHistory.Version::new).toList(),
+                        List.copyOf(similarKeys),
+                        next == null);
+            }
+            cursor = next;
+        }
+    }
+
+    private static String eventPath(String event) {
+        return "/events/" + PenstockClient.encoded(event);
+    }
+
+    /** Leaves out the parameters that are empty. */
+    private <T> T get(String path, Map<String, String> parameters, Class<T> type) {
+        StringBuilder target = new StringBuilder(streamPath).append(path);
+        new TreeMap<>(parameters).forEach((name, value) -> {
+            if (!value.isEmpty()) {
+                target.append(target.indexOf("?") < 0 ? '?' : '&')
+                        .append(name)
+                        .append('=')
+                        .append(PenstockClient.encoded(value));
+            }
+        });
+        return client.call("GET", target.toString(), null, true, type);
+    }
+}
