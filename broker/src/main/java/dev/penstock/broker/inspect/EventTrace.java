@@ -6,9 +6,7 @@ import dev.penstock.broker.events.StreamScan;
 import dev.penstock.broker.inspect.GroupInspection.Unsettled;
 import dev.penstock.broker.plan.BatchCache;
 import dev.penstock.broker.plan.GroupEvent;
-import dev.penstock.broker.plan.GroupFilter;
 import dev.penstock.broker.plan.LogBatch;
-import dev.penstock.broker.plan.filter.FilterResult;
 import dev.penstock.broker.ports.AppliedState;
 import dev.penstock.broker.ports.LeaderView;
 import dev.penstock.broker.ports.Refused;
@@ -156,11 +154,12 @@ public final class EventTrace {
         try (StreamScan scan = StreamScan.open(state, stream, time::isOver)) {
             MachineView view = scan.view();
             GroupEvent found = scan.event(event);
+            GroupVerdicts verdicts = new GroupVerdicts(found, time);
             // All groups share the time, so those with the most dead letters to search come last.
             List<InGroup> groups = view.groups().stream()
                     .filter(group -> group.streamId() == scan.stream().id() && wanted.test(group.name()))
                     .sorted(Comparator.comparingLong(group -> group.deadLetters() + group.redriven()))
-                    .map(group -> new Look(view, group, found.offset(), time).explained(found.batch(), found.index()))
+                    .map(group -> new Look(view, group, found.offset(), time).explained(verdicts.of(group)))
                     .sorted(Comparator.comparing(InGroup::group))
                     .toList();
             return new Trace(
@@ -187,23 +186,14 @@ public final class EventTrace {
             this.log = new InspectedLog(view, group, batches, time);
         }
 
-        /** A filter that fails, or cannot be read, lets everything through. */
-        InGroup explained(LogBatch batch, int i) {
-            Optional<GroupFilter> filter = GroupFilter.ifReadable(group);
-            // An expression may have to read megabytes of the event, again for each group.
-            boolean mayEvaluate = !log.isTimeOver()
-                    || filter.filter(GroupFilter::evaluatesValues).isEmpty();
-            Optional<GroupFilter> applied = filter.filter(readable -> mayEvaluate);
-            Optional<Mismatch> mismatch = applied.flatMap(readable -> Mismatch.of(group, readable, batch, i));
-            InGroup found = stored().orElseGet(
-                            () -> mayEvaluate ? inferred(mismatch.isEmpty()) : InGroup.of(group, Standing.UNKNOWN));
-            Optional<String> filterError = applied.filter(readable -> mismatch.isEmpty())
-                    .map(readable -> readable.evaluate(batch, i))
-                    .filter(result -> result.verdict() == FilterResult.Verdict.FAILED)
-                    .map(FilterResult::reason);
+        /** @param verdict of the group's filter; empty if there was no time for it */
+        InGroup explained(Optional<GroupVerdicts.Verdict> verdict) {
+            Optional<Mismatch> mismatch = verdict.flatMap(GroupVerdicts.Verdict::mismatch);
+            InGroup found = stored().orElseGet(() ->
+                    verdict.isPresent() ? inferred(mismatch.isEmpty()) : InGroup.of(group, Standing.UNKNOWN));
             return found.with(new Causes(
                     mismatch.filter(known -> found.standing() == Standing.NOT_MATCHED),
-                    filterError,
+                    verdict.flatMap(GroupVerdicts.Verdict::filterError),
                     found.deadLetter()
                             .filter(dead -> found.standing() == Standing.DEAD)
                             .flatMap(view::lastError)));

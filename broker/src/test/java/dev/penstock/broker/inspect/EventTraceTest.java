@@ -12,6 +12,7 @@ import dev.penstock.broker.groups.ServedGroups;
 import dev.penstock.broker.inspect.EventTrace.InGroup;
 import dev.penstock.broker.inspect.EventTrace.Standing;
 import dev.penstock.broker.inspect.EventTrace.Trace;
+import dev.penstock.broker.plan.BatchCache;
 import dev.penstock.broker.ports.ErrorCode;
 import dev.penstock.broker.ports.LocalLog;
 import dev.penstock.broker.ports.Refused;
@@ -31,11 +32,13 @@ import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.StoredBatch;
 import dev.penstock.storage.model.UnsettledMessage.State;
+import java.time.Clock;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -158,6 +161,29 @@ class EventTraceTest {
         assertThat(groups.trace("main", "0", any -> true).groups())
                 .extracting(InGroup::group)
                 .containsExactly("filtered", "idle", "late", "worker");
+    }
+
+    @Test
+    void shouldEvaluateNoMoreExpressionsWhenItsTimeIsOver() throws Exception {
+        // given
+        create("by-value", Ordering.NONE, 0, "record.id > 0");
+        create("plain", Ordering.NONE, 0, "");
+        GroupConfig otherTable = new GroupConfig.Builder()
+                .tables(List.of("public.customers"))
+                .where("record.id > 0")
+                .build();
+        groups.create("other-table", "main", new StartPosition.Earliest(), otherTable)
+                .get(40, TimeUnit.SECONDS);
+        events.append(Action.UPDATE, 1, 0);
+        AtomicLong nanos = new AtomicLong();
+        EventTrace late =
+                new EventTrace(log, log, new BatchCache(0), Clock.systemUTC(), () -> nanos.addAndGet(1_000_000_000L));
+
+        // then
+        assertThat(late.of("main", "0", any -> true).groups())
+                .extracting(InGroup::standing)
+                .containsExactly(Standing.UNKNOWN, Standing.NOT_MATCHED, Standing.AHEAD);
+        assertThat(standing("by-value", 0)).isEqualTo(Standing.AHEAD);
     }
 
     @Test
