@@ -31,7 +31,7 @@ final class NodeRules {
 
     static final String FREE_SPACE =
             "Enlarge the disk, or run `penstock streams retention STREAM --disk-share 70`, which"
-                    + " deletes acknowledged events. With `--bytes SIZE` it deletes unacknowledged ones too.";
+                    + " deletes the events that every group has acknowledged. With `--bytes SIZE` it deletes unacknowledged ones too.";
 
     private NodeRules() {}
 

@@ -54,7 +54,7 @@ final class StreamsCommand extends ParentCommand {
             limits.add(Quantities.bytes(kept.bytes()));
         }
         if (kept.diskShare() != null) {
-            limits.add("acknowledged events up to " + kept.diskShare() + " % of the disk");
+            limits.add(kept.diskShare() + " % of the disk");
         }
         return String.join(", ", limits);
     }

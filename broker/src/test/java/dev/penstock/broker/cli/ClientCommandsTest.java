@@ -173,6 +173,7 @@ class ClientCommandsTest extends OnFakeApi {
         assertThat(run("streams", "retention", "main", "--time", "1d", "--bytes", "1GiB", "--disk-share", "5")
                         .err())
                 .doesNotContain("removed");
+        assertThat(run("streams", "retention", "main").out()).contains("5.0 MiB, 70 % of the disk");
         assertThat(api.asked())
                 .contains("PATCH /v1/streams/main {\"retention\":{\"disk_share\":60,\"bytes\":1073741824}}");
     }

@@ -96,6 +96,18 @@ class DiskForecastTest {
     }
 
     @Test
+    void shouldEndAWarningAtOnceWhenTheStreamGetsARetention() {
+        LongUnaryOperator stream = now -> now * GB / HOUR;
+
+        NavigableMap<Long, Long> warnings = warnings(
+                20 * HOUR,
+                now -> 48 * GB - stream.applyAsLong(now),
+                now -> now > 8 * HOUR + MINUTE ? stream.applyAsLong(now) : 0);
+
+        assertThat(warnings.lastKey()).isEqualTo(8 * HOUR + MINUTE);
+    }
+
+    @Test
     void shouldEndAWarningAtOnceWhenSpaceIsFreed() {
         NavigableMap<Long, Long> warnings =
                 warnings(12 * HOUR, now -> 48 * GB - now * GB / HOUR + (now > 8 * HOUR ? 500 * GB : 0));
