@@ -23,8 +23,6 @@ final class DiskForecast {
             // For growth that comes at certain times of the day.
             new Scale(Duration.ofDays(1), 4, 8, Duration.ofDays(7)));
 
-    private boolean warns;
-
     /**
      * Takes a sample, and returns the time until the disk is full if that is soon enough to warn.
      *
@@ -33,15 +31,12 @@ final class DiskForecast {
      * @param boundedBytes used space whose growth will end by itself before the disk is full
      */
     OptionalLong next(long nowMillis, long roomBytes, long boundedBytes) {
-        double stretch = warns ? HYSTERESIS : 1;
-        OptionalLong soonest = scales.stream()
+        return scales.stream()
                 .flatMapToLong(scale -> {
                     scale.add(nowMillis, roomBytes + boundedBytes);
-                    return scale.fullIn(Math.max(0, roomBytes), stretch).stream();
+                    return scale.forecast(Math.max(0, roomBytes)).stream();
                 })
                 .min();
-        warns = soonest.isPresent();
-        return soonest;
     }
 
     /** The most free space in each of the last periods of one length. */
@@ -55,6 +50,7 @@ final class DiskForecast {
         private final long horizonMillis;
         private final List<Long> peaks = new ArrayList<>();
         private long periodBeganMillis;
+        private boolean warns;
 
         Scale(Duration period, int leastPeriods, int mostPeriods, Duration horizon) {
             this.periodMillis = period.toMillis();
@@ -79,7 +75,17 @@ final class DiskForecast {
             }
         }
 
-        OptionalLong fullIn(long roomBytes, double stretch) {
+        OptionalLong forecast(long roomBytes) {
+            OptionalLong millis = fullIn(roomBytes, warns ? HYSTERESIS : 1);
+            if (warns && millis.isEmpty()) {
+                // The growth has been dealt with. A later burst must not look like its continuation.
+                peaks.clear();
+            }
+            warns = millis.isPresent();
+            return millis;
+        }
+
+        private OptionalLong fullIn(long roomBytes, double stretch) {
             if (peaks.size() < leastPeriods) {
                 return OptionalLong.empty();
             }

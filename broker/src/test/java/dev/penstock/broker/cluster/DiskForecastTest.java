@@ -95,16 +95,17 @@ class DiskForecastTest {
                 .isEmpty();
     }
 
+    /** A fifth of the growth is not the stream's. */
     @Test
-    void shouldEndAWarningAtOnceWhenTheStreamGetsARetention() {
-        LongUnaryOperator stream = now -> now * GB / HOUR;
+    void shouldEndAWarningAtOnceWhenTheStreamGetsARetentionAndNotResumeItForABurst() {
+        long setAt = 5 * HOUR + MINUTE;
 
         NavigableMap<Long, Long> warnings = warnings(
-                20 * HOUR,
-                now -> 48 * GB - stream.applyAsLong(now),
-                now -> now > 8 * HOUR + MINUTE ? stream.applyAsLong(now) : 0);
+                setAt + 30 * MINUTE,
+                now -> 48 * GB - now * GB / HOUR - (now > setAt + MINUTE ? 25 * GB : 0),
+                now -> now > setAt ? now * GB / HOUR * 4 / 5 : 0);
 
-        assertThat(warnings.lastKey()).isEqualTo(8 * HOUR + MINUTE);
+        assertThat(warnings.lastKey()).isEqualTo(setAt);
     }
 
     @Test
