@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Checks and fixes the databases of sources, and of sources that are not added yet. The leader connects to them. Thread-safe. */
+/** Checks and fixes the databases of sources, and of sources that are not added yet. The leader connects to them. A request that fails because the database refuses it is not repeated, so that a wrong password is tried only once. Thread-safe. */
 public final class Databases {
 
     private static final Duration EXAMINATION = Duration.ofSeconds(60);
@@ -61,11 +61,11 @@ public final class Databases {
     }
 
     public DatabaseTables tables(Sources.NewSource source) {
-        return post("/v1/databases/tables", source, true, DatabaseTables.class);
+        return post("/v1/databases/tables", source, false, DatabaseTables.class);
     }
 
     public DatabaseTables tables(String source) {
-        return client.call("GET", Sources.path(source) + "/tables", null, EXAMINATION, true, DatabaseTables.class);
+        return client.call("GET", Sources.path(source) + "/tables", null, EXAMINATION, false, DatabaseTables.class);
     }
 
     /**
@@ -78,7 +78,7 @@ public final class Databases {
         return post(
                         Sources.path(source) + "/tables",
                         Json.object(Map.of("tables", tables)).putPOJO("as", as),
-                        true,
+                        false,
                         Applied.class)
                 .applied();
     }

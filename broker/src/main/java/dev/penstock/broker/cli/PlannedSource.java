@@ -22,9 +22,8 @@ record PlannedSource(
         publication.ifPresent(name ->
                 check(name, SourceSettings.PUBLICATION, SourceSettings.PUBLICATION_IN_WORDS + " for --publication"));
         if (databaseUrl.isEmpty()) {
-            if (slot.isPresent() || publication.isPresent() || !tables.isEmpty()) {
-                throw new CommandFailed(
-                        ExitCode.USAGE, "expected --database-url with --slot, --publication and --table", "");
+            if (slot.isPresent() || publication.isPresent()) {
+                throw new CommandFailed(ExitCode.USAGE, "expected --database-url with --slot and --publication", "");
             }
             return Optional.empty();
         }

@@ -10,7 +10,7 @@ import picocli.CommandLine.Mixin;
 /** Manages sources. */
 @Command(
         name = "sources",
-        description = "Lists, adds, checks, pauses, resumes and removes source databases.",
+        description = "Lists, adds, checks, pauses and removes source databases.",
         subcommands = {
             SourcesCommand.Ls.class,
             SourceChangeCommands.Add.class,

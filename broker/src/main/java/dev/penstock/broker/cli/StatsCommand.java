@@ -17,8 +17,10 @@ import picocli.CommandLine.Option;
 /** Shows rates and backlogs. */
 @Command(
         name = "stats",
-        description =
-                "Shows rates, backlogs and the time from commit to acknowledgement: now, and their mean and peak.",
+        description = {
+            "Shows rates, backlogs and latencies of up to an hour.",
+            "Each figure has its present value, its mean and its peak. Latencies are from commit to acknowledgement."
+        },
         footer = {"", "Example: ./penstock stats --group orders --range 1h"})
 final class StatsCommand extends ClientCommand implements Runnable {
 
