@@ -74,6 +74,11 @@ public record ClusterPlan(
         return new NodeSpec(id, httpPort, raftPort, directory, command);
     }
 
+    /** The same cluster with other nodes. */
+    public ClusterPlan withNodes(List<NodeSpec> others) {
+        return new ClusterPlan(clusterId, clusterSecret, masterKey, source, key, others, extra);
+    }
+
     /** Writes the configuration files, readable by their owner only, and makes the directories. */
     public void write() throws IOException {
         write(List.of());
@@ -101,20 +106,18 @@ public record ClusterPlan(
                 yaml,
                 "node",
                 Map.of("id", self.id(), "data_dir", self.dataDirectory().toString()));
-        section(yaml, "http", Map.of("bind", "127.0.0.1:" + self.httpPort()));
+        section(yaml, "http", Map.of("bind", self.httpAddress()));
         if (!trustedProxies.isEmpty()) {
             yaml.append("  trusted_proxies:\n");
             trustedProxies.forEach(
                     proxy -> yaml.append("    - ").append(quoted(proxy)).append('\n'));
         }
-        section(yaml, "raft", Map.of("bind", "127.0.0.1:" + self.raftPort()));
+        section(yaml, "raft", Map.of("bind", self.raftAddress()));
         yaml.append("peers:\n");
         for (NodeSpec peer : nodes) {
             yaml.append("  - {id: ").append(quoted(peer.id()));
-            yaml.append(", http: ").append(quoted("127.0.0.1:" + peer.httpPort()));
-            yaml.append(", raft: ")
-                    .append(quoted("127.0.0.1:" + peer.raftPort()))
-                    .append("}\n");
+            yaml.append(", http: ").append(quoted(peer.httpAddress()));
+            yaml.append(", raft: ").append(quoted(peer.raftAddress())).append("}\n");
         }
         section(
                 yaml,

@@ -31,7 +31,6 @@ public final class LocalCluster implements AutoCloseable {
     /** Part of the ten seconds in which a demo must end; enough to hand over leadership and close. */
     private static final Duration STOP_PATIENCE = Duration.ofMillis(4_500);
 
-    private final List<NodeSpec> specs;
     private final Watchdog watchdog;
     private final Function<NodeSpec, Optional<String>> obstacle;
     private final boolean restarts;
@@ -39,6 +38,7 @@ public final class LocalCluster implements AutoCloseable {
     private final Map<String, ManagedProcess> processes = new LinkedHashMap<>();
     private final Map<String, Long> startedNanos = new LinkedHashMap<>();
     private final ScheduledExecutorService supervisor;
+    private volatile List<NodeSpec> specs;
     private boolean stopping;
 
     /**
@@ -66,6 +66,11 @@ public final class LocalCluster implements AutoCloseable {
 
     public List<NodeSpec> specs() {
         return specs;
+    }
+
+    /** Changes which nodes belong to the cluster. Starts and ends no process. */
+    public void setSpecs(List<NodeSpec> members) {
+        specs = List.copyOf(members);
     }
 
     public NodeSpec spec(String id) {

@@ -48,7 +48,7 @@ public final class Watchdog implements AutoCloseable {
     }
 
     /** Words that put a command into a session of its own, where the system has them; the process id stays the same. */
-    static List<String> ownSession() {
+    public static List<String> ownSession() {
         for (Path path : List.of(Path.of("/usr/bin/setsid"), Path.of("/bin/setsid"))) {
             if (Files.isExecutable(path)) {
                 return List.of(path.toString());
@@ -82,6 +82,16 @@ public final class Watchdog implements AutoCloseable {
         note("scratch " + directory);
     }
 
+    /** Thaw this file system before the nodes are ended, and unmount it afterwards, if we die. */
+    public void watchMount(Path mountPoint) {
+        note("mount " + mountPoint);
+    }
+
+    /** Remove this control group after its nodes have ended, if we die. */
+    public void watchCgroup(Path directory) {
+        note("cgroup " + directory);
+    }
+
     private synchronized void note(String line) {
         if (!process.isAlive()) {
             LOG.debug("the watchdog has ended; not told: {}", line);
@@ -96,9 +106,15 @@ public final class Watchdog implements AutoCloseable {
         }
     }
 
-    /** Lets go of the pipe as our death would. For tests. */
+    /** Lets go of the pipe as our death would. */
     void abandon() throws IOException {
         notes.close();
+    }
+
+    /** Has the watchdog do all that it would do after our death, and waits for that. */
+    public void cleanUp() throws IOException, InterruptedException {
+        abandon();
+        process.waitFor();
     }
 
     /** All has ended in order: the watchdog goes without doing anything. */

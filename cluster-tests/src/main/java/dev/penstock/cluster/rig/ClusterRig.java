@@ -31,11 +31,20 @@ public final class ClusterRig implements AutoCloseable {
     private static final Duration LOG_END_POLL = Duration.ofMillis(100);
 
     private final Settings settings;
-    private final ClusterPlan plan;
     private final LocalCluster cluster;
-    private final List<BrokerApi> nodes;
-    private final Readiness readiness;
     private final String password;
+    private volatile Members members;
+
+    /** The present nodes. Other threads read it too. */
+    private record Members(ClusterPlan plan, List<BrokerApi> nodes, Readiness readiness) {
+        static Members of(ClusterPlan plan) {
+            List<BrokerApi> nodes = plan.nodes().stream()
+                    .<BrokerApi>map(
+                            spec -> new ClientBrokerApi(spec.http(), plan.key().token()))
+                    .toList();
+            return new Members(plan, nodes, new Readiness(plan.nodes(), nodes));
+        }
+    }
 
     /**
      * How a rig is built.
@@ -58,22 +67,15 @@ public final class ClusterRig implements AutoCloseable {
 
     private ClusterRig(Settings settings, ClusterPlan plan, Watchdog watchdog, String password) {
         this.settings = settings;
-        this.plan = plan;
         this.password = password;
-        this.nodes = new ArrayList<>();
-        for (NodeSpec spec : plan.nodes()) {
-            nodes.add(new ClientBrokerApi(spec.http(), plan.key().token()));
-        }
-        this.readiness = new Readiness(plan.nodes(), nodes);
-        this.cluster = new LocalCluster(plan.nodes(), watchdog, readiness::obstacle, settings.restarts(), () -> {});
+        this.members = Members.of(plan);
+        this.cluster = new LocalCluster(
+                plan.nodes(), watchdog, spec -> members.readiness().obstacle(spec), settings.restarts(), () -> {});
     }
 
     /** Writes configuration files and prepares the database; starts nothing. */
     public static ClusterRig prepare(Settings settings, Watchdog watchdog)
             throws IOException, SQLException, DemoDatabase.UnusableException {
-        String password = secret();
-        new DemoDatabase(settings.postgres(), settings.names())
-                .prepare(password, settings.tables(), settings.createStatements());
         List<NodeSpec> specs = new ArrayList<>();
         for (int i = 0; i < settings.ports().size() / 2; i++) {
             String id = "n" + (i + 1);
@@ -84,9 +86,22 @@ public final class ClusterRig implements AutoCloseable {
                     settings.directory().resolve(id),
                     BrokerProgram.command()));
         }
+        return prepare(
+                settings, specs, settings.postgres().urlFor(settings.names().role()), watchdog);
+    }
+
+    /**
+     * The same for nodes at other addresses. The ports of the settings are not used.
+     *
+     * @param sourceUrl where the nodes find the database
+     */
+    public static ClusterRig prepare(Settings settings, List<NodeSpec> specs, String sourceUrl, Watchdog watchdog)
+            throws IOException, SQLException, DemoDatabase.UnusableException {
+        String password = secret();
         DemoDatabase.Names names = settings.names();
-        ClusterPlan.Source source = new ClusterPlan.Source(
-                STREAM, settings.postgres().urlFor(names.role()), password, names.slot(), names.publication());
+        new DemoDatabase(settings.postgres(), names).prepare(password, settings.tables(), settings.createStatements());
+        ClusterPlan.Source source =
+                new ClusterPlan.Source(STREAM, sourceUrl, password, names.slot(), names.publication());
         ClusterPlan plan = new ClusterPlan(
                 "rig-" + secret().substring(0, 12),
                 secret(),
@@ -104,6 +119,14 @@ public final class ClusterRig implements AutoCloseable {
                 + UUID.randomUUID().toString().substring(0, 8);
     }
 
+    /** Makes these the nodes of the rig, and writes their configuration files. Starts and ends no process. */
+    public void configure(List<NodeSpec> specs) throws IOException {
+        ClusterPlan plan = plan().withNodes(specs);
+        plan.write();
+        members = Members.of(plan);
+        cluster.setSpecs(specs);
+    }
+
     /** Starts all nodes that do not run; returns when all are ready and changes flow. */
     public void start() throws IOException, InterruptedException {
         cluster.startAll();
@@ -112,7 +135,7 @@ public final class ClusterRig implements AutoCloseable {
 
     public void awaitReady() throws InterruptedException {
         cluster.awaitReady(READY_PATIENCE);
-        readiness.awaitSource(READY_PATIENCE);
+        members.readiness().awaitSource(READY_PATIENCE);
     }
 
     public LocalCluster cluster() {
@@ -121,15 +144,15 @@ public final class ClusterRig implements AutoCloseable {
 
     /** An API for each node, in the order of the nodes. */
     public List<BrokerApi> nodes() {
-        return List.copyOf(nodes);
+        return members.nodes();
     }
 
     public BrokerApi node(String id) {
-        return nodes.get(cluster.specs().indexOf(cluster.spec(id)));
+        return nodes().get(cluster.specs().indexOf(cluster.spec(id)));
     }
 
     public ClusterPlan plan() {
-        return plan;
+        return members.plan();
     }
 
     public PostgresServer postgres() {
@@ -149,7 +172,7 @@ public final class ClusterRig implements AutoCloseable {
     public String leader() throws InterruptedException {
         long deadline = System.nanoTime() + LEADER_PATIENCE.toNanos();
         while (System.nanoTime() < deadline) {
-            for (BrokerApi node : nodes) {
+            for (BrokerApi node : nodes()) {
                 try {
                     String leader = node.cluster().leader();
                     if (!leader.isEmpty() && cluster.process(leader).isAlive()) {
@@ -167,7 +190,7 @@ public final class ClusterRig implements AutoCloseable {
     /** The ids of the nodes that do not lead. */
     public List<String> followers() throws InterruptedException {
         String leader = leader();
-        return plan.nodes().stream()
+        return plan().nodes().stream()
                 .map(NodeSpec::id)
                 .filter(id -> !id.equals(leader))
                 .toList();
@@ -181,7 +204,7 @@ public final class ClusterRig implements AutoCloseable {
     public long logEnd() throws InterruptedException {
         long deadline = System.nanoTime() + LEADER_PATIENCE.toNanos();
         while (System.nanoTime() < deadline) {
-            for (BrokerApi node : nodes) {
+            for (BrokerApi node : nodes()) {
                 try {
                     return node.cluster().logEndOffset();
                 } catch (IOException e) {

@@ -1,18 +1,28 @@
 # Ends what a demo started if the demo itself cannot: reads notes from its standard input and acts when that closes.
-# Notes, one a line: "node PID", "gone PID", "postgres DIRECTORY", "file PATH", "scratch DIRECTORY", "dismiss".
+# Notes, one a line: "node PID", "gone PID", "postgres DIRECTORY", "file PATH", "scratch DIRECTORY",
+# "mount DIRECTORY", "cgroup DIRECTORY", "dismiss".
 trap '' INT TERM HUP QUIT
 nodes=' '
 postgres=
 files=
 scratch=
+mounts=
+cgroups=
 while read -r verb argument; do
   case $verb in
     node) nodes="$nodes$argument " ;;
-    gone) nodes="${nodes%% "$argument" *} ${nodes#* "$argument" }" ;;
+    gone)
+      # A process may be reported as gone twice.
+      case $nodes in *" $argument "*) nodes="${nodes%% "$argument" *} ${nodes#* "$argument" }" ;; esac
+      ;;
     postgres) postgres=$argument ;;
     file) files="$files$argument
 " ;;
     scratch) scratch=$argument ;;
+    mount) mounts="$mounts$argument
+" ;;
+    cgroup) cgroups="$cgroups$argument
+" ;;
     dismiss) exit 0 ;;
   esac
 done
@@ -34,11 +44,16 @@ wait_for_end() {
   done
 }
 
+# A process that writes to a frozen file system cannot be killed.
+printf '%s' "$mounts" | sort -u | while read -r path; do
+  mountpoint -q "$path" && fsfreeze --unfreeze "$path"
+done
 # shellcheck disable=SC2086
 {
   kill -TERM $nodes 2>/dev/null
   wait_for_end 40 $nodes
   kill -KILL $nodes 2>/dev/null
+  [ -n "$mounts" ] && wait_for_end 300 $nodes
 }
 if [ -n "$postgres" ] && [ -r "$postgres/postmaster.pid" ]; then
   read -r pid <"$postgres/postmaster.pid"
@@ -49,6 +64,12 @@ if [ -n "$postgres" ] && [ -r "$postgres/postmaster.pid" ]; then
 fi
 printf '%s' "$files" | while read -r path; do
   rm -f "$path"
+done
+printf '%s' "$mounts" | sort -u | while read -r path; do
+  umount --lazy "$path"
+done
+printf '%s' "$cgroups" | sort -u | while read -r path; do
+  rmdir "$path"
 done
 [ -n "$scratch" ] && rm -rf "$scratch"
 exit 0

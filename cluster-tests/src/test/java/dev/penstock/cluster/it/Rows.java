@@ -5,11 +5,12 @@ import java.sql.SQLException;
 import java.time.Duration;
 
 /** Rows written by hand into {@code orders}. */
-final class Rows {
+public final class Rows {
     private Rows() {}
 
     /** One transaction; returns the offset of its first event when all of them are in the log. */
-    static long insert(ClusterRig rig, TestPostgres postgres, int count) throws SQLException, InterruptedException {
+    public static long insert(ClusterRig rig, TestPostgres postgres, int count)
+            throws SQLException, InterruptedException {
         long from = rig.logEnd();
         postgres.execute(
                 "insert into orders (status, note) select 'new', 'row ' || n from generate_series(1, " + count + ") n");
@@ -18,7 +19,7 @@ final class Rows {
     }
 
     /** About two kilobytes each, which compress to half of that: to fill the Raft log. */
-    static void insertLarge(ClusterRig rig, TestPostgres postgres, int count)
+    public static void insertLarge(ClusterRig rig, TestPostgres postgres, int count)
             throws SQLException, InterruptedException {
         long from = rig.logEnd();
         postgres.execute("insert into orders (status, note) select 'large', (select string_agg(md5(n::text || k ||"

@@ -1,5 +1,7 @@
 package dev.penstock.cluster.it;
 
+import dev.penstock.cluster.machines.Namespaces;
+import dev.penstock.cluster.machines.Sandbox;
 import dev.penstock.cluster.postgres.DemoDatabase;
 import dev.penstock.cluster.postgres.EmbeddedServer;
 import dev.penstock.cluster.postgres.GivenServer;
@@ -8,6 +10,7 @@ import dev.penstock.cluster.process.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -27,7 +30,7 @@ import org.testcontainers.utility.DockerImageName;
  * The Postgres of a test class: from Testcontainers where a Docker engine answers, else from the embedded binaries; says
  * which. Tests that kill it or change its settings ask for the embedded one. Confined to one thread.
  */
-final class TestPostgres implements AutoCloseable {
+public final class TestPostgres implements AutoCloseable {
     private static final org.slf4j.Logger LOG = org.slf4j.LoggerFactory.getLogger(TestPostgres.class);
     private static final DockerImageName IMAGE = DockerImageName.parse("postgres:18");
     private static final Path BINARIES = Path.of("target/penstock/postgres");
@@ -85,27 +88,44 @@ final class TestPostgres implements AutoCloseable {
         }
     }
 
-    static TestPostgres embedded(Map<String, String> changes) throws IOException, SQLException {
-        Path directory = Files.createTempDirectory("penstock-it-");
+    public static TestPostgres embedded(Map<String, String> changes) throws IOException, SQLException {
+        return embedded(Files.createTempDirectory("penstock-it-"), changes);
+    }
+
+    private static TestPostgres embedded(Path directory, Map<String, String> changes) throws IOException, SQLException {
         EmbeddedServer server = new EmbeddedServer(directory, BINARIES, FreePorts.one(), changes);
         server.start();
         DemoDatabase.createDatabase(server);
         return new TestPostgres(directory, server, Optional.empty());
     }
 
-    PostgresServer server() {
+    /** An embedded server that also listens on the bridge, where the namespaces log in with a password. */
+    public static TestPostgres onBridge(Sandbox sandbox, Namespaces machines) throws IOException, SQLException {
+        Path directory = Files.createTempDirectory(sandbox.scratch(), "postgres-");
+        sandbox.watchdog().watchPostgres(directory.resolve("data"));
+        TestPostgres postgres =
+                embedded(directory, Map.of("listen_addresses", "127.0.0.1," + machines.bridgeAddress()));
+        Files.writeString(
+                postgres.embedded().dataDirectory().resolve("pg_hba.conf"),
+                "host all all " + machines.network() + " scram-sha-256\n",
+                StandardOpenOption.APPEND);
+        postgres.query("select pg_reload_conf()");
+        return postgres;
+    }
+
+    public PostgresServer server() {
         return server;
     }
 
     /** The embedded server; fails for one in a container. */
-    EmbeddedServer embedded() {
+    public EmbeddedServer embedded() {
         if (server instanceof EmbeddedServer embedded) {
             return embedded;
         }
         throw new IllegalStateException("this Postgres runs in a container");
     }
 
-    void execute(String... statements) throws SQLException {
+    public void execute(String... statements) throws SQLException {
         try (Connection connection = DriverManager.getConnection(server.jdbcUrl());
                 Statement statement = connection.createStatement()) {
             for (String sql : statements) {
@@ -115,7 +135,7 @@ final class TestPostgres implements AutoCloseable {
     }
 
     /** The first column of each row, as text. */
-    List<String> query(String sql) throws SQLException {
+    public List<String> query(String sql) throws SQLException {
         List<String> values = new ArrayList<>();
         try (Connection connection = DriverManager.getConnection(server.jdbcUrl());
                 Statement statement = connection.createStatement();

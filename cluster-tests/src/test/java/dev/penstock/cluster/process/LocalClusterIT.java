@@ -127,6 +127,20 @@ class LocalClusterIT {
         });
     }
 
+    /** The id of a forgotten process may belong to a stranger by now, for whom the node stands here. */
+    @Test
+    void shouldNotSignalAForgottenProcessAfterAnotherWasForgottenTwice() throws Exception {
+        start(RUNS, false, () -> {});
+        cluster.awaitReady(Duration.ofSeconds(10));
+        watchdog.forgetNode(cluster.process("n1").pid());
+        watchdog.forgetNode(cluster.process("n1").pid());
+        watchdog.forgetNode(cluster.process("n2").pid());
+
+        watchdog.cleanUp();
+
+        assertThat(cluster.process("n2").isAlive()).isTrue();
+    }
+
     @Test
     void shouldDoNothingWhenDismissed() throws Exception {
         start(RUNS, false, () -> {});
