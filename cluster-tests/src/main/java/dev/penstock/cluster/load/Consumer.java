@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 
 /**
  * A consumer as a user would write it: receive, do the work, ack; on a failure the next node. Runs on its own thread. Writes
@@ -27,13 +28,14 @@ public final class Consumer implements Runnable {
     /** A consumer that does nothing would ask again for each single event of a trickle, and keep three nodes busy with it. */
     private static final Duration WORK = Duration.ofMillis(20);
 
-    private final List<BrokerApi> nodes;
+    private final Supplier<List<BrokerApi>> nodes;
     private final String group;
     private final int max;
     private final Duration wait;
     private final Ledger ledger;
     private final ConsumerRecord record;
-    private int node;
+    private int index;
+    private BrokerApi node;
     private volatile boolean stopping;
 
     /**
@@ -50,8 +52,21 @@ public final class Consumer implements Runnable {
             Duration wait,
             Ledger ledger,
             ConsumerRecord record) {
-        this.nodes = List.copyOf(nodes);
-        this.node = first;
+        this(() -> nodes, first, group, max, wait, ledger, record);
+    }
+
+    /** The same for a cluster whose members change. */
+    public Consumer(
+            Supplier<List<BrokerApi>> nodes,
+            int first,
+            String group,
+            int max,
+            Duration wait,
+            Ledger ledger,
+            ConsumerRecord record) {
+        this.nodes = nodes;
+        this.index = first;
+        this.node = nodes.get().get(first);
         this.group = group;
         this.max = max;
         this.wait = wait;
@@ -78,9 +93,9 @@ public final class Consumer implements Runnable {
         long asked = System.nanoTime();
         Received received;
         try {
-            received = nodes.get(node).receive(group, max, wait);
+            received = node.receive(group, max, wait);
         } catch (IOException | BrokerApi.RefusedException e) {
-            record.failed(e);
+            record.failed(node.url(), e);
             tryNext(e);
             return;
         }
@@ -102,15 +117,15 @@ public final class Consumer implements Runnable {
     /** Repeats an ack without an answer until one comes: it may have been applied, and says so again. */
     private void ack(List<Message> messages) throws InterruptedException {
         List<String> receipts = messages.stream().map(Message::receipt).toList();
+        long asked = System.nanoTime();
         while (!stopping) {
-            long asked = System.nanoTime();
             try {
-                Acked acked = nodes.get(node).ack(group, receipts);
+                Acked acked = node.ack(group, receipts);
                 long answered = System.nanoTime();
                 settle(messages, acked, asked, answered);
                 return;
             } catch (IOException | BrokerApi.RefusedException e) {
-                record.failed(e);
+                record.failed(node.url(), e);
                 tryNext(e);
             }
         }
@@ -129,8 +144,10 @@ public final class Consumer implements Runnable {
     }
 
     private void tryNext(Exception cause) throws InterruptedException {
-        LOG.debug("{} did not answer, trying the next node", nodes.get(node).url(), cause);
-        node = (node + 1) % nodes.size();
+        LOG.debug("{} did not answer, trying the next node", node.url(), cause);
+        List<BrokerApi> members = nodes.get();
+        index = (index + 1) % members.size();
+        node = members.get(index);
         LockSupport.parkNanos(RETRY_PAUSE.toNanos());
         if (Thread.interrupted()) {
             throw new InterruptedException();

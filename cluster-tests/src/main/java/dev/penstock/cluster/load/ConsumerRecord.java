@@ -12,13 +12,17 @@ public final class ConsumerRecord {
     private final boolean keep;
     private final List<Delivery> deliveries = new ArrayList<>();
     private final List<Settlement> settlements = new ArrayList<>();
+    private final List<Failure> failures = new ArrayList<>();
     private final AtomicLong redelivered = new AtomicLong();
     private final AtomicLong lagMillis = new AtomicLong();
     private long lastResponseNanos;
     private long longestSilenceNanos;
     private String lastFailure = "";
 
-    /** @param keep true to keep every delivery and ack for a proof */
+    /** A request without a success, at the node with this URL. */
+    public record Failure(String url, String message) {}
+
+    /** @param keep true to keep every delivery, ack and failure for a proof */
     public ConsumerRecord(boolean keep) {
         this.keep = keep;
     }
@@ -34,8 +38,11 @@ public final class ConsumerRecord {
         lastResponseNanos = Math.max(lastResponseNanos, nowNanos);
     }
 
-    synchronized void failed(Exception failure) {
+    synchronized void failed(String url, Exception failure) {
         lastFailure = String.valueOf(failure.getMessage());
+        if (keep) {
+            failures.add(new Failure(url, lastFailure));
+        }
     }
 
     synchronized void delivered(Delivery delivery) {
@@ -76,6 +83,10 @@ public final class ConsumerRecord {
     /** From commit in Postgres to delivery, of the newest message. */
     public long lagMillis() {
         return lagMillis.get();
+    }
+
+    public synchronized List<Failure> failures() {
+        return List.copyOf(failures);
     }
 
     public synchronized List<Delivery> deliveries() {

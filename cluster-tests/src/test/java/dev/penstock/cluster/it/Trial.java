@@ -3,11 +3,7 @@ package dev.penstock.cluster.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.cluster.api.BrokerApi;
-import dev.penstock.cluster.check.Change;
-import dev.penstock.cluster.check.History;
-import dev.penstock.cluster.check.HistoryChecker;
-import dev.penstock.cluster.check.LogEntry;
-import dev.penstock.cluster.check.Verdict;
+import dev.penstock.cluster.check.Settlement;
 import dev.penstock.cluster.load.Consumer;
 import dev.penstock.cluster.load.ConsumerRecord;
 import dev.penstock.cluster.load.Ledger;
@@ -17,9 +13,12 @@ import dev.penstock.cluster.rig.ClusterRig;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 
@@ -27,10 +26,10 @@ import org.awaitility.core.ConditionTimeoutException;
  * Load and consumers round a fault, and all the checks after it: each node's log is the same, holds what Postgres committed,
  * once, in commit order; all of it was delivered and acked, nothing again after its ack. Confined to one thread.
  */
-final class Trial {
+public final class Trial {
     private static final org.slf4j.Logger LOG = org.slf4j.LoggerFactory.getLogger(Trial.class);
     private static final AtomicInteger COUNTER = new AtomicInteger();
-    static final Duration VISIBILITY = Duration.ofSeconds(5);
+    public static final Duration VISIBILITY = Duration.ofSeconds(5);
     private static final Duration DRAIN_PATIENCE = Duration.ofSeconds(60);
     private static final Duration STOP_PATIENCE = Duration.ofSeconds(30);
 
@@ -39,7 +38,7 @@ final class Trial {
 
     private static final double ROWS_PER_SECOND = 600;
     /** Load for faults that take half a minute and more. */
-    static final double FEW_ROWS_PER_SECOND = 50;
+    public static final double FEW_ROWS_PER_SECOND = 50;
     /** How long the load runs before the fault, and again after it. */
     private static final double LOADED_SECONDS = 1.4;
 
@@ -53,20 +52,32 @@ final class Trial {
     private final double rowsPerSecond;
     private final boolean busy;
     private final Ledger ledger = new Ledger(true);
-    private final ConsumerRecord record = new ConsumerRecord(true);
+    private final Map<Group, ConsumerRecord> records = new LinkedHashMap<>();
     private final List<Consumer> consumers = new ArrayList<>();
     private final List<Thread> threads = new ArrayList<>();
 
     /** What happens while the load runs. */
-    interface Fault {
+    public interface Fault {
         void strike() throws Exception;
     }
 
-    Trial(ClusterRig rig, TestPostgres postgres) {
+    /** @param ordered true if the group promises the order of each row */
+    public record Group(String name, boolean ordered) {}
+
+    /**
+     * @param violations a sentence for each broken promise
+     * @param log the events of the trial
+     * @param records of each group
+     * @param silenceMillis the longest time without an answered receive of the first group
+     */
+    public record Outcome(
+            List<String> violations, LogReader.Stretch log, List<ConsumerRecord> records, long silenceMillis) {}
+
+    public Trial(ClusterRig rig, TestPostgres postgres) {
         this(rig, postgres, ROWS_PER_SECOND);
     }
 
-    Trial(ClusterRig rig, TestPostgres postgres, double rowsPerSecond) {
+    public Trial(ClusterRig rig, TestPostgres postgres, double rowsPerSecond) {
         this(rig, postgres, rowsPerSecond, false);
     }
 
@@ -78,60 +89,78 @@ final class Trial {
     }
 
     /** The fault strikes while consumers work off a backlog, and get prefetched messages. */
-    static Trial ofBusyGroup(ClusterRig rig, TestPostgres postgres) {
+    public static Trial ofBusyGroup(ClusterRig rig, TestPostgres postgres) {
         return new Trial(rig, postgres, ROWS_PER_SECOND, true);
     }
 
     /** Runs load, the fault in its midst, and all checks. Returns the longest time without an answered receive, ms. */
-    long run(Fault fault) throws Exception {
-        int number = COUNTER.incrementAndGet();
-        long seed = System.nanoTime();
-        LOG.info("trial {} with seed {}", number, seed);
-        String group = "trial-" + number;
-        long from = rig.logEnd();
+    public long run(Fault fault) throws Exception {
+        String group = "trial-" + COUNTER.incrementAndGet();
         createGroup(rig, group, "latest", VISIBILITY);
-        try (OracleSlot oracle = OracleSlot.create(postgres, "oracle_" + number);
+        Outcome outcome = observe(List.of(new Group(group, false)), System.nanoTime(), fault);
+        assertThat(outcome.violations()).as("broken promises").isEmpty();
+        return outcome.silenceMillis();
+    }
+
+    /**
+     * The same for groups that exist, which returns the broken promises instead of failing.
+     *
+     * @param groups with the timeout {@link #VISIBILITY}, which select all sample tables, and have settled all earlier events
+     */
+    public Outcome observe(List<Group> groups, long seed, Fault fault) throws Exception {
+        LOG.info("trial of {} with seed {}", groups.stream().map(Group::name).toList(), seed);
+        groups.forEach(group -> records.put(group, new ConsumerRecord(true)));
+        long from = rig.logEnd();
+        try (OracleSlot oracle = OracleSlot.create(postgres, "oracle_" + COUNTER.incrementAndGet());
                 Workload workload = new Workload(rig.postgres().jdbcUrl(), ledger, rowsPerSecond, seed)) {
             long changes = Math.round(rowsPerSecond * LOADED_SECONDS);
             workload.start();
-            if (busy) {
-                awaitMore(changes);
-                record.startWatch();
-                startConsumers(group, BUSY_CONSUMERS, BUSY_MESSAGES);
-                Awaitility.await("a prefetched message")
-                        .pollInterval(Duration.ofMillis(10))
-                        .atMost(PREFETCH_PATIENCE)
-                        .until(this::hasPrefetched);
-            } else {
-                record.startWatch();
-                startConsumers(group, rig.nodes().size(), Consumer.MAX_MESSAGES);
-                awaitMore(changes);
-            }
+            warmUp(changes);
             fault.strike();
             awaitMore(changes);
             workload.stop(STOP_PATIENCE);
             if (busy) {
                 // Small receives take long for the backlog.
-                startConsumers(group, 1, Consumer.MAX_MESSAGES);
+                startConsumers(1, Consumer.MAX_MESSAGES);
             }
-            awaitDrained();
-            long silence = record.longestSilenceMillis();
+            Optional<String> undelivered = awaitDrained();
+            long silence = firstRecord().longestSilenceMillis();
             stopConsumers();
-            check(workload, oracle, from);
             LOG.info(
-                    "trial {}: {} changes, {} redelivered, {} ms without an answer",
-                    number,
+                    "trial: {} changes, {} redelivered, {} ms without an answer",
                     ledger.committedChanges(),
-                    record.redelivered(),
+                    firstRecord().redelivered(),
                     silence);
-            return silence;
+            return check(workload, oracle, from, undelivered, silence);
         } finally {
             stopConsumers();
         }
     }
 
+    private void warmUp(long changes) {
+        if (busy) {
+            awaitMore(changes);
+            records.values().forEach(ConsumerRecord::startWatch);
+            startConsumers(BUSY_CONSUMERS, BUSY_MESSAGES);
+            Awaitility.await("a prefetched message")
+                    .pollInterval(Duration.ofMillis(10))
+                    .atMost(PREFETCH_PATIENCE)
+                    .until(this::hasPrefetched);
+        } else {
+            records.values().forEach(ConsumerRecord::startWatch);
+            startConsumers(rig.nodes().size(), Consumer.MAX_MESSAGES);
+            awaitMore(changes);
+        }
+    }
+
+    /** That of the group whose acks the ledger counts. */
+    private ConsumerRecord firstRecord() {
+        return records.values().iterator().next();
+    }
+
     /** True if a receive got the grant of an entry that was committed before it began. */
     private boolean hasPrefetched() {
+        ConsumerRecord record = firstRecord();
         Map<Long, Long> committedNanos = new HashMap<>();
         record.settlements().forEach(ack -> committedNanos.merge(ack.logIndex(), ack.answeredNanos(), Math::min));
         return record.deliveries().stream()
@@ -139,27 +168,37 @@ final class Trial {
                         committedNanos.getOrDefault(delivery.logIndex(), Long.MAX_VALUE) < delivery.askedNanos());
     }
 
-    private void awaitDrained() throws InterruptedException {
+    /** Returns what is missing, if the consumers do not get all changes in time. */
+    private Optional<String> awaitDrained() throws InterruptedException {
         try {
-            Awaitility.await().atMost(DRAIN_PATIENCE).until(ledger::isDrained);
+            Awaitility.await()
+                    .atMost(DRAIN_PATIENCE)
+                    .until(() -> ledger.isDrained()
+                            && records.values().stream()
+                                    .allMatch(record -> settled(record) >= ledger.committedChanges()));
+            return Optional.empty();
         } catch (ConditionTimeoutException e) {
-            long open = ledger.committedChanges() - ledger.deliveredChanges();
-            throw new AssertionError(
-                    open + " of " + ledger.committedChanges() + " changes were not delivered and acked within "
-                            + DRAIN_PATIENCE.toSeconds() + " s, such as " + ledger.outstanding()
-                            + "; last failure of a consumer: " + record.lastFailure() + "; the log ends at "
-                            + rig.logEnd(),
-                    e);
+            return Optional.of("of " + ledger.committedChanges() + " changes the groups acked "
+                    + records.values().stream().map(Trial::settled).toList() + " within " + DRAIN_PATIENCE.toSeconds()
+                    + " s; the first lacks " + ledger.outstanding() + "; last failure of a consumer: "
+                    + firstRecord().lastFailure() + "; the log ends at " + rig.logEnd());
         }
     }
 
+    private static long settled(ConsumerRecord record) {
+        return record.settlements().stream()
+                .mapToLong(Settlement::offset)
+                .distinct()
+                .count();
+    }
+
     /** Lets the load go on for some more changes. */
-    void awaitMore(long changes) {
+    public void awaitMore(long changes) {
         long goal = ledger.committedChanges() + changes;
         Awaitility.await("load").atMost(Duration.ofSeconds(60)).until(() -> ledger.committedChanges() >= goal);
     }
 
-    static void createGroup(ClusterRig rig, String group, String start, Duration visibility) {
+    public static void createGroup(ClusterRig rig, String group, String start, Duration visibility) {
         Awaitility.await("group " + group)
                 .atMost(Duration.ofSeconds(20))
                 .ignoreExceptionsInstanceOf(java.io.IOException.class)
@@ -169,15 +208,19 @@ final class Trial {
                 });
     }
 
-    private void startConsumers(String group, int count, int max) {
-        for (int i = 0; i < count; i++) {
-            Consumer consumer = new Consumer(
-                    rig.nodes(), i % rig.nodes().size(), group, max, Duration.ofSeconds(1), ledger, record);
-            Thread thread = new Thread(consumer, "trial-consumer-" + i);
-            thread.start();
-            consumers.add(consumer);
-            threads.add(thread);
-        }
+    /** Starts this many for each group, at the nodes in turn. */
+    private void startConsumers(int count, int max) {
+        records.forEach((group, record) -> {
+            Ledger acks = record == firstRecord() ? ledger : new Ledger(false);
+            for (int i = 0; i < count; i++) {
+                Consumer consumer = new Consumer(
+                        rig::nodes, i % rig.nodes().size(), group.name(), max, Duration.ofSeconds(1), acks, record);
+                Thread thread = new Thread(consumer, "trial-consumer-" + i);
+                thread.start();
+                consumers.add(consumer);
+                threads.add(thread);
+            }
+        });
     }
 
     private void stopConsumers() throws InterruptedException {
@@ -187,31 +230,20 @@ final class Trial {
         }
     }
 
-    private void check(Workload workload, OracleSlot oracle, long from) throws Exception {
+    private Outcome check(Workload workload, OracleSlot oracle, long from, Optional<String> undelivered, long silence)
+            throws Exception {
         rig.awaitReady();
         long end = rig.logEnd();
-        List<LogReader.Stretch> logs = new ArrayList<>();
-        for (BrokerApi node : rig.nodes()) {
-            logs.add(LogReader.read(node, ClusterRig.STREAM, from, end, workload::owns));
+        List<BrokerApi> nodes = rig.nodes();
+        LogReader.Stretch log = LogReader.read(nodes.get(0), ClusterRig.STREAM, from, end, workload::owns);
+        TrialCheck check = new TrialCheck(log, ledger.transactions());
+        for (BrokerApi node : nodes.subList(1, nodes.size())) {
+            check.compareWithNode(node.url(), LogReader.read(node, ClusterRig.STREAM, from, end, change -> false));
         }
-        for (LogReader.Stretch log : logs) {
-            assertThat(log.firstDifference(logs.get(0)))
-                    .as("the nodes' logs are the same")
-                    .isEmpty();
-        }
-        List<Change> inLog =
-                logs.get(0).entries().stream().map(LogEntry::change).toList();
-        List<Change> committed = oracle.take().stream().filter(workload::owns).toList();
-        assertThat(inLog.size())
-                .as("events in the log, and rows decoded by Postgres")
-                .isEqualTo(committed.size());
-        for (int i = 0; i < committed.size(); i++) {
-            assertThat(inLog.get(i)).as("change %d in commit order", i).isEqualTo(committed.get(i));
-        }
-        History history =
-                new History(ledger.transactions(), logs.get(0).entries(), record.deliveries(), record.settlements());
-        Verdict verdict = new HistoryChecker(history).check(VISIBILITY.toNanos());
-        assertThat(verdict.clean()).as("%s", verdict).isTrue();
-        assertThat(verdict.committed()).isEqualTo(committed.size());
+        check.compareWithPostgres(oracle.take().stream().filter(workload::owns).toList());
+        records.forEach(check::checkGroup);
+        List<String> violations =
+                Stream.concat(undelivered.stream(), check.violations().stream()).toList();
+        return new Outcome(violations, log, List.copyOf(records.values()), silence);
     }
 }
