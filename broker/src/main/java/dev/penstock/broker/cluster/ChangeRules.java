@@ -80,7 +80,7 @@ record ChangeRules(String clusterId, List<Member> members, Set<String> inStep) {
         }
     }
 
-    /** The new node has the whole log before it votes, so a replacement never lowers the number of members in step. */
+    /** The new node catches up before it votes, so a replacement never lowers the number of members in step. */
     void checkReplace(String oldId, String newId) {
         member(oldId);
         if (!newId.equals(oldId)) {

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MemberChanges implements MemberControl {
 
-    /** Longer than it takes to find that a new node does not respond, and shorter than the timeouts of usual proxies. */
+    /** Longer than most changes take, and shorter than the timeouts of usual proxies. */
     public static final long WAIT_MILLIS = 12_000;
 
     /** A change can end between two requests for it. Its outcome is kept this long for the second one. */

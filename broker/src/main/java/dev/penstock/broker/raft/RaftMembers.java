@@ -35,8 +35,11 @@ import org.jspecify.annotations.Nullable;
 /** Reads and changes the members of the Raft group. It does not judge whether a change is wise. Thread-safe. */
 public final class RaftMembers {
 
-    /** A new node that has never responded is given up after this time. Its port is closed, or a certificate is refused. */
-    private static final long FIRST_RESPONSE_MILLIS = 8_000;
+    /**
+     * A new node that has never responded is given up after this time. Its port is closed, or a certificate is refused. On a busy
+     * machine the first connection of a process can take ten seconds.
+     */
+    private static final long FIRST_RESPONSE_MILLIS = 30_000;
     /** A new node that has responded may be silent for longer, while it checks a large state. */
     private static final long LATER_RESPONSE_MILLIS = 120_000;
 

@@ -108,7 +108,9 @@ final class RatisSettings {
         keys.put("raft.server.notification.no-leader.timeout", "10s");
         // [3 x timeout.max] A new member must be able to install a snapshot in this time.
         keys.put("raft.server.staging.timeout", "10m");
-        keys.put("raft.server.staging.catchup.gap", "2000");
+        // A new node votes, and the one that it replaces leaves, when it lacks fewer entries than this. An entry can
+        // have megabytes.
+        keys.put("raft.server.staging.catchup.gap", "100");
         // Reads go through the state machine of this node, never through Ratis; stricter than needed, for admin reads.
         keys.put("raft.server.read.option", "LINEARIZABLE");
         // Off: a paused process would serve stale reads while it believes in its lease.
