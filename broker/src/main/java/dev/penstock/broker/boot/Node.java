@@ -95,12 +95,13 @@ public final class Node implements AutoCloseable {
      *
      * @param join an empty data directory joins the cluster that the peers already form
      */
-    public static void run(NodeConfig config, boolean join) throws StartRefused {
+    public static void run(NodeConfig config, boolean join, Runnable whenOpen) throws StartRefused {
         ThreadRoom.require(task -> new Thread(task, "penstock-room"));
         HeapGrowth.install();
         Node node = new Node(config, FailStop.process(), UnaryOperator.identity(), DiskGuard::probe);
         Runtime.getRuntime().addShutdownHook(new Thread(node::stop, "penstock-shutdown"));
         node.openOrClose(join);
+        whenOpen.run();
         StartRefused removed = node.removal.join();
         LOG.warn("{} It stops.", removed.getMessage());
         node.close();

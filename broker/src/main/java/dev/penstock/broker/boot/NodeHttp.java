@@ -18,6 +18,7 @@ import dev.penstock.broker.http.api.WebhookRoutes;
 import dev.penstock.broker.http.auth.Authenticator;
 import dev.penstock.broker.http.auth.KeyLookup;
 import dev.penstock.broker.http.auth.StreamTokens;
+import dev.penstock.broker.http.console.ConsoleRoutes;
 import dev.penstock.broker.http.groups.GroupCache;
 import dev.penstock.broker.http.groups.ReaderPool;
 import dev.penstock.broker.http.groups.ReceiveResponses;
@@ -168,6 +169,7 @@ final class NodeHttp implements AutoCloseable {
                 services.sourceAdministration,
                 services.backfills,
                 readers));
+        routes.addAll(ConsoleRoutes.of(readers));
         routes.add(AuditApi.route(services.audit, network.peers()::others, network.client(), network.handlers()));
         routes.addAll(MemberRoutes.of(services.members));
         routes.add(StatsApi.route(services.sampler.history(), groups, services.ports, readers, Clock.systemUTC()));

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -20,9 +21,11 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "start",
         mixinStandardHelpOptions = true,
-        description = "Runs a node in the foreground until SIGINT or SIGTERM.",
+        description = "Runs a node in the foreground until SIGINT or SIGTERM, and prints the link of its console.",
         footer = {"", "Example: ./penstock start --config n1.yaml"})
 final class StartCommand implements Callable<Integer> {
+
+    private static final long CONTAINER_PID = 1;
 
     @Option(
             names = "--config",
@@ -65,7 +68,7 @@ final class StartCommand implements Callable<Integer> {
         try {
             NodeLog.begin(loaded.config().log());
             NodeLog.limitWaits();
-            Node.run(loaded.config(), join);
+            Node.run(loaded.config(), join, () -> announce(ConsoleLink.of(loaded.config())));
             return ExitCode.OK;
         } catch (StartRefused e) {
             Failures.print(err, String.valueOf(e.getMessage()), "");
@@ -81,5 +84,16 @@ final class StartCommand implements Callable<Integer> {
             environment.put("PENSTOCK_NODE__JOIN", "true");
         }
         return environment;
+    }
+
+    /** Only a person at a terminal sees a key. The terminal of a container's main process is also its log. */
+    private void announce(ConsoleLink link) {
+        if (cli.terminal().get().isPresent() && ProcessHandle.current().pid() != CONTAINER_PID) {
+            PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
+            out.printf("%n%s%n%n", link.forTerminal());
+            out.flush();
+        } else {
+            LoggerFactory.getLogger(StartCommand.class).info("{}", link.forLog());
+        }
     }
 }

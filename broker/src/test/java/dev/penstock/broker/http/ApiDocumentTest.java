@@ -45,6 +45,8 @@ class ApiDocumentTest {
     private static List<Route> routes() {
         return node.router.routes().stream()
                 .filter(route -> route.method().isPresent() && !WEB_SOCKETS.contains(route.name()))
+                // The console's files are no part of the API; the document has only its page.
+                .filter(route -> !route.path().matches("/console(/.+)?"))
                 .toList();
     }
 

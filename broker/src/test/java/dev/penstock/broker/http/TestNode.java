@@ -26,6 +26,7 @@ import dev.penstock.broker.http.auth.Authenticator;
 import dev.penstock.broker.http.auth.KeyLookup;
 import dev.penstock.broker.http.auth.Permission;
 import dev.penstock.broker.http.auth.StreamTokens;
+import dev.penstock.broker.http.console.ConsoleRoutes;
 import dev.penstock.broker.http.groups.GroupCache;
 import dev.penstock.broker.http.groups.ReaderPool;
 import dev.penstock.broker.http.groups.ReceiveResponses;
@@ -296,6 +297,7 @@ public final class TestNode implements AutoCloseable {
         keys = new KeyService(keyLog, keyLog, keyLog, masterKey, Set.of("ADMIN"));
         trailDirectory = Files.createTempDirectory("penstock-audit");
         trail = new AuditTrail(id, trailDirectory, Clock.systemUTC());
+        routes.addAll(ConsoleRoutes.of(readers));
         routes.add(AuditApi.route(trail, () -> peers, peerClient, peerHandlers));
         routes.addAll(MemberRoutes.of(memberControl));
         routes.add(StatsApi.route(sampler.history(), service, stored, readers, groups.clock));

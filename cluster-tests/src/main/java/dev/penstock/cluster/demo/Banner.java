@@ -22,6 +22,7 @@ final class Banner {
         StringBuilder text = new StringBuilder();
         text.append(String.format(
                 Locale.ROOT, "%npenstock demo%64s%n", String.format(Locale.ROOT, "ready in %.1f s", seconds)));
+        line(text, "Console", demo.consoleUrl(demo.parts().cluster(), key));
         line(text, "Nodes", nodes);
         line(
                 text,

@@ -106,6 +106,16 @@ final class Demo implements AutoCloseable {
         return Optional.empty();
     }
 
+    /** A link that signs in. It leads to a follower, so that the page keeps its server when the leader is killed. */
+    String consoleUrl(LocalCluster cluster, ClusterPlan.Key key) throws InterruptedException {
+        String leader = leader().orElse("");
+        NodeSpec follower = cluster.specs().stream()
+                .filter(spec -> !spec.id().equals(leader))
+                .findFirst()
+                .orElseThrow();
+        return follower.http() + "/console/#key=" + key.token();
+    }
+
     Path directory() {
         return directory;
     }
@@ -273,17 +283,19 @@ final class Demo implements AutoCloseable {
         if (info.isPresent()) {
             watchdog.watchFile(info.get().file().toAbsolutePath());
             undo.push(() -> Files.deleteIfExists(info.get().file()));
-            info.get().write(cluster);
+            info.get().write(cluster, consoleUrl(cluster, state.key()));
         }
         return cluster;
     }
 
-    private static void writeInfo(Optional<InfoFile> info, LocalCluster cluster) {
+    private void writeInfo(Optional<InfoFile> info, LocalCluster cluster) {
         if (info.isEmpty()) {
             return;
         }
         try {
-            info.get().write(cluster);
+            info.get().write(cluster, consoleUrl(cluster, info.get().key()));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         } catch (IOException e) {
             LOG.error(
                     "the info file {} could not be written again: {}",

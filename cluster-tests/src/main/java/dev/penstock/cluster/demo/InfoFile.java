@@ -14,7 +14,7 @@ import java.util.Map;
 /** The file in which other programs find a running demo. Written again after every restart of a node. */
 record InfoFile(Path file, String postgresUrl, String stream, String publication, ClusterPlan.Key key) {
 
-    void write(LocalCluster cluster) throws IOException {
+    void write(LocalCluster cluster, String consoleUrl) throws IOException {
         List<Map<String, Object>> nodes = new ArrayList<>();
         for (NodeSpec spec : cluster.specs()) {
             Map<String, Object> node = new LinkedHashMap<>();
@@ -33,6 +33,7 @@ record InfoFile(Path file, String postgresUrl, String stream, String publication
         info.put("access_key_id", key.id());
         info.put("secret_access_key", key.secret());
         info.put("token", key.token());
+        info.put("console_url", consoleUrl);
         SecretFile.replace(file, Json.pretty(info));
     }
 }

@@ -142,6 +142,7 @@ class DemoCommandIT {
                 .content()
                 .contains("\"postgres\" : \"postgresql://postgres@127.0.0.1:" + postgresPort + "/shop\"")
                 .contains("\"stream\" : \"main\"")
+                .containsPattern("\"console_url\" : \"http://127.0.0.1:[0-9]+/console/#key=DEMO\\w+\\.\\w+\"")
                 .contains("\"http\" : \"http://127.0.0.1:" + (httpPort + 2) + "\"");
         try (Connection connection =
                 DriverManager.getConnection("jdbc:postgresql://127.0.0.1:" + postgresPort + "/shop?user=postgres")) {

@@ -13,10 +13,11 @@ final class FrontPage {
         <h1>Penstock</h1>
         <p>Committed changes of a Postgres database, as a durable stream. Services receive them over HTTP: with any AWS SDK
         (SQS), with Sequin's clients, or with curl. This is one node of the cluster; each node answers every request.
+        <p><a href="console/">Open the console</a> to connect a database, create a consumer and watch it work.
         <p>Without a key:
         <ul>
-        <li><a href="/health/ready">/health/ready</a>: can this node serve?
-        <li><a href="/health/sources">/health/sources</a>: are the databases being read?
+        <li><a href="health/ready">/health/ready</a>: can this node serve?
+        <li><a href="health/sources">/health/sources</a>: are the databases being read?
         </ul>
         <p>With a key, as <code>Authorization: Bearer &lt;id&gt;.&lt;secret&gt;</code>:
         <ul>

@@ -3332,6 +3332,22 @@ paths:
                 seen:
                   value: '<!doctype html>'
 
+  /console/:
+    get:
+      operationId: console
+      tags: [node]
+      summary: The console, a page that uses this API with the key that you give it.
+      security: []
+      responses:
+        '200':
+          description: A page without secrets. Its scripts, styles and fonts are below this path.
+          content:
+            text/html:
+              schema: { type: string, minLength: 1 }
+              examples:
+                seen:
+                  value: '<!doctype html>'
+
   /health/live:
     get:
       operationId: live

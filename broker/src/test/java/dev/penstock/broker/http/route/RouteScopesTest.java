@@ -70,8 +70,8 @@ class RouteScopesTest {
         for (Route route : node.router.routes()) {
             if (route.access().isOpen()) {
                 assertThat(route.name())
-                        .as("only probes are open, and the page for newcomers")
-                        .matches("GET /(health/[a-z]+)?");
+                        .as("only probes are open, the page for newcomers and the console's files")
+                        .matches("GET /(health/[a-z]+|console(/.*)?)?");
                 continue;
             }
             int unauthenticated = route.method().isEmpty() ? 403 : 401;

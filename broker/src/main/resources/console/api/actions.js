@@ -1,0 +1,199 @@
+// Everything that the console does, each request with the command that does the same. No command contains a secret.
+import {path} from '../logic/address.js';
+import {positionWord} from '../logic/position.js';
+import {withoutPassword, words} from '../logic/shell.js';
+
+/** @param {string} method @param {(string | number)[]} segments @param {string[]} command @param {object} [body] */
+const request = (method, segments, command, body) => ({method, path: path(['v1', ...segments]), command, body});
+
+/** @param {(string | number)[]} segments @param {string[]} command @param {object} [body] */
+const post = (segments, command, body) => request('POST', segments, command, body);
+
+/** @param {Api.Filter} [filter] */
+const filterOptions = (filter) => ({table: filter?.tables, action: filter?.actions, where: filter?.where});
+
+/** @param {Api.Settings} settings */
+const settingOptions = (settings) => ({
+    ...filterOptions(settings.filter), 'mode': settings.mode, 'visibility-timeout': settings.visibility_timeout,
+    'max-deliveries': settings.max_deliveries, 'retention': settings.retention,
+});
+
+/** @param {Api.NewConsumer} consumer */
+const consumerOptions = (consumer) => ({
+    'stream': consumer.stream, ...settingOptions(consumer), 'start': consumer.start, 'ordering': consumer.ordering,
+    'backfill': consumer.backfill, 'exclusive-backfill': consumer.exclusive_backfill,
+});
+
+/** @template {Api.Endpoint} T @param {T} endpoint */
+const masked = (endpoint) => ({
+    ...endpoint,
+    headers: endpoint.headers && Object.fromEntries(Object.entries(endpoint.headers).map(([name, value]) => [name, value && 'VALUE'])),
+});
+
+/** @param {Api.Endpoint} endpoint */
+const endpointOptions = ({timeout, headers = {}}) =>
+    ({timeout, header: Object.entries(headers).map(([name, value]) => (value === null ? `${name}:` : `${name}: VALUE`))});
+
+/** @param {Api.Database} database */
+const databaseOptions = ({slot, publication, tables}) => ({table: tables, slot, publication});
+
+/** @param {Api.Role} [role] */
+const maskedRole = (role) => role && {user: role.user, password: 'PASSWORD'};
+
+/** @param {string[]} segments @param {string[]} command @param {Api.Database & {statements?: string[], as?: Api.Role}} body */
+const postDatabase = (segments, command, body) =>
+    ({...post(segments, command, body), shown: {...body, url: withoutPassword(body.url), as: maskedRole(body.as)}});
+
+/** The doctor needs the slot that a source of this name would get. @param {Api.Database} database */
+const doctorOptions = (database) => databaseOptions({...database, slot: database.slot ?? `penstock_${database.name ?? 'main'}`});
+
+/** @type {(database: Api.Database) => Api.Action<Api.Report>} */
+export const checkDatabase = (database) =>
+    postDatabase(['databases', 'check'], words('doctor', [withoutPassword(database.url)], doctorOptions(database)), database);
+
+/** @type {(database: Api.Database, statements: string[], as?: Api.Role) => Api.Action<Api.Report>} */
+export const fixDatabase = (database, statements, as) => postDatabase(['databases', 'fix'],
+    words('doctor', [withoutPassword(database.url)], {...doctorOptions(database), 'fix': true, 'fix-as': as?.user}),
+    {...database, statements, as});
+
+/** @type {(database: Api.Database) => Api.Action<Api.Tables>} */
+export const listTables = (database) =>
+    postDatabase(['databases', 'tables'], words('sources tables', [withoutPassword(database.url)]), database);
+
+/** JavaScript consumers would round large ids, so these are written as text. @param {Api.Database & {name: string}} source */
+export function addSource(source) {
+    const command = words('sources add', [source.name, withoutPassword(source.url)], {...databaseOptions(source), bigint: 'safe'});
+    const body = {...source, bigint: 'safe'};
+    return /** @type {Api.Action<Api.Source>} */ (postDatabase(['sources'], command, body));
+}
+
+/** @type {(source: string, tables?: string[]) => Api.Action<Api.Report>} */
+export const checkSource = (source, tables) =>
+    post(['sources', source, 'check'], words('sources check', [source], {table: tables}), {tables});
+
+/** @type {(source: string, statements: string[], as?: Api.Role) => Api.Action<Api.Report>} */
+export const fixSource = (source, statements, as) => ({
+    ...post(['sources', source, 'fix'], words('sources check', [source], {'fix': true, 'fix-as': as?.user}), {statements, as}),
+    shown: {statements, as: maskedRole(as)},
+});
+
+/** @type {(source: string, table: string, as?: Api.Role) => Api.Action<unknown>} */
+export const addTable = (source, table, as) => ({
+    ...post(['sources', source, 'tables'], words('sources add-table', [source, table], {'fix-as': as?.user}), {tables: [table], as}),
+    shown: {tables: [table], as: maskedRole(as)},
+});
+
+/** @type {(source: string, verb: 'pause' | 'resume' | 'accept-gap' | 'resync') => Api.Action<unknown>} */
+export const controlSource = (source, verb) => post(['sources', source, verb], words(`sources ${verb}`, [source]));
+
+/** @type {(source: string, drop: boolean) => Api.Action<{detail: string | null}>} */
+export const deleteSource = (source, drop) =>
+    ({method: 'DELETE', path: path(['v1', 'sources', source], {drop}), command: words('sources rm', [source], {drop})});
+
+/** @type {(stream: string, table: string) => Api.Action<{recipients: Api.Recipients}>} */
+export const previewBackfill = (stream, table) => post(['backfills', 'preview'], [], {stream, table});
+
+/** @type {(source: string, table: string, group?: string) => Api.Action<unknown>} */
+export const startBackfill = (source, table, group) =>
+    post(['sources', source, 'backfills'], words('backfill start', [table], {source, group}), {table, group});
+
+/** @type {(backfill: Api.Backfill, verb: 'pause' | 'resume' | 'cancel') => Api.Action<unknown>} */
+export const controlBackfill = ({source, id}, verb) =>
+    post(['sources', source, 'backfills', id, verb], words(`backfill ${verb}`, [String(id)], {source}));
+
+/** @type {(consumer: Api.NewConsumer) => Api.Action<{secret?: string}>} */
+export const createGroup = (consumer) => post(['groups'], words('groups create', [consumer.name], consumerOptions(consumer)), consumer);
+
+/** @type {(consumer: Api.NewConsumer, endpoint: Api.Endpoint) => Api.Action<{secret?: string}>} */
+export const createWebhook = (consumer, endpoint) => ({
+    ...post(['webhooks'], words('webhooks add', [consumer.name, endpoint.url],
+        {...consumerOptions(consumer), ...endpointOptions(endpoint)}),
+        {...consumer, ...endpoint}),
+    shown: {...consumer, ...masked(endpoint)},
+});
+
+/** @type {(group: string, change: Api.Settings) => Api.Action<unknown>} */
+export function updateGroup(group, change) {
+    const unfiltered = change.filter !== undefined && Object.values(change.filter).every((part) => part === undefined);
+    return request('PATCH', ['groups', group], words('groups update', [group], {...settingOptions(change), 'no-filter': unfiltered}),
+        change);
+}
+
+/** @param {Api.Group} group */
+const nounOf = (group) => (group.delivery === 'webhook' ? 'webhooks' : 'groups');
+
+/** @type {(group: Api.Group, verb: 'pause' | 'resume') => Api.Action<unknown>} */
+export const controlGroup = (group, verb) => post([nounOf(group), group.name, verb], words(`${nounOf(group)} ${verb}`, [group.name]));
+
+/** @type {(group: Api.Group, offset?: string) => Api.Action<{retried: number}>} */
+export const retryNow = (group, offset) =>
+    post([nounOf(group), group.name, 'retry-now'], words(`${nounOf(group)} retry-now`, [group.name], {offset}), {offset});
+
+/** @type {(group: Api.Group) => Api.Action<unknown>} */
+export const deleteGroup = (group) => request('DELETE', [nounOf(group), group.name], words(`${nounOf(group)} rm`, [group.name]));
+
+/** @type {(group: string, offset: string) => Api.Action<unknown>} */
+export const discard = (group, offset) => post(['groups', group, 'discard'], words('groups discard', [group, offset]), {offset});
+
+/** @type {(group: string, to: Api.Start, dryRun?: boolean) => Api.Action<Api.Seek>} */
+export const seek = (group, to, dryRun) =>
+    post(['groups', group, 'seek'], words('groups seek', [group], {'to': positionWord(to), 'dry-run': dryRun}), {to, dry_run: dryRun});
+
+/** @type {(group: string, number?: string, offset?: string) => Api.Action<{redriven: number, next: string | null}>} */
+export const redrive = (group, number, offset) => post(['groups', group, 'redrive'],
+    words('dead-letters redrive', number ? [group, number] : [group]), number ? {dead_letters: [number]} : {offset});
+
+/** @type {(group: string, number?: string) => Api.Action<{dropped: number, next: string | null}>} */
+export const dropDeadLetters = (group, number) => request('DELETE', ['groups', group, 'dead-letters', ...(number ? [number] : [])],
+    words('dead-letters purge', number ? [group, number] : [group], {all: !number}));
+
+/** @type {(group: string) => Api.Action<{messages: {receipt: string}[]}>} */
+export const receive = (group) =>
+    post(['groups', group, 'receive'], words('receive', [group], {max: 10, ack: true}), {max: 10, wait: '2s'});
+
+/** @type {(group: string, receipts: string[]) => Api.Action<unknown>} */
+export const acknowledge = (group, receipts) => post(['groups', group, 'ack'], [], {receipts});
+
+/** @type {(stream: string, filter: Api.Filter) => Api.Action<Api.FilterTest>} */
+export const testFilter = (stream, filter) => ({
+    ...post(['filters', 'test'],
+        words('filters test', filter.where ? [filter.where] : [], {stream, ...filterOptions({...filter, where: ''})}),
+        {stream, filter, last: 1000, preview: 1024}),
+    rows: true,
+});
+
+/** @type {(endpoint: Api.Endpoint) => Api.Action<Api.TestResult>} */
+export const testEndpoint = (endpoint) => ({
+    ...post(['webhooks', 'test'], words('webhooks test', [], {endpoint: endpoint.url, ...endpointOptions(endpoint)}), endpoint),
+    shown: masked(endpoint),
+});
+
+/** @type {(webhook: string) => Api.Action<Api.TestResult>} */
+export const testWebhook = (webhook) => post(['webhooks', webhook, 'test'], words('webhooks test', [webhook]));
+
+/** @type {(webhook: string, endpoint: Api.Endpoint) => Api.Action<unknown>} */
+export const updateWebhook = (webhook, endpoint) => ({
+    ...request('PATCH', ['webhooks', webhook], words('webhooks update', [webhook], {endpoint: endpoint.url, ...endpointOptions(endpoint)}),
+        endpoint),
+    shown: masked(endpoint),
+});
+
+/** @type {(webhook: string, overlap: string) => Api.Action<Api.Webhook>} */
+export const rotateSecret = (webhook, overlap) =>
+    post(['webhooks', webhook, 'rotate-secret'], words('webhooks rotate-secret', [webhook], {overlap}), {overlap});
+
+/** @type {(id: string, scopes: string[]) => Api.Action<Api.IssuedKey>} */
+export const createKey = (id, scopes) =>
+    post(['keys'], words('keys create', id ? [id] : [], {scope: scopes}), {id: id || undefined, scopes});
+
+/** @type {(id: string, overlap: string) => Api.Action<Api.IssuedKey>} */
+export const rotateKey = (id, overlap) => post(['keys', id, 'rotate'], words('keys rotate', [id], {overlap}), {overlap});
+
+/** @type {(id: string) => Api.Action<unknown>} */
+export const revokeKey = (id) => request('DELETE', ['keys', id], words('keys revoke', [id]));
+
+/** @type {(to: string) => Api.Action<{state: string}>} */
+export const transferLeadership = (to) => post(['cluster', 'transfer-leader'], words('cluster transfer-leader', [to]), {to});
+
+/** @type {() => Api.Action<unknown>} */
+export const finalizeUpgrade = () => post(['cluster', 'finalize-upgrade'], words('cluster finalize-upgrade', []));

@@ -1,0 +1,78 @@
+import {parse} from '../logic/json.js';
+import {base, session, signOut} from './session.js';
+
+/** A frozen node accepts connections and never answers. A read waits up to five seconds for a leader. */
+const READ_TIMEOUT_MILLIS = 15_000;
+
+export class ApiError extends Error {
+    /** @param {number} status 0 if no node answered @param {string} code @param {string} detail */
+    constructor(status, code, detail) {
+        super(detail);
+        this.status = status;
+        this.code = code;
+    }
+
+    /** Whether it ends by itself, as with an election or a restart. */
+    get passes() {
+        return this.status === 0 || this.status === 429 || (this.status > 501 && this.code !== 'SOURCE_UNAVAILABLE');
+    }
+}
+
+/** @param {unknown} thrown */
+export const asApiError = (thrown) => (thrown instanceof ApiError ? thrown : new ApiError(500, 'CONSOLE', String(thrown)));
+
+/** @param {Response} response */
+async function problemOf(response) {
+    const problem = await response.json().catch(() => undefined);
+    return typeof problem?.detail === 'string'
+        ? new ApiError(response.status, problem.code, problem.detail)
+        : new ApiError(response.status, 'PROXY', `a proxy answered with the status ${response.status}, and no node did`);
+}
+
+/**
+ * @template T
+ * @param {{method?: string, path: string, body?: object}} request
+ * @param {(response: Response) => Promise<T>} read
+ * @param {{signal?: AbortSignal, token?: string}} options `token` replaces the key of the session
+ */
+async function exchange({method = 'GET', path, body}, read, {signal, token = session.get().token}) {
+    try {
+        const response = await fetch(`${base}/${path}`, {
+            method, signal, body: body && JSON.stringify(body), cache: 'no-store', credentials: 'same-origin',
+            headers: {'Authorization': `Bearer ${token}`, ...(body && {'Content-Type': 'application/json'})},
+        });
+        if (response.ok) {
+            return await read(response);
+        }
+        if (response.status === 401 && token === session.get().token) {
+            signOut(session.get().me
+                ? 'Your key has stopped working, because it was revoked or its secret has expired.'
+                : 'The cluster does not accept this key. It is mistyped, revoked, expired, or belongs to another cluster.');
+        }
+        throw await problemOf(response);
+    } catch (thrown) {
+        const doubt = method === 'GET' ? '' : ', so the request may or may not have been carried out';
+        throw thrown instanceof ApiError ? thrown : new ApiError(0, 'UNREACHABLE', `the node did not answer${doubt}`);
+    }
+}
+
+/**
+ * @template T
+ * @param {Api.Query<T> | Api.Action<T>} request
+ * @param {{signal?: AbortSignal, token?: string, timeoutMillis?: number}} [options]
+ * @returns {Promise<T>}
+ */
+export function send(request, {signal, token, timeoutMillis = 'method' in request ? undefined : READ_TIMEOUT_MILLIS} = {}) {
+    const signals = [signal ?? [], timeoutMillis ? AbortSignal.timeout(timeoutMillis) : []].flat();
+    return exchange(request, async (response) => {
+        const text = await response.text();
+        return text === '' ? {} : request.rows ? parse(text) : JSON.parse(text);
+    }, {signal: AbortSignal.any(signals), token});
+}
+
+/** Saves a response as a file, without parsing it. @param {Api.Query<unknown>} query @param {string} name */
+export async function download(query, name) {
+    const url = URL.createObjectURL(await exchange(query, (response) => response.blob(), {}));
+    Object.assign(document.createElement('a'), {href: url, download: name}).click();
+    setTimeout(() => URL.revokeObjectURL(url), 60_000);
+}

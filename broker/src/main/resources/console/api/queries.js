@@ -1,0 +1,82 @@
+// Everything that the console reads.
+import {path} from '../logic/address.js';
+
+/** Lists show this many bytes of an event, and its own page the larger number. An event can have 16 MiB. */
+const LIST_PREVIEW = 2048;
+export const PAGE_PREVIEW = 65_536;
+
+/** @param {string[]} segments @param {QueryValues} [query] */
+const get = (segments, query) => ({path: path(['v1', ...segments], query)});
+
+/** @param {string[]} segments @param {QueryValues} query */
+const getRows = (segments, query) => ({...get(segments, {preview: LIST_PREVIEW, ...query}), rows: true});
+
+/** @type {() => Api.Query<Api.Me>} */
+export const me = () => get(['me']);
+
+/** @type {() => Api.Query<Api.Cluster>} */
+export const cluster = () => get(['cluster']);
+
+/** @type {() => Api.Query<{alerts: Api.Alert[]}>} */
+export const alerts = () => get(['alerts']);
+
+/** @type {(range: string, group?: string) => Api.Query<Api.Stats>} */
+export const stats = (range, group) => get(['stats'], {range, group});
+
+/** @type {() => Api.Query<{sources: Api.Source[]}>} */
+export const sources = () => get(['sources']);
+
+/** @type {(name: string) => Api.Query<Api.Source>} */
+export const source = (name) => get(['sources', name]);
+
+/** @type {(source: string) => Api.Query<Api.Tables>} */
+export const tables = (source) => get(['sources', source, 'tables']);
+
+/** @type {(source: string) => Api.Query<{backfills: Api.Backfill[]}>} */
+export const backfills = (source) => get(['sources', source, 'backfills']);
+
+/** @type {() => Api.Query<{streams: Api.Stream[]}>} */
+export const streams = () => get(['streams']);
+
+/** @type {(stream: string, filter: Api.Filter, query: QueryValues) => Api.Query<Api.EventPage>} */
+export const events = (stream, {tables, actions, where}, query) =>
+    getRows(['streams', stream, 'events'], {...query, tables: tables?.join(','), actions: actions?.join(','), where});
+
+/** @type {(stream: string, event: string, preview?: number) => Api.Query<Api.Event>} */
+export const event = (stream, event, preview) => getRows(['streams', stream, 'events', event], {preview});
+
+/** @type {(stream: string, event: string, offset?: string) => Api.Query<Api.Transaction>} */
+export const transaction = (stream, event, offset) => getRows(['streams', stream, 'events', event, 'transaction'], {offset, limit: 25});
+
+/** @type {(stream: string, event: string, query: QueryValues) => Api.Query<Api.Trace>} */
+export const trace = (stream, event, query) => get(['streams', stream, 'events', event, 'trace'], query);
+
+/** @type {(stream: string, table: string, key: string, cursor?: string) => Api.Query<Api.History>} */
+export const history = (stream, table, key, cursor) => getRows(['streams', stream, 'rows'], {table, key, cursor, limit: 25});
+
+/** @type {(query: QueryValues & {limit: number}) => Api.Query<Api.GroupPage>} */
+export const groups = (query) => get(['groups'], query);
+
+/** @type {(name: string) => Api.Query<Api.Group>} */
+export const group = (name) => get(['groups', name]);
+
+/** @type {(group: string, query: QueryValues) => Api.Query<{messages?: Api.Message[], parked?: Api.Message[], next: string | null}>} */
+export const messages = (group, query) => getRows(['groups', group, 'messages'], {...query, events: true, limit: 25});
+
+/** @type {(group: string, offset?: string) => Api.Query<{dead_letters: Api.DeadLetter[], next: string | null}>} */
+export const deadLetters = (group, offset) => getRows(['groups', group, 'dead-letters'], {order: 'desc', offset, events: true, limit: 25});
+
+/** @type {(group: string, number: string, preview?: number) => Api.Query<Api.DeadLetter>} */
+export const deadLetter = (group, number, preview) => getRows(['groups', group, 'dead-letters', number], {preview});
+
+/** @type {(name: string) => Api.Query<Api.Webhook>} */
+export const webhook = (name) => get(['webhooks', name]);
+
+/** @type {(webhook: string) => Api.Query<{attempts: Api.Attempt[]}>} */
+export const attempts = (webhook) => get(['webhooks', webhook, 'attempts']);
+
+/** @type {() => Api.Query<{keys: Api.Key[]}>} */
+export const keys = () => get(['keys']);
+
+/** @type {(query: QueryValues) => Api.Query<{entries: Api.AuditEntry[], unanswered: string[], next?: string | null}>} */
+export const audit = (query) => get(['audit'], {...query, limit: 50});

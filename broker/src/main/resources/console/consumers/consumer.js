@@ -1,0 +1,86 @@
+// One consumer group, queue or webhook.
+import * as actions from '../api/actions.js';
+import {useQuery} from '../api/hooks.js';
+import * as queries from '../api/queries.js';
+import {me} from '../api/session.js';
+import {href} from '../logic/address.js';
+import {groupStatus, groupText, waiting} from '../logic/consumers.js';
+import {count, counted, sentence} from '../logic/format.js';
+import {allows} from '../logic/scopes.js';
+import {Alerts} from '../overview/alerts.js';
+import {go} from '../shell/router.js';
+import {actionButton, confirmButton, dialogButton} from '../ui/action.js';
+import {button} from '../ui/button.js';
+import {component, h} from '../ui/h.js';
+import {loaded, notice, PageHead, tabs} from '../ui/layout.js';
+import {rangeSwitch} from '../ui/range.js';
+import {badge, isolated, prose} from '../ui/text.js';
+import {DeadLetters} from './dead-letters.js';
+import {Replay, Settings} from './dialogs.js';
+import {Messages} from './messages.js';
+import {Charts, groupFigures, settingsCard} from './summary.js';
+import {Attempts, endpointCard} from './webhook.js';
+
+/** @param {Api.Group} group @param {Api.Webhook | undefined} webhook */
+function buttons(group, webhook) {
+    const {name} = group;
+    const unfinished = (waiting(group) ?? 0) + (group.in_flight ?? 0) + (group.delayed ?? 0);
+    return [
+        !group.queue && button({label: 'Try it', href: href(['try', name])}),
+        group.state === 'paused' || webhook?.state === 'disabled'
+            ? actionButton({label: 'Resume', icon: 'play', look: 'primary'}, actions.controlGroup(group, 'resume'),
+                () => `${name} runs again.`)
+            : actionButton({label: 'Pause', icon: 'pause'}, actions.controlGroup(group, 'pause'),
+                () => `${name} is paused. Its events wait.`),
+        dialogButton({label: 'Replay', icon: 'history'}, `Replay ${name}`, Replay({group})),
+        confirmButton({label: 'Delete', look: 'danger'}, {
+            question: `Delete the consumer ${name}?`,
+            consequence: `This deletes its position, ${counted(unfinished, 'unacknowledged message')} and `
+                + `${counted(group.dead_letters ?? 0, 'dead letter')}, and cannot be undone. The stream keeps its events.`,
+            action: actions.deleteGroup(group), done: () => `${name} is deleted.`, next: () => go('#/consumers'),
+        }),
+    ];
+}
+
+/** @param {Route} route @param {Api.Group} group @param {Api.Webhook | undefined} webhook */
+function body(route, group, webhook) {
+    const {tab = ''} = route.query;
+    const link = (/** @type {string} */ title, /** @type {string} */ name, number = 0) =>
+        ({title, href: href(route.segments, {tab: name}), current: name === tab, count: number > 0 ? count(number) : ''});
+    const edit = dialogButton({label: 'Edit', about: 'the settings', small: true}, `Settings of ${group.name}`, Settings({group}));
+    const view = {
+        'messages': () => Messages({route, group}),
+        'dead-letters': () => DeadLetters({route, group}),
+        'attempts': () => Attempts({group}),
+    }[tab];
+    return [
+        Alerts({about: ({subject, subject_kind: kind}) => subject === group.name && ['group', 'webhook'].includes(kind)}),
+        webhook?.reason && notice('warn', prose(sentence(webhook.reason))),
+        group.warnings?.map((warning) => notice('warn', prose(warning))),
+        groupFigures(group),
+        h('div.tab-row',
+            tabs('Views of the consumer', [
+                link('Overview', ''), link('Messages', 'messages'), link('Dead letters', 'dead-letters', group.dead_letters),
+                ...(group.delivery === 'webhook' ? [link('Attempts', 'attempts')] : []),
+            ]),
+            !view && allows(me().scopes, 'monitor') && rangeSwitch(route)),
+        view ? view() : [Charts({route, group}), h('div.columns', settingsCard(group, edit), webhook && endpointCard(webhook))],
+    ];
+}
+
+/** @type {Page} */
+export const page = component(({route}) => {
+    const name = route.segments[1] ?? '';
+    const state = useQuery(queries.group(name), {everyMillis: 2000});
+    const group = state.data;
+    const webhook = useQuery(group?.delivery === 'webhook' && queries.webhook(name), {everyMillis: 5000}).data;
+    return [
+        PageHead({
+            title: name, parent: ['Consumers', '#/consumers'],
+            status: group && badge(webhook?.state === 'disabled' ? {tone: 'bad', word: 'Disabled'} : groupStatus(group, Date.now())),
+            lead: group && isolated(groupText(group)),
+            actions: group && buttons(group, webhook),
+        }),
+        loaded(state, (data) => body(route, data, webhook)),
+    ];
+});

@@ -1,0 +1,75 @@
+// The dialogs that change a consumer.
+import * as actions from '../api/actions.js';
+import {useForm, useQuery, useSettled} from '../api/hooks.js';
+import {seekText} from '../logic/consumers.js';
+import {offset} from '../logic/format.js';
+import {POSITION_FORMS, positionOf} from '../logic/position.js';
+import {actionForm} from '../ui/action.js';
+import {Choice, Field, fieldRow, Select} from '../ui/form.js';
+import {component, h} from '../ui/h.js';
+import {loaded, notice} from '../ui/layout.js';
+import {preferences} from '../ui/preferences.js';
+import {filterFields, FilterTrial, tidy} from './filter.js';
+
+/** The button works only once the preview of that very position is shown. @type {Component<{group: Api.Group}>} */
+export const Replay = component(({group}) => {
+    const [{kind, typed, openedAt}, set] = useForm({kind: 'position', typed: '15m', openedAt: Date.now()});
+    const to = kind === 'position' ? positionOf(typed, preferences.get().utc, openedAt) : /** @type {Api.Start} */ (kind);
+    const settled = useSettled(to);
+    const isSettled = JSON.stringify(settled) === JSON.stringify(to);
+    const preview = useQuery(isSettled && to && actions.seek(group.name, to, true));
+    const skips = Boolean(preview.data?.matching?.skipped);
+    return actionForm({
+        action: to && preview.data && actions.seek(group.name, to), label: skips ? 'Skip the events' : 'Replay',
+        look: skips ? 'danger' : 'primary',
+        done: (seek) => `${group.name} continues at offset ${offset(seek.to)}.`,
+    },
+    Choice({label: 'Continue from', value: kind, onChange: (value) => set({kind: value}), options: [
+        ['position', 'A position', 'An age, a time, an offset or an LSN.'],
+        ['earliest', 'The beginning', 'The oldest stored event.'],
+        ['latest', 'The end', 'Skips all that waits.'],
+    ]}),
+    kind === 'position' && Field({label: 'Position', value: typed, onInput: (text) => set({typed: text}), code: true,
+        hint: POSITION_FORMS}),
+    to && loaded(preview, (seek) => notice(skips ? 'warn' : 'info', h('strong', seekText(seek)),
+        h('p', 'Receipts of messages in flight become invalid. Dead letters stay.'))));
+});
+
+/** @param {string} value @param {(value: string) => void} onInput */
+export const maxDeliveriesField = (value, onInput) => Field({
+    label: 'Deliveries before a dead letter', value, onInput, pattern: '\\d{1,9}', placeholder: 'No limit',
+});
+
+/** Sends only what was changed, so that the command shows just that. @type {Component<{group: Api.Group}>} */
+export const Settings = component(({group}) => {
+    const before = {
+        filter: group.filter, mode: group.mode, retention: group.retention, timeout: group.visibility_timeout,
+        most: String(group.max_deliveries || ''),
+    };
+    const [fields, set] = useForm(before);
+    /** @type {Api.Settings} */
+    const change = {
+        ...(fields.filter !== before.filter && {filter: tidy(fields.filter)}),
+        ...(fields.mode !== before.mode && {mode: fields.mode}),
+        ...(fields.retention !== before.retention && {retention: fields.retention}),
+        ...(fields.timeout !== before.timeout && {visibility_timeout: fields.timeout}),
+        ...(fields.most !== before.most && {max_deliveries: Number(fields.most)}),
+    };
+    const action = Object.keys(change).length > 0 ? actions.updateGroup(group.name, change) : undefined;
+    return actionForm({action, label: 'Save', done: () => `The settings of ${group.name} are saved.`},
+        fieldRow(
+            group.delivery === 'pull' && Field({label: 'Visibility timeout', value: fields.timeout, onInput: (timeout) => set({timeout})}),
+            maxDeliveriesField(fields.most, (most) => set({most}))),
+        !group.queue && [
+            fieldRow(
+                Select({label: 'Gets', value: fields.mode, onChange: (mode) => set({mode}),
+                    options: [['changes', 'Every change'], ['rows', 'The newest version of each row']]}),
+                Select({label: 'Retention', value: fields.retention, onChange: (retention) => set({retention}),
+                    options: [['trim', 'Does not wait for it'], ['hold', 'Keeps its events']]})),
+            filterFields(group.stream, fields.filter, (filter) => set({filter})),
+            change.filter && [
+                h('p.hint', 'A new filter applies to events that the consumer has not read yet. For older ones, replay.'),
+                FilterTrial({stream: group.stream, filter: fields.filter}),
+            ],
+        ]);
+});

@@ -1,0 +1,70 @@
+// The figures, charts and settings of one consumer.
+import {useQuery} from '../api/hooks.js';
+import * as queries from '../api/queries.js';
+import {me} from '../api/session.js';
+import {href} from '../logic/address.js';
+import {filterText, waiting} from '../logic/consumers.js';
+import {count, counted, duration, seconds, UNKNOWN} from '../logic/format.js';
+import {allows} from '../logic/scopes.js';
+import {ageChart, backlogChart, latencyChart, NO_STATS, SAMPLES, throughputChart} from '../overview/charts.js';
+import {component, h} from '../ui/h.js';
+import {card, facts, figures} from '../ui/layout.js';
+import {rangeOf} from '../ui/range.js';
+import {isolated, mono, muted, nameLink, Time} from '../ui/text.js';
+
+/** Only the present leader knows, so "never" cannot be told. @param {Api.Group} group */
+export function lastAsked({activity, delivery}) {
+    if (!activity || delivery !== 'pull') {
+        return UNKNOWN;
+    }
+    if (activity.waiting_receives > 0) {
+        return 'now';
+    }
+    return activity.last_receive_at ? Time({at: activity.last_receive_at, ago: true}) : muted('not lately');
+}
+
+/** @param {Api.Group} group */
+function askedNote({activity}) {
+    if (activity?.waiting_receives) {
+        return `${counted(activity.waiting_receives, 'receive')} waiting`;
+    }
+    return activity?.last_receive_at === null && ['not since ', Time({at: activity.since})];
+}
+
+/** @param {Api.Group} group */
+export const groupFigures = (group) => figures([
+    ['Waiting', count(waiting(group)), Boolean(group.parked) && `${counted(group.parked ?? 0, 'key')} blocked`],
+    ['In flight', count(group.in_flight)],
+    ['Delayed', count(group.delayed)],
+    ['Dead letters', count(group.dead_letters)],
+    ['Oldest message', group.oldest_unsettled_age === 0 ? 'none' : seconds(group.oldest_unsettled_age)],
+    group.delivery === 'pull' && ['Last asked', lastAsked(group), askedNote(group)],
+]);
+
+/** @type {Component<{route: Route, group: Api.Group}>} */
+export const Charts = component(({route, group}) => {
+    const mayLook = allows(me().scopes, 'monitor');
+    const stats = useQuery(mayLook && queries.stats(rangeOf(route), group.name), SAMPLES).data ?? NO_STATS;
+    return mayLook && h('div.columns', backlogChart(stats), throughputChart(stats, 'delivered'), ageChart(stats), latencyChart(stats));
+});
+
+/** @param {Api.Group} group @param {Child} actions */
+export function settingsCard(group, actions) {
+    const {stream, filter, max_deliveries: most, dead_letter_group: sink} = group;
+    const events = href(['events'], {stream, tables: filter.tables?.join(','), actions: filter.actions?.join(','), where: filter.where});
+    return card({title: 'Settings', actions}, facts([
+        ['Stream', isolated(stream)],
+        !group.queue && ['Filter',
+            [isolated(filterText(filter)), group.withheld?.includes('where') && ', and an expression that is withheld',
+            h('span.hint', h('a', {href: events}, 'See the events that it selects'))]],
+        ['Gets', group.mode === 'rows' ? 'the newest version of each row' : 'every change'],
+        ['Order', group.ordering === 'key' ? 'the changes of each row in order' : 'any order'],
+        group.delivery === 'pull' && ['Visibility timeout', duration(group.visibility_timeout)],
+        group.delay !== undefined && ['Delay', duration(group.delay)],
+        ['After failures', most > 0 ? `a dead letter after delivery ${count(most)}` : 'retried without a limit'],
+        sink !== undefined && ['Dead letters go to', nameLink(href(['consumers', sink]), sink)],
+        ['Retention', group.retention === 'hold' ? 'keeps what this consumer has not acknowledged' : 'does not wait for this consumer'],
+        group.delivery === 'pull' && group.sqs_queue !== undefined && ['SQS queue', mono(group.sqs_queue)],
+        ['Created', Time({at: group.created_at})],
+    ]));
+}

@@ -1,0 +1,126 @@
+// The endpoint of a webhook: its fields, a test request, its secret and its attempts.
+import {useState} from 'preact/hooks';
+import * as actions from '../api/actions.js';
+import {useForm, useQuery, useRunner} from '../api/hooks.js';
+import {send} from '../api/http.js';
+import * as queries from '../api/queries.js';
+import {href} from '../logic/address.js';
+import {counted, duration, sentence, shortened} from '../logic/format.js';
+import {actionForm, adminButton, dialogButton} from '../ui/action.js';
+import {button} from '../ui/button.js';
+import {Code, equivalent} from '../ui/code.js';
+import {closeDialog, openDialog} from '../ui/dialog.js';
+import {Field, fieldRow, fieldset} from '../ui/form.js';
+import {component, h} from '../ui/h.js';
+import {card, disclosure, empty, facts, loaded, notice, problem} from '../ui/layout.js';
+import {table} from '../ui/table.js';
+import {isolated, mark, mono, prose, Time} from '../ui/text.js';
+
+/** @typedef {{url: string, timeout: string, headers: {name: string, value: string}[]}} Fields */
+
+/**
+ * A stored header whose value is left empty keeps it, and one that is removed from the fields becomes null.
+ * @param {Fields} fields @param {string[]} [stored] @returns {Api.Endpoint}
+ */
+export function endpointOf({url, timeout, headers}, stored = []) {
+    const removed = stored.filter((name) => !headers.some((header) => header.name === name)).map((name) => [name, null]);
+    const given = headers.filter(({name, value}) => name.trim() && (value || !stored.includes(name))).map(({name, value}) =>
+        [name.trim(), value]);
+    const all = [...removed, ...given];
+    return {url: url.trim(), timeout: timeout || undefined, headers: all.length > 0 ? Object.fromEntries(all) : undefined};
+}
+
+/** @param {Fields} fields @param {(change: Partial<Fields>) => void} set @param {string[]} [stored] names of headers */
+export function endpointFields({url, timeout, headers}, set, stored = []) {
+    /** @param {number} index @param {Partial<Fields['headers'][0]>} change */
+    const edit = (index, change) => set({headers: headers.map((header, other) => (other === index ? {...header, ...change} : header))});
+    return [
+        Field({label: 'URL', value: url, onInput: (text) => set({url: text}), required: true, code: true,
+            placeholder: 'https://example.com/hook'}),
+        Field({label: 'Timeout', value: timeout, onInput: (text) => set({timeout: text}), placeholder: 'Such as 10s',
+            hint: 'A request that takes longer has failed, and is repeated.'}),
+        fieldset('Secret headers', h('div.stack',
+            headers.map(({name, value}, index) => fieldRow(
+                Field({label: `Name of header ${index + 1}`, value: name, onInput: (text) => edit(index, {name: text}),
+                    placeholder: 'Authorization'}),
+                Field({label: `Value of header ${index + 1}`, type: 'password', value, onInput: (text) => edit(index, {value: text}),
+                    placeholder: stored.includes(name) ? 'Unchanged' : ''}),
+                button({label: 'Remove', about: `header ${index + 1}`, onClick: () => set({headers: headers.toSpliced(index, 1)})}))),
+            h('div.actions',
+                button({label: 'Add a header', icon: 'plus', small: true,
+                    onClick: () => set({headers: [...headers, {name: '', value: ''}]})}),
+                h('span.hint', 'Values are stored encrypted, and never shown again.')))),
+    ];
+}
+
+/** @type {Component<{action: Api.Action<Api.TestResult>}>} */
+export const TestRequest = component(({action}) => {
+    const {busy, error, run} = useRunner();
+    const [last, setLast] = useState(/** @type {{action: string, result: Api.TestResult} | undefined} */ (undefined));
+    const id = JSON.stringify(action);
+    const result = last?.action === id && !busy && !error && last.result;
+    const onClick = () => run(async () => setLast({action: id, result: await send(action)}));
+    return [
+        h('div.actions', adminButton({label: 'Send a test request', icon: 'arrow', busy, onClick})),
+        problem(error),
+        result && [notice(result.ok ? 'good' : 'bad',
+            result.status === null
+                ? prose(sentence(result.failure ?? 'the endpoint did not answer'))
+                : `The endpoint answered with the status ${result.status} after ${duration(result.took)}.`,
+            result.body && h('pre', isolated(shortened(result.body, 500)))),
+        disclosure('Show the equivalent command', equivalent(action))],
+    ];
+});
+
+/** @type {Component<{webhook: Api.Webhook}>} */
+const Edit = component(({webhook: {name, url, timeout, headers}}) => {
+    const [fields, set] = useForm({url, timeout, headers: headers.map((header) => ({name: header, value: ''}))});
+    return actionForm({action: actions.updateWebhook(name, endpointOf(fields, headers)), label: 'Save',
+        done: () => 'The endpoint is saved.'},
+        endpointFields(fields, set, headers));
+});
+
+/** @param {string} secret */
+export const signingSecret = (secret) => [
+    h('p', 'Your endpoint checks the signature of each request with this secret. Copy it now, because it is not shown again.'),
+    Code({label: 'Signing secret', text: secret}),
+];
+
+/** @type {Component<{name: string}>} */
+const Rotate = component(({name}) => {
+    const [overlap, setOverlap] = useState('24h');
+    return actionForm({
+        action: actions.rotateSecret(name, overlap), label: 'Rotate the secret', done: () => `${name} has a new secret.`,
+        next: ({secret = ''}) => openDialog(`The new secret of ${name}`, signingSecret(secret),
+            h('footer.actions', button({label: 'Done', look: 'primary', onClick: closeDialog}))),
+    }, Field({label: 'Overlap', value: overlap, onInput: setOverlap, required: true,
+        hint: 'For this time requests are signed with both secrets. After it, an endpoint that has only the old one refuses them.'}));
+});
+
+/** @param {Api.Webhook} webhook */
+export const endpointCard = (webhook) => card({title: 'Endpoint', actions: [
+    dialogButton({label: 'Rotate the secret', small: true}, `Rotate the secret of ${webhook.name}?`, Rotate({name: webhook.name})),
+    dialogButton({label: 'Edit', about: 'the endpoint', small: true}, `Endpoint of ${webhook.name}`, Edit({webhook})),
+]}, facts([
+    ['Request', mono(`${webhook.method} ${webhook.url}`)],
+    ['Timeout', duration(webhook.timeout)],
+    ['Secret headers', isolated(webhook.headers?.join(', ') || 'none')],
+    ['Pace', `${counted(webhook.batch_size, 'event')} in a request, ${counted(webhook.concurrency, 'request')} at a time`],
+]), TestRequest({action: actions.testWebhook(webhook.name)}));
+
+/** @type {Component<{group: Api.Group}>} */
+export const Attempts = component(({group}) => {
+    const state = useQuery(queries.attempts(group.name), {everyMillis: 3000});
+    return card({flush: true}, loaded(state, ({attempts}) => (attempts.length === 0
+        ? empty('arrow', 'The leader has sent no request yet', 'Its last 200 requests to the endpoint appear here, with their responses.')
+        : table('Attempts', attempts, (attempt) => `${attempt.at} ${attempt.events[0]}`, [
+            {title: 'Sent', cell: (attempt) => Time({at: attempt.at})},
+            {title: 'Outcome', cell: ({failed, status}) =>
+                mark({tone: failed > 0 ? 'bad' : 'good', word: `${failed > 0 ? 'Failed' : 'Accepted'}${status ? `, ${status}` : ''}`})},
+            {title: 'Events', cell: ({events}) =>
+                h('a', {href: href(['events', group.stream, events[0] ?? ''])}, counted(events.length, 'event'))},
+            {title: 'Delivery', kind: 'number', cell: (attempt) => attempt.delivery_count},
+            {title: 'Took', kind: 'number', cell: (attempt) => duration(attempt.took)},
+            {title: 'Response', kind: 'wide', cell: ({failure, body}) => mono(shortened(failure ?? body ?? '', 200))},
+        ]))));
+});

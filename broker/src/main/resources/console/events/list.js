@@ -1,0 +1,111 @@
+// The events of a stream: the newest ones live, and older ones by offset, time or LSN.
+import {useLayoutEffect, useMemo, useRef} from 'preact/hooks';
+import {useForm} from '../api/hooks.js';
+import {href} from '../logic/address.js';
+import {ACTIONS} from '../logic/events.js';
+import {count, counted} from '../logic/format.js';
+import {wantsMore} from '../logic/listing.js';
+import {POSITION_FORMS, positionOf} from '../logic/position.js';
+import {commandLine, words} from '../logic/shell.js';
+import {go} from '../shell/router.js';
+import {button} from '../ui/button.js';
+import {Code} from '../ui/code.js';
+import {Field, fieldRow, form, Select} from '../ui/form.js';
+import {component, h} from '../ui/h.js';
+import {card, disclosure, empty, loaded, notice, PageHead, problem, searching} from '../ui/layout.js';
+import {preferences} from '../ui/preferences.js';
+import {pager} from '../ui/table.js';
+import {useListing} from './listing.js';
+import {eventTable, useTableNames, WithStream} from './parts.js';
+
+/** @typedef {import('./listing.js').Search} Search */
+
+/** A comma in double quotes belongs to the name. @param {string | undefined} text */
+const parts = (text) => text?.match(/(?:"[^"]*"|[^,])+/g)?.map((part) => part.trim());
+
+/**
+ * `from` is what somebody typed. The links to other pages set `since` or `until`, which a new search forgets.
+ * @param {string} stream @param {Route['query']} query @returns {Search}
+ */
+function searchOf(stream, {tables, actions, where, from, since, until}) {
+    const filter = {tables: parts(tables), actions: parts(actions), where};
+    const position = positionOf(since ?? from ?? '', preferences.get().utc, Date.now());
+    return position
+        ? {stream, filter, start: position, keep: 'oldest', live: false}
+        : {stream, filter, start: {offset: until}, keep: 'newest', live: until === undefined};
+}
+
+/** An age or a local time becomes a time in UTC, so that the address means the same later and elsewhere. @param {string} typed */
+const lasting = (typed) => Object.values(positionOf(typed, preferences.get().utc, Date.now()) ?? {})[0];
+
+/** @type {Component<{route: Route, stream: string, choice: Child}>} */
+const Filters = component(({route, stream, choice}) => {
+    const given = {tables: '', actions: '', where: '', from: '', ...route.query, invalid: false};
+    const [fields, set] = useForm(given);
+    useLayoutEffect(() => set(given), [route]);
+    /** @param {Partial<typeof given>} change */
+    function apply(change) {
+        const {tables, actions, where, from} = {...fields, ...change};
+        const invalid = from !== '' && !lasting(from);
+        set({...change, invalid});
+        if (!invalid) {
+            go(href(['events'], {stream: route.query.stream, tables, actions, where, from: lasting(from)}));
+        }
+    }
+    return form(() => apply({}), h('div.filters', fieldRow(choice,
+        Field({label: 'Table', value: fields.tables, onInput: (tables) => set({tables}), placeholder: 'All tables',
+            suggestions: useTableNames(stream)}),
+        Select({label: 'Action', value: fields.actions, onChange: (actions) => apply({actions}), options: [['', 'All actions'],
+            ...[...new Set([...ACTIONS, 'message', 'gap', fields.actions])].filter(Boolean).map(same)]}),
+        Field({label: 'Expression', value: fields.where, onInput: (where) => set({where}), code: true, placeholder: 'record.amount > 100'}),
+        Field({label: 'From', value: fields.from, onInput: (from) => set({from}), placeholder: 'Offset, time or LSN'}),
+        button({label: 'Search'}))), fields.invalid && notice('bad', POSITION_FORMS));
+});
+
+/** @param {string} word @returns {[string, string]} */
+const same = (word) => [word, word];
+
+/** @param {Search} search @param {import('./listing.js').Listing} listing */
+function nothing({filter, live}, {earliest, end}) {
+    if (earliest === end) {
+        return empty('events', 'No row has changed yet', 'Insert, update or delete a row of a published table, and it appears here.');
+    }
+    return Object.values(filter).some(Boolean)
+        ? empty('events', 'No event matches', live ? 'No stored event matches. New ones that do appear here.' : 'Try another start.')
+        : empty('events', 'There are no events from here on', 'Go back to older events, or follow the newest ones.');
+}
+
+/** @param {Search} search */
+const command = ({stream, filter, start, keep}) => commandLine(words('events', [], {
+    'stream': stream, 'table': filter.tables, 'action': filter.actions, 'where': filter.where, 'oldest-first': keep === 'oldest', ...start,
+}));
+
+/** @type {Component<{route: Route, stream: string}>} */
+const Events = component(({route, stream}) => {
+    const search = useMemo(() => searchOf(stream, route.query), [stream, route]);
+    const box = useRef(/** @type {HTMLDivElement | null} */ (null));
+    const state = useListing(search, () => Boolean(box.current?.querySelector('tbody:is(:hover, :focus-within)')));
+    const at = (/** @type {QueryValues} */ place) => href(['events'], {...route.query, from: '', since: '', until: '', ...place});
+    const top = state.data && state.data.to > 0 ? state.data.to - 1 : 0;
+    const head = h('div.list-head', search.live
+        ? [h('span.live', h('span.running', 'Live'), h('span.held', 'Held while you point at the list')),
+            button({label: 'Pause', icon: 'pause', small: true, href: at({until: top})})]
+        : [h('span.muted', 'Paused'), button({label: 'Follow the newest', icon: 'play', small: true, href: at({})})]);
+    return h('div.stack', {ref: box}, card({flush: true}, head, loaded(state, (listing) => {
+        const {events, from, to, earliest, end} = listing;
+        const isSearching = wantsMore(listing, search.keep) && !state.error;
+        return [
+            !state.error?.passes && problem(state.error),
+            events.length > 0 ? eventTable('Events', events) : !isSearching && !state.error && nothing(search, listing),
+            isSearching && searching(to - from, search.keep === 'newest' ? to - earliest : end - from, state.stopped, state.stop),
+            to > from && pager(`${counted(events.length, 'event')} between the offsets ${count(from)} and ${count(to - 1)}`,
+                !search.live && to < end && ['Newer', at({since: to})], from > earliest && ['Older', at({until: from - 1})]),
+        ];
+    })), disclosure('Show the equivalent command', Code({label: 'Command line', text: command(search)})));
+});
+
+/** @type {Page} */
+export const page = ({route}) => [
+    PageHead({title: 'Events', lead: 'Every committed change, newest first. Looking at an event takes it from no consumer.'}),
+    WithStream({route, view: (stream, choice) => [Filters({route, stream, choice}), Events({route, stream})]}),
+];

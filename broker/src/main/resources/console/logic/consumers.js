@@ -1,0 +1,75 @@
+// The states of consumer groups and their messages, in words.
+import {counted, listed, shortened} from './format.js';
+
+/** A consumer that has not asked for this long counts as absent. The longest wait of a receive is a minute. */
+const ABSENT_MILLIS = 90_000;
+
+/** @param {Api.Group} group */
+const kindOf = (group) =>
+    (group.delivery === 'webhook' ? 'Webhook' : group.delivery === 'pulse' ? 'Pulse stream' : group.queue ? 'Queue' : 'Pull');
+
+/** The messages that wait for their first or next delivery. @param {Api.Group} group */
+export const waiting = (group) => (group.backlog === undefined ? undefined : group.backlog + (group.ready ?? 0));
+
+/** @param {Api.Group} group @param {number} nowMillis @returns {Status} */
+export function groupStatus(group, nowMillis) {
+    const {activity} = group;
+    if (group.state === 'paused') {
+        return {tone: 'idle', word: 'Paused'};
+    }
+    if (group.dead_letters) {
+        return {tone: 'warn', word: 'Dead letters'};
+    }
+    if (group.delayed && !group.delay && !group.queue) {
+        return {tone: 'warn', word: 'Retrying'};
+    }
+    if (group.backlog === undefined) {
+        return {tone: 'idle', word: 'Unknown'};
+    }
+    if (!waiting(group) && !group.in_flight) {
+        return {tone: 'good', word: 'Caught up'};
+    }
+    if (!activity || group.delivery !== 'pull' || activity.waiting_receives > 0 || group.in_flight) {
+        return {tone: 'good', word: 'Working'};
+    }
+    const asked = activity.last_receive_at !== null && nowMillis - Date.parse(activity.last_receive_at) < ABSENT_MILLIS;
+    return asked ? {tone: 'good', word: 'Working'} : {tone: 'warn', word: 'Nobody asks'};
+}
+
+/** @param {Api.Filter} filter */
+export function filterText({tables = [], actions = [], where}) {
+    const from = tables.length > 2 ? counted(tables.length, 'table') : listed(tables) || 'all tables';
+    return `${actions.length > 0 ? `${listed(actions, 7)} of ` : ''}${from}${where ? ` where ${where}` : ''}`;
+}
+
+/** Its kind and what it gets, in one line. @param {Api.Group} group */
+export const groupText = (group) => `${kindOf(group)} · ${group.queue ? 'messages of your own' : shortened(filterText(group.filter), 100)}`;
+
+/** @type {Record<string, Status & {meaning: string}>} */
+const STATES = {
+    settled: {tone: 'good', word: 'Acknowledged', meaning: 'It was acknowledged, or else discarded or replaced by a newer version.'},
+    in_flight: {tone: 'info', word: 'In flight', meaning: 'A consumer has it, and has not acknowledged it yet.'},
+    ready: {tone: 'info', word: 'Ready', meaning: 'The next receive can have it.'},
+    ahead: {tone: 'info', word: 'Waiting', meaning: 'The group has not read this far yet.'},
+    delayed: {tone: 'warn', word: 'Delayed', meaning: 'It is delivered when its delay ends.'},
+    parked: {tone: 'warn', word: 'Blocked', meaning: 'It waits for an earlier message, because the group keeps the order.'},
+    dying: {tone: 'bad', word: 'Failed', meaning: 'It failed for the last time, and is about to become a dead letter.'},
+    dead: {tone: 'bad', word: 'Dead letter', meaning: 'It failed too often, and comes again only if you redrive it.'},
+    not_matched: {tone: 'idle', word: 'Not selected', meaning: 'The present filter of the group does not select it.'},
+    before_start: {tone: 'idle', word: 'Before its start', meaning: 'The group started after this event. A replay delivers it.'},
+};
+
+/** @param {string} state of a message in a group @returns {Status & {meaning: string}} */
+export const messageStatus = (state) => STATES[state] ?? {tone: 'idle', word: 'Unknown', meaning: 'The search for it took too long.'};
+
+/** What a seek would do. @param {Api.Seek} seek */
+export function seekText({events, matching}) {
+    if (!matching) {
+        return `The group will read ${counted(events, 'event')}, before its filter.`;
+    }
+    const about = matching.exact ? '' : 'About ';
+    if (matching.skipped > 0) {
+        return `${about}${counted(matching.skipped, 'event')} will be skipped, and never delivered.`;
+    }
+    return `${about}${counted(matching.again, 'event')} will be delivered again.`;
+}

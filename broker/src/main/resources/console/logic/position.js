@@ -1,0 +1,34 @@
+// A place in a stream as people type it: an offset, an LSN, a time, or a duration before now.
+
+/** @type {Record<string, number>} */
+const UNIT_MILLIS = {s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000};
+
+export const POSITION_FORMS = 'Enter an offset (4711), an LSN (0/16B3748), a time (2026-11-21 10:00) or an age (15m).';
+
+/**
+ * @param {string} typed
+ * @param {boolean} utc whether a time without a zone is in UTC, and not in the browser's zone
+ * @param {number} nowMillis
+ * @returns {Api.Position | undefined}
+ */
+export function positionOf(typed, utc, nowMillis) {
+    const text = typed.trim();
+    if (/^\d{1,18}$/.test(text)) {
+        return {offset: text};
+    }
+    if (/^[\da-f]{1,8}\/[\da-f]{1,8}$/i.test(text)) {
+        return {lsn: text.toUpperCase()};
+    }
+    const [, amount, unit = ''] = /^-?(\d{1,5}) ?([smhd])(?:in)?(?: ago)?$/.exec(text) ?? [];
+    const [, day, time = '00:00', zone = utc ? 'Z' : ''] = /^(\d{4}-\d\d-\d\d)(?:[ T]([\d:.]+) ?(Z|[+-]\d\d:\d\d)?)?$/.exec(text) ?? [];
+    const millis = amount ? nowMillis - Number(amount) * (UNIT_MILLIS[unit] ?? 0) : day ? Date.parse(`${day}T${time}${zone}`) : NaN;
+    return Number.isNaN(millis) ? undefined : {time: new Date(millis).toISOString()};
+}
+
+/** As the command line takes it. @param {Api.Start} start */
+export function positionWord(start) {
+    if (typeof start === 'string') {
+        return start;
+    }
+    return 'lsn' in start ? `@lsn:${start.lsn}` : 'time' in start ? start.time : start.offset;
+}

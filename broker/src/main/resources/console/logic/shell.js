@@ -1,0 +1,49 @@
+// Commands for a POSIX shell. A name or a value never becomes a command, whatever it contains.
+
+/** @param {string} word */
+export const quote = (word) => (/^[\w@%+:,./-][\w@%+=:,./-]*$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`);
+
+/**
+ * The words of options. A list repeats its option, `true` is a switch, and an option without a value is left out.
+ * @param {Record<string, string | number | boolean | string[] | undefined>} values
+ */
+export function options(values) {
+    return Object.entries(values).flatMap(([name, value]) => {
+        if (typeof value === 'boolean') {
+            return value ? [`--${name}`] : [];
+        }
+        const given = [value ?? []].flat().map(String).filter((text) => text !== '');
+        // Alone, a word that begins with "-" would be an option, and one with "@" a file of arguments.
+        return given.flatMap((text) => (/^[-@]/.test(text) ? [`--${name}=${text}`] : [`--${name}`, text]));
+    });
+}
+
+/**
+ * @param {string} name of the command, such as "groups create"
+ * @param {string[]} operands
+ * @param {Parameters<typeof options>[0]} [values]
+ */
+export function words(name, operands, values = {}) {
+    const rest = operands.some((operand) => operand.startsWith('-'))
+        ? [...options(values), '--', ...operands]
+        : [...operands, ...options(values)];
+    return [...name.split(' '), ...rest];
+}
+
+/** @param {string[]} command */
+export const commandLine = (command) => ['penstock', ...command].map(quote).join(' ');
+
+/** @param {Pick<Api.Action<unknown>, 'method' | 'path' | 'body' | 'shown'>} action @param {string} base of the API, without a last slash */
+export function curl({method, path, body, shown = body}, base) {
+    const data = shown === undefined ? '' : ` \\\n  -d ${quote(JSON.stringify(shown))}`;
+    return `curl -X ${method} ${quote(`${base}/${path}`)} \\\n  -H "Authorization: Bearer $PENSTOCK_TOKEN"${data}`;
+}
+
+/** A connection string without its password, for a command that others may see. @param {string} pasted */
+export function withoutPassword(pasted) {
+    const url = /(?:jdbc:)?postgres(?:ql)?:\/\/.*/s.exec(pasted.trim())?.[0].replace(/['"];?$/, '');
+    return url === undefined
+        ? 'URL'
+        : url.replace(/([?&])(?:ssl)?password=[^&]*/gi, '$1').replace(/(:\/\/[^:/]*):.*@/s, '$1@')
+            .replace(/([?&])&+/g, '$1').replace(/[?&]$/, '');
+}

@@ -1,0 +1,43 @@
+// The alerts of the cluster, each with its fix.
+import {useStore} from '../api/hooks.js';
+import {href} from '../logic/address.js';
+import {count} from '../logic/format.js';
+import {watched} from '../shell/watch.js';
+import {component, h} from '../ui/h.js';
+import {card, disclosure} from '../ui/layout.js';
+import {badge, mono, nameLink, prose, Time} from '../ui/text.js';
+
+const OPEN = 4;
+
+/** @type {Record<Api.Alert['severity'], Status>} */
+const SEVERITIES = {
+    critical: {tone: 'bad', word: 'Critical'},
+    warning: {tone: 'warn', word: 'Warning'},
+    info: {tone: 'info', word: 'Note'},
+};
+
+/** @param {Api.Alert} alert */
+function subjectLink({subject, subject_kind: kind}) {
+    const segments = {
+        node: ['cluster'], source: ['sources', subject], stream: ['sources'],
+        group: ['consumers', subject], webhook: ['consumers', subject],
+    }[kind];
+    return segments && [nameLink(href(segments), `${kind} ${subject}`), ' · '];
+}
+
+/** @param {Api.Alert[]} alerts */
+const list = (alerts) => h('ul.findings', alerts.map((alert) => h('li', {key: `${alert.code} ${alert.subject_kind} ${alert.subject}`},
+    badge(SEVERITIES[alert.severity]),
+    h('div',
+        h('p.summary', prose(alert.summary)),
+        h('p.muted', prose(alert.fix)),
+        h('p.hint', subjectLink(alert), mono(alert.code), ' · since ', Time({at: alert.since}))))));
+
+/** Shows nothing if there are none. @type {Component<{about?: (alert: Api.Alert) => boolean}>} */
+export const Alerts = component(({about = () => true}) => {
+    const alerts = useStore(watched).alerts?.filter(about) ?? [];
+    const more = alerts.slice(OPEN);
+    return alerts.length > 0 && card({title: 'Alerts'},
+        list(alerts.slice(0, OPEN)),
+        more.length > 0 && disclosure(`Show ${count(more.length)} more`, list(more)));
+});

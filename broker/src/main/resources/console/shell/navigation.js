@@ -1,0 +1,50 @@
+import {useEffect, useState} from 'preact/hooks';
+import {useStore} from '../api/hooks.js';
+import {me, signOut} from '../api/session.js';
+import {Select} from '../ui/form.js';
+import {component, h} from '../ui/h.js';
+import {icon} from '../ui/icons.js';
+import {prefer, preferences} from '../ui/preferences.js';
+import {isolated, unseen} from '../ui/text.js';
+import {watched} from './watch.js';
+
+/** @type {[title: string, icon: import('../ui/icons.js').IconName, firstSegments: string[]][]} */
+const SECTIONS = [
+    ['Overview', 'overview', ['']],
+    ['Sources', 'source', ['sources', 'connect']],
+    ['Events', 'events', ['events']],
+    ['Row history', 'history', ['history']],
+    ['Consumers', 'consumer', ['consumers', 'new-consumer', 'try']],
+    ['Cluster', 'cluster', ['cluster']],
+    ['Keys', 'key', ['keys']],
+    ['Audit', 'audit', ['audit']],
+];
+
+export const brand = () => h('a.brand', {href: '#/'}, h('img', {src: 'icon.svg', alt: '', width: 28, height: 28}), 'Penstock');
+
+/** @type {Component<{}>} */
+const Settings = component(() => {
+    const {theme, utc} = useStore(preferences);
+    return h('div.settings',
+        Select({label: 'Theme', value: theme, options: [['system', 'System'], ['light', 'Light'], ['dark', 'Dark']],
+            onChange: (value) => prefer({theme: value})}),
+        Select({label: 'Times', value: utc ? 'utc' : 'local', options: [['local', 'Local'], ['utc', 'UTC']],
+            onChange: (value) => prefer({utc: value === 'utc'})}),
+        h('div.account',
+            h('span', {title: me().scopes.join(', ')}, icon('key'), isolated(me().id)),
+            h('button.link', {type: 'button', onClick: () => signOut()}, 'Sign out')));
+});
+
+/** @type {Component<{route: Route}>} */
+export const Navigation = component(({route}) => {
+    const [open, setOpen] = useState(false);
+    useEffect(() => setOpen(false), [route]);
+    const problems = useStore(watched).alerts?.filter((alert) => alert.severity !== 'info').length ?? 0;
+    return h('header.sidebar', {class: open ? 'open' : undefined},
+        brand(),
+        h('button.menu', {'type': 'button', 'aria-expanded': open, 'onClick': () => setOpen(!open)}, icon('menu'), 'Menu'),
+        h('nav', {'aria-label': 'Sections'}, SECTIONS.map(([title, name, segments]) =>
+            h('a', {'href': `#/${segments[0]}`, 'aria-current': segments.includes(route.segments[0] ?? '') ? 'page' : undefined},
+                icon(name), title, name === 'overview' && problems > 0 && h('span.count', problems, unseen(' alerts'))))),
+        Settings({}));
+});

@@ -1,0 +1,119 @@
+// One source.
+import {useState} from 'preact/hooks';
+import * as actions from '../api/actions.js';
+import {useQuery} from '../api/hooks.js';
+import * as queries from '../api/queries.js';
+import {me} from '../api/session.js';
+import {href} from '../logic/address.js';
+import {bytes, count, duration, listed, offset, rate, sentence, UNKNOWN} from '../logic/format.js';
+import {sourceStatus} from '../logic/health.js';
+import {refusal} from '../logic/scopes.js';
+import {Alerts} from '../overview/alerts.js';
+import {NO_STATS, SAMPLES} from '../overview/charts.js';
+import {go} from '../shell/router.js';
+import {actionButton, actionForm, confirmButton, dialogButton} from '../ui/action.js';
+import {button} from '../ui/button.js';
+import {Chart} from '../ui/chart.js';
+import {equivalent} from '../ui/code.js';
+import {checkbox} from '../ui/form.js';
+import {component, h} from '../ui/h.js';
+import {card, disclosure, empty, facts, figures, loaded, PageHead, tabs} from '../ui/layout.js';
+import {rangeOf, rangeSwitch} from '../ui/range.js';
+import {badge, isolated, mono} from '../ui/text.js';
+import {Backfills} from './backfills.js';
+import {reportView} from './report.js';
+import {addressOf, lagOf, trouble, walMeter} from './state.js';
+import {Tables} from './tables.js';
+
+/** @type {Component<{source: Api.Source}>} */
+const Delete = component(({source: {name, slot, publication}}) => {
+    const [drop, setDrop] = useState(false);
+    return actionForm({
+        action: actions.deleteSource(name, drop), label: 'Delete', look: 'danger', next: () => go('#/sources'),
+        done: ({detail}) => `${name} is deleted. ${detail ? sentence(detail) : ''}`,
+    }, h('p', 'Penstock stops reading this database, and forgets its password. The stream, its events and its consumers stay.'),
+    checkbox(['Also drop the slot ', mono(slot), ' and the publication ', mono(publication)], drop, setDrop,
+        'Changes that Penstock has not read are then lost. A slot that stays keeps WAL in Postgres until you drop it.'));
+});
+
+/** @param {Api.Source} source */
+function buttons(source) {
+    const {name, code, origin} = source;
+    return [
+        button({label: 'Events', href: href(['events'], {stream: source.stream})}),
+        code === 'paused'
+            ? actionButton({label: 'Resume', icon: 'play', look: 'primary'}, actions.controlSource(name, 'resume'),
+                () => `${name} runs again.`)
+            : confirmButton({label: 'Pause', icon: 'pause'}, {
+                question: `Pause ${name}?`, action: actions.controlSource(name, 'pause'), done: () => `${name} is paused.`,
+                consequence: 'No changes arrive until you resume it. Postgres keeps them as WAL meanwhile, which takes space on its disk.',
+            }),
+        dialogButton({label: 'Delete', look: 'danger',
+            refusal: origin === 'configuration' ? 'This source is set in penstock.yaml.' : undefined},
+            `Delete the source ${name}?`, Delete({source})),
+    ];
+}
+
+/** @param {Api.Stream} stream */
+function retentionText({retention}) {
+    const {time, bytes: size, disk_share: share} = retention ?? {};
+    const limits = [time && duration(time), size && bytes(size), share && `${share} % of the disk`].flatMap((limit) => limit || []);
+    return limits.length > 0 ? `limited to ${listed(limits)}` : 'keeps all events';
+}
+
+/** @type {Component<{route: Route, source: Api.Source, stream: Api.Stream | undefined}>} */
+const Summary = component(({route, source, stream}) => {
+    const {times, sources} = useQuery(queries.stats(rangeOf(route)), SAMPLES).data ?? NO_STATS;
+    const own = sources?.find(({name}) => name === source.name);
+    return h('div.columns',
+        Chart({title: 'Events', times, format: rate, lines: [{title: 'Captured', values: own?.events}]}),
+        Chart({title: 'WAL in Postgres', times, format: bytes,
+            lines: [{title: 'Retained', values: own?.retained_wal_bytes}, {title: 'Not read yet', values: own?.lag_bytes}]}),
+        card({title: 'Database'}, facts([
+            ['Address', mono(addressOf(source))], ['Role', isolated(source.role ?? UNKNOWN)], ['Slot', mono(source.slot)],
+            ['Publication', mono(source.publication)], ['Confirmed LSN', mono(source.confirmed_lsn)],
+        ])),
+        card({title: 'Stream'}, facts([
+            ['Name', isolated(source.stream)],
+            stream && ['Offsets', stream.events > 0 ? `${offset(stream.earliest)} to ${Number(stream.latest) - 1}` : 'none yet'],
+            stream && ['Retention', retentionText(stream)],
+            ['Gaps so far', count(source.epoch - 1)],
+        ])));
+});
+
+/** @type {Component<{source: string, again: () => void}>} */
+const Checks = component(({source, again}) => {
+    const refused = refusal(me(), ['admin']);
+    const action = actions.checkSource(source);
+    const state = useQuery(!refused && action);
+    return refused ? card({}, empty('lock', 'Your key cannot run the checks', refused)) : card({
+        title: 'The doctor’s checks', actions: button({label: 'Check again', small: true, onClick: again}),
+    }, loaded(state, (report) => reportView(report, {action: (sql, as) => actions.fixSource(source, sql, as), onDone: again})),
+    disclosure('Show the equivalent command', equivalent(action)));
+});
+
+/** @type {Page} */
+export const page = component(({route}) => {
+    const name = route.segments[1] ?? '';
+    const {tab = ''} = route.query;
+    const [round, setRound] = useState(0);
+    const state = useQuery(queries.source(name), {everyMillis: 2000});
+    const stream = useQuery(!refusal(me(), ['view', 'read']) && queries.streams(), {everyMillis: 2000})
+        .data?.streams.find((other) => other.name === state.data?.stream);
+    const links = [['Overview', ''], ['Tables', 'tables'], ['Checks', 'checks'], ['Backfills', 'backfills']]
+        .map(([title = '', word]) => ({title, href: href(route.segments, {tab: word}), current: word === tab}));
+    return [
+        PageHead({title: name, parent: ['Sources', '#/sources'], status: state.data && badge(sourceStatus(state.data)),
+            lead: state.data && isolated(addressOf(state.data)), actions: state.data && buttons(state.data)}),
+        loaded(state, (source) => [
+            trouble(source),
+            Alerts({about: ({code, subject, subject_kind: kind}) => kind === 'source' && subject === name && !code.startsWith('source_')}),
+            figures([['Lag', lagOf(source)], ['Retained WAL', bytes(source.retained_wal_bytes), walMeter(source)],
+                ['Stored events', count(stream?.events)], ['Size on each node', bytes(stream?.bytes)]]),
+            h('div.tab-row', tabs('Views of the source', links), tab === '' && rangeSwitch(route)),
+            tab === 'tables' ? Tables({route, source})
+                : tab === 'checks' ? Checks({source: name, again: () => setRound(round + 1), key: String(round)})
+                    : tab === 'backfills' ? Backfills({source: name}) : Summary({route, source, stream}),
+        ]),
+    ];
+});

@@ -1,0 +1,88 @@
+// Buttons and forms that change something. Each shows its equivalent command, and says why a key may not use it.
+import {refresh, useRunner} from '../api/hooks.js';
+import {asApiError, send} from '../api/http.js';
+import {me} from '../api/session.js';
+import {sentence} from '../logic/format.js';
+import {refusal} from '../logic/scopes.js';
+import {commandLine} from '../logic/shell.js';
+import {button} from './button.js';
+import {Code, equivalent} from './code.js';
+import {closeDialog, openDialog} from './dialog.js';
+import {form} from './form.js';
+import {component, h} from './h.js';
+import {problem} from './layout.js';
+import {toast} from './toasts.js';
+
+/** @typedef {import('./button.js').Button} Button */
+
+/** @param {Button} props */
+export const adminButton = (props) => button({...props, refusal: refusal(me(), ['admin']) ?? props.refusal});
+
+/** Says that an action is done, and has the page show its effect. @param {Api.Action<unknown>} action @param {string} text */
+export function announce(action, text) {
+    toast('good', text, Code({label: 'Command line', text: commandLine(action.command)}));
+    refresh();
+}
+
+/** @type {Component<Button & {task: () => Promise<unknown>}>} */
+const TaskButton = component(({task, ...props}) => {
+    const {busy, run} = useRunner();
+    const onClick = () => run(() => task().catch((thrown) => toast('bad', sentence(asApiError(thrown).message))));
+    return adminButton({...props, busy, onClick});
+});
+
+/**
+ * For an action that destroys nothing, and runs at once.
+ * @template T
+ * @param {Button} props
+ * @param {Api.Action<T>} action
+ * @param {(result: T) => string} done
+ */
+export const actionButton = (props, action, done) => TaskButton({...props, task: async () => announce(action, done(await send(action)))});
+
+/** @type {Component<{action: Api.Action<unknown> | undefined, label: string, look?: Button['look'], task: () => Promise<unknown>}>} */
+const TaskForm = component(({action, label, look = 'primary', task, children}) => {
+    const {busy, error, run} = useRunner();
+    return form(() => run(task), children, action && equivalent(action), problem(error),
+        h('footer.actions', button({label: 'Cancel', onClick: closeDialog}),
+            button({label, look, busy, refusal: action ? undefined : 'Complete the fields first.'})));
+});
+
+/**
+ * The form of a dialog.
+ * @template T
+ * @param {object} props
+ * @param {Api.Action<T> | undefined} props.action undefined while the fields are not valid
+ * @param {string} props.label of the button that sends it
+ * @param {Button['look']} [props.look]
+ * @param {(result: T) => string | Promise<string>} props.done returns what to announce
+ * @param {(result: T) => void} [props.next] runs after the dialog is closed
+ * @param {...Child} fields
+ */
+export const actionForm = ({action, label, look, done, next}, ...fields) => TaskForm({
+    action, label, look,
+    async task() {
+        if (action) {
+            const result = await send(action);
+            const text = await done(result);
+            closeDialog();
+            next?.(result);
+            announce(action, text);
+        }
+    },
+}, ...fields);
+
+/**
+ * For an action that asks first.
+ * @template T
+ * @param {Button} props
+ * @param {{question: string, consequence: Child, action: Api.Action<T>, done: (result: T) => string | Promise<string>,
+ *     next?: (result: T) => void}} confirmation
+ */
+export const confirmButton = (props, {question, consequence, ...rest}) => adminButton({
+    ...props,
+    onClick: () => openDialog(question, actionForm({...rest, label: props.label, look: props.look}, h('p', consequence))),
+});
+
+/** For an action whose dialog has fields. @param {Button} props @param {string} title @param {Child} content */
+export const dialogButton = (props, title, content) => adminButton({...props, onClick: () => openDialog(title, content)});

@@ -1,0 +1,66 @@
+// Forms and their fields.
+import {useId} from 'preact/hooks';
+import {component, h} from './h.js';
+
+/** The name of a group or a source. */
+export const NAME_PATTERN = '[A-Za-z0-9_\\-]{1,75}';
+
+/** @param {() => void} onSubmit @param {...Child} content */
+export const form = (onSubmit, ...content) => h('form.stack', {
+    onSubmit: (event) => {
+        event.preventDefault();
+        onSubmit();
+    },
+}, ...content);
+
+/** Fields side by side, where there is room. @param {...Child} fields */
+export const fieldRow = (...fields) => h('div.field-row', ...fields);
+
+/**
+ * @type {Component<{label: string, value: string, onInput: (value: string) => void, hint?: Child, placeholder?: string,
+ *     type?: 'password' | 'search', required?: boolean, pattern?: string, code?: boolean, autofocus?: boolean, suggestions?: string[]}>}
+ */
+export const Field = component(({label, value, onInput, hint, type, code, suggestions, ...attributes}) => {
+    const id = useId();
+    return h('div.field',
+        h('label', {for: id}, label),
+        h('input', {
+            ...attributes, id, value, 'type': /** @type {'text'} */ (type ?? 'text'), 'class': code ? 'mono' : undefined,
+            'autocomplete': 'off', 'autocapitalize': 'off', 'spellcheck': false, 'aria-describedby': hint ? `${id}-hint` : undefined,
+            'list': suggestions && `${id}-list`, 'onInput': (event) => onInput(event.currentTarget.value),
+        }),
+        suggestions && h('datalist', {id: `${id}-list`}, suggestions.map((suggestion) => h('option', {value: suggestion}))),
+        hint && h('p.hint', {id: `${id}-hint`}, hint));
+});
+
+/** @type {Component<{label: string, value: string, options: [value: string, title: string][], onChange: (value: string) => void}>} */
+export const Select = component(({label, value, options, onChange}) => {
+    const id = useId();
+    return h('div.field',
+        h('label', {for: id}, label),
+        h('select', {id, value, onChange: (event) => onChange(event.currentTarget.value)},
+            options.map(([option, title]) => h('option', {value: option}, title))));
+});
+
+/** @param {Child} label @param {boolean} checked @param {(checked: boolean) => void} onChange @param {Child} [note] */
+export const checkbox = (label, checked, onChange, note) => h('label.check',
+    h('input', {type: 'checkbox', checked, onChange: (event) => onChange(event.currentTarget.checked)}),
+    h('span', label, note && h('span.hint', note)));
+
+/** @param {string} legend @param {...Child} content */
+export const fieldset = (legend, ...content) => h('fieldset', h('legend', legend), ...content);
+
+/**
+ * One of a few alternatives, each with what it means.
+ * @type {Component<{label: string, value: string, options: [value: string, title: string, meaning: string][],
+ *     onChange: (value: string) => void}>}
+ */
+export const Choice = component(({label, value, options, onChange}) => {
+    const name = useId();
+    return fieldset(label, h('div.choices', options.map(([option, title, meaning]) => h('label.choice',
+        h('input', {type: 'radio', name, checked: option === value, onChange: () => onChange(option)}),
+        h('span', h('strong', title), h('span.hint', meaning))))));
+});
+
+/** The list with or without an item. @param {string[]} list @param {string} item @param {boolean} included */
+export const toggled = (list, item, included) => [...list.filter((other) => other !== item), ...(included ? [item] : [])];

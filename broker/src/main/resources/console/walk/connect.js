@@ -1,0 +1,132 @@
+// Steps 1 and 2: a database and its tables. The connection string has a password, so it is never in the address.
+import {useState} from 'preact/hooks';
+import * as actions from '../api/actions.js';
+import {useForm, useQuery, useRunner, useSettled, useStore} from '../api/hooks.js';
+import {send} from '../api/http.js';
+import {href} from '../logic/address.js';
+import {count, counted} from '../logic/format.js';
+import {go} from '../shell/router.js';
+import {watched} from '../shell/watch.js';
+import {reportView} from '../sources/report.js';
+import {matching, tableList} from '../sources/tables.js';
+import {adminButton, announce} from '../ui/action.js';
+import {button} from '../ui/button.js';
+import {equivalent} from '../ui/code.js';
+import {checkbox, Field, fieldRow, form, NAME_PATTERN, toggled} from '../ui/form.js';
+import {component, h} from '../ui/h.js';
+import {card, disclosure, empty, loaded, PageHead, problem, working} from '../ui/layout.js';
+import {isolated} from '../ui/text.js';
+import {toast} from '../ui/toasts.js';
+import {stepper} from './steps.js';
+
+/** @typedef {Api.Database & {name: string}} Named */
+
+/** The publication cannot be judged before the tables are chosen. @param {Api.Report} report */
+const beforeTables = (report) => ({...report, findings: report.findings.filter(({check}) => check !== 'publication')});
+
+/** @param {Named} database @param {(report: Api.Report) => void} onDone @returns {import('../sources/report.js').Fixer} */
+const fixer = (database, onDone) => ({action: (statements, as) => actions.fixDatabase(database, statements, as), onDone});
+
+/** @type {Component<{first: Named | undefined, onNext: (database: Named) => void}>} */
+const Connection = component(({first, onNext}) => {
+    const taken = useStore(watched).cluster?.sources.map(({name}) => name) ?? [];
+    const [fields, set] = useForm({url: first?.url ?? '', name: first?.name ?? ''});
+    const [checked, setChecked] = useState(/** @type {{database: Named, report: Api.Report} | undefined} */ (undefined));
+    const {busy, error, run} = useRunner();
+    const database = {url: fields.url.trim(), name: fields.name || (taken.includes('main') ? '' : 'main')};
+    const report = JSON.stringify(checked?.database) === JSON.stringify(database) && !error ? checked?.report : undefined;
+    const show = (/** @type {Api.Report} */ found) => setChecked({database, report: beforeTables(found)});
+    const action = actions.checkDatabase(database);
+    return [
+        card({}, form(() => run(async () => show(await send(action))),
+            Field({label: 'Connection string', value: fields.url, onInput: (url) => set({url}), required: true, code: true,
+                placeholder: 'postgresql://user:password@host/database?sslmode=require',
+                hint: 'Paste it as your provider shows it, but not that of a pooler. Its password is stored encrypted.'}),
+            Field({label: 'Name of the source', value: fields.name, onInput: (name) => set({name}), pattern: NAME_PATTERN,
+                required: taken.includes('main'), placeholder: taken.includes('main') ? '' : 'main',
+                hint: taken.includes(fields.name) ? 'A source has this name already.' : 'Its stream gets the same name.'}),
+            problem(error),
+            h('div.actions', adminButton({label: report ? 'Check again' : 'Check the database',
+                look: report?.reachable ? undefined : 'primary', busy}),
+                h('span.hint', 'Checking changes nothing in your database.')))),
+        report && card({title: 'The doctor’s checks'}, reportView(report, fixer(database, show)),
+            disclosure('Show the equivalent command', equivalent(action)),
+            report.reachable && h('div.actions',
+                button({label: 'Choose tables', look: 'primary', icon: 'arrow', onClick: () => onNext(database)}))),
+    ];
+});
+
+/** @type {Component<{tables: Api.Table[], chosen: string[], onChange: (chosen: string[]) => void}>} */
+const Picker = component(({tables, chosen, onChange}) => {
+    const [search, setSearch] = useState('');
+    const found = matching(tables, search);
+    const sound = found.filter((table) => !table.problem).map(({name}) => name);
+    return [
+        h('div.list-head', Field({label: 'Search the tables', type: 'search', value: search, onInput: setSearch}), h('div.actions',
+            h('span.muted', `${count(chosen.length)} ticked`),
+            button({label: `Tick all ${count(sound.length)}`, about: 'tables', small: true,
+                onClick: () => onChange([...new Set([...chosen, ...sound])])}),
+            button({label: 'Tick none', small: true, onClick: () => onChange([])}))),
+        tableList(found, ({name}) =>
+            checkbox(isolated(name), chosen.includes(name), (checked) => onChange(toggled(chosen, name, checked)))),
+    ];
+});
+
+/** Checks the choice while it is made. @type {Component<{database: Named, onFixed: () => void}>} */
+const Verdict = component(({database, onFixed}) => {
+    const settled = useSettled(database, 800);
+    const state = useQuery(JSON.stringify(settled) === JSON.stringify(database) && actions.checkDatabase(database));
+    return state.data || state.error ? loaded(state, (report) => reportView(report, fixer(database, onFixed))) : working('Checking…');
+});
+
+/** @param {Named} source */
+async function add(source) {
+    const action = actions.addSource(source);
+    const {stream, warnings = []} = await send(action);
+    announce(action, `${source.name} is connected.`);
+    warnings.forEach((warning) => toast('info', warning));
+    go(href(['new-consumer'], {stream}));
+}
+
+/** @type {Component<{database: Named, onBack: () => void}>} */
+const TableChoice = component(({database, onBack}) => {
+    const [{slot, publication, ticked, round}, set] =
+        useForm({slot: '', publication: '', ticked: /** @type {string[] | undefined} */ (undefined), round: 0});
+    const own = {...database, slot: slot.trim() || undefined, publication: publication.trim() || undefined};
+    const state = useQuery(actions.listTables({...database, publication: useSettled(own.publication, 800)}), {keep: true});
+    const tables = ticked ?? state.data?.tables.filter((table) => table.published).map(({name}) => name) ?? [];
+    const source = {...own, tables};
+    const {busy, error, run} = useRunner();
+    const again = () => set({round: round + 1});
+    return [
+        card({flush: true}, loaded(state, (data) => (data.tables.length === 0
+            ? empty('source', 'This database has no tables', 'Create one with a primary key, then go back and check again.')
+            : Picker({tables: data.tables, chosen: tables, onChange: (chosen) => set({ticked: chosen})})))),
+        card({}, form(() => run(() => add(source)),
+            disclosure('Use a slot or publication that I made myself', fieldRow(
+                Field({label: 'Slot', value: slot, onInput: (text) => set({slot: text}), code: true,
+                    hint: 'It must use the plugin pgoutput.'}),
+                Field({label: 'Publication', value: publication, onInput: (text) => set({publication: text, ticked: undefined}), code: true,
+                    hint: 'Its tables are ticked for you.'}))),
+            tables.length > 0 && [Verdict({database: source, onFixed: again, key: String(round)}),
+                disclosure('Show the equivalent command', equivalent(actions.addSource(source)))],
+            problem(error),
+            h('div.actions', button({label: 'Back', onClick: onBack}), tables.length > 0 && button({label: 'Check again', onClick: again}),
+                adminButton({label: `Capture ${counted(tables.length, 'table')}`, look: 'primary', icon: 'arrow', busy,
+                    refusal: tables.length > 0 ? undefined : 'Tick at least one table first.'})))),
+    ];
+});
+
+/** @type {Page} */
+export const page = component(() => {
+    const [{database, step}, set] = useForm({database: /** @type {Named | undefined} */ (undefined), step: 0});
+    return h('div.walk', {key: step},
+        stepper(step),
+        database && step === 1
+            ? [PageHead({title: 'Choose tables', takesFocus: true,
+                lead: 'Penstock creates a publication for them, and a replication slot. You can add more tables later.'}),
+            TableChoice({database, onBack: () => set({step: 0})})]
+            : [PageHead({title: 'Connect a database', takesFocus: database !== undefined,
+                lead: 'Penstock reads Postgres 14 or later through logical replication.'}),
+            Connection({first: database, onNext: (checked) => set({database: checked, step: 1})})]);
+});

@@ -1,0 +1,58 @@
+// A change of the leader, planned or not.
+import assert from 'node:assert/strict';
+import {it} from 'node:test';
+import {api, sql, until} from './programs.js';
+import {assertAccessible, play, press, sees} from './tab.js';
+
+/** @param {import('./tab.js').Tab} tab */
+const changes = (tab) => tab.getByRole('list', {name: 'Changes of the cluster'});
+
+/** @type {Scene} */
+async function replaceTheLeader(tab, demo) {
+    await sees(tab, 'All 3 nodes are in step');
+    const {leader} = await api(demo, 'GET', 'cluster');
+    const victim = demo.nodes.find(({id}) => id === leader);
+    assert.ok(victim && !demo.console_url.startsWith(victim.http), 'the link leads to a follower');
+
+    process.kill(victim.pid, 'SIGKILL');
+
+    await sees(changes(tab), `${leader}, the leader, stopped answering.`);
+    await sees(changes(tab), /became the leader in term/);
+    assert.equal(await tab.getByRole('alert').count(), 0);
+    await sees(changes(tab), `${leader} is back.`);
+    await sql(demo.postgres, 'insert into orders (status) select \'after\' from generate_series(1, 50)');
+    await until('traffic in the chart', async () => /^Captured\s+(?!0\/s|–)/.test(await tab.locator('.legend').first().innerText()));
+    await assertAccessible(tab);
+}
+
+/** @type {Scene} */
+async function transfer(tab, demo) {
+    await press(tab, 'Cluster');
+    await sees(tab, 'All 3 nodes are in step');
+    await sees(tab, 'Identical');
+    await assertAccessible(tab);
+    const {leader} = await api(demo, 'GET', 'cluster');
+    const next = demo.nodes.find(({id}) => id !== leader)?.id;
+    await press(tab, `Make leader ${next}`);
+    await press(tab.getByRole('dialog'), 'Make leader');
+    await sees(changes(tab), `${next} became the leader`);
+}
+
+/** @type {Scene} */
+async function loseTheOwnNode(tab, demo) {
+    await sees(tab, 'All 3 nodes are in step');
+    const own = demo.nodes.find(({http}) => demo.console_url.startsWith(http));
+    assert.ok(own);
+
+    process.kill(own.pid, 'SIGKILL');
+
+    await sees(tab, `${own.id}, which serves this page, does not answer.`);
+    await sees(changes(tab), `${own.id} answers this page again.`);
+}
+
+/** @param {World} world */
+export function clusterSuite(world) {
+    it('should show a killed leader being replaced', () => play(world, replaceTheLeader));
+    it('should show that the logs agree, and transfer the leadership', () => play(world, transfer));
+    it('should continue when its own node is back', () => play(world, loseTheOwnNode));
+}

@@ -1,0 +1,38 @@
+// The console in Chromium, on real nodes and a real Postgres. All suites share one demo, because starting it takes longest.
+import {mkdtempSync, rmSync} from 'node:fs';
+import {tmpdir} from 'node:os';
+import {join} from 'node:path';
+import {after, before, describe} from 'node:test';
+import {accessSuite} from './access.js';
+import {clusterSuite} from './cluster.js';
+import {consumersSuite} from './consumers.js';
+import {eventsSuite} from './events.js';
+import {freePorts, startDemo} from './programs.js';
+import {launch} from './tab.js';
+import {walkSuite} from './walk.js';
+
+describe('the console', () => {
+    const world = /** @type {World} */ ({});
+    /** @type {ReturnType<typeof startDemo> | undefined} */
+    let demo;
+
+    before(async () => {
+        world.directory = mkdtempSync(join(tmpdir(), 'penstock-console-'));
+        world.port = await freePorts();
+        demo = startDemo(world.directory, world.port);
+        world.demo = demo.info;
+        world.browser = await launch();
+        await demo.ready();
+    });
+
+    after(async () => {
+        await Promise.all([world.browser?.close(), demo?.stop()]);
+        rmSync(world.directory, {recursive: true, force: true});
+    });
+
+    describe('on a node without a source', () => walkSuite(world));
+    describe('with events', () => eventsSuite(world));
+    describe('with consumers', () => consumersSuite(world));
+    describe('with other keys', () => accessSuite(world));
+    describe('with a cluster that changes', () => clusterSuite(world));
+});

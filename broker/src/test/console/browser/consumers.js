@@ -1,0 +1,96 @@
+// What an operator does to a consumer.
+import assert from 'node:assert/strict';
+import {it} from 'node:test';
+import {api, sql} from './programs.js';
+import {assertAccessible, play, press, sees, tick, type, visit} from './tab.js';
+
+/** @typedef {import('./programs.js').DemoInfo} DemoInfo */
+
+/** A group that has three rows of its own. @param {DemoInfo} demo @param {string} name @param {object} [settings] */
+async function groupWithRows(demo, name, settings) {
+    await api(demo, 'POST', 'groups', {name, filter: {where: `record.status == '${name}'`}, visibility_timeout: '1h', ...settings});
+    await sql(demo.postgres, `insert into orders (status, note) values ('${name}', 'one'), ('${name}', 'two'), ('${name}', 'three')`);
+}
+
+/** @param {DemoInfo} demo @param {string} name @param {number} count */
+async function receive(demo, name, count) {
+    /** @type {{receipt: string, event: {record: {note: string}}}[]} */
+    const messages = [];
+    while (messages.length < count) {
+        const {messages: more} = await api(demo, 'POST', `groups/${name}/receive`, {max: 10, wait: '30s'});
+        assert.notEqual(more.length, 0, `${name} has only ${messages.length} messages`);
+        messages.push(...more);
+    }
+    return {receipts: messages.map(({receipt}) => receipt), notes: messages.map(({event}) => event.record.note).sort()};
+}
+
+/** @type {Scene} */
+async function replay(tab, demo) {
+    await groupWithRows(demo, 'replayed');
+    await api(demo, 'POST', 'groups/replayed/ack', {receipts: (await receive(demo, 'replayed', 3)).receipts});
+    await press(tab, 'Consumers');
+    await type(tab, 'Name', 'PLAY');
+    await sees(tab, '1 to 1 of 1');
+    await assertAccessible(tab);
+    await press(tab, 'replayed');
+    await press(tab, 'Replay');
+    await tick(tab, /^The beginning/);
+    await sees(tab, '3 events will be delivered again.');
+    await sees(tab, 'penstock groups seek replayed --to earliest');
+    await press(tab.getByRole('dialog'), 'Replay');
+    await sees(tab, 'replayed continues at offset 0.');
+    assert.deepEqual((await receive(demo, 'replayed', 3)).notes, ['one', 'three', 'two']);
+    await assertAccessible(tab);
+}
+
+/** @type {Scene} */
+async function redrive(tab, demo) {
+    await groupWithRows(demo, 'failing', {max_deliveries: 1});
+    await api(demo, 'POST', 'groups/failing/nack', {receipts: (await receive(demo, 'failing', 3)).receipts, error: '<b>no card</b>'});
+    await visit(tab, '#/consumers/failing?tab=dead-letters');
+    await sees(tab.getByRole('row').nth(3), '<b>no card</b>');
+    await assertAccessible(tab);
+    await press(tab.getByRole('row', {name: /two/}), /^Show/);
+    await sees(tab, /^Dead letter \d/);
+    await press(tab, /^Redrive event/);
+    assert.deepEqual((await receive(demo, 'failing', 1)).notes, ['two']);
+    await press(tab, 'All dead letters');
+    await sees(tab.getByRole('link', {name: /^Dead letters/}), '2');
+    await press(tab, 'Drop all');
+    await sees(tab, 'Drop 2 dead letters of failing?');
+    await press(tab.getByRole('dialog'), 'Drop all');
+    await sees(tab, 'There are no dead letters');
+}
+
+/** @type {Scene} */
+async function repair(tab, demo) {
+    await groupWithRows(demo, 'stuck');
+    await api(demo, 'POST', 'groups/stuck/nack', {receipts: (await receive(demo, 'stuck', 3)).receipts, delay: '1h'});
+    await visit(tab, '#/consumers/stuck?tab=messages');
+    await press(tab.getByRole('row', {name: /one/}), /^Discard/);
+    await press(tab.getByRole('dialog'), 'Discard');
+    await sees(tab, /^Event \d+ is discarded/);
+    await assertAccessible(tab);
+    await press(tab, 'Retry all now');
+    await sees(tab, '2 messages can be delivered again.');
+    assert.deepEqual((await receive(demo, 'stuck', 2)).notes, ['three', 'two']);
+    await press(tab, 'Pause');
+    await sees(tab, 'penstock groups pause stuck');
+    assert.equal((await api(demo, 'GET', 'groups/stuck')).state, 'paused');
+
+    await press(tab, 'Delete');
+    await sees(tab, 'Delete the consumer stuck?');
+    await tab.keyboard.press('Escape');
+    assert.equal(await tab.locator(':focus').innerText(), 'Delete');
+    await press(tab, 'Delete');
+    await press(tab.getByRole('dialog'), 'Delete');
+    await sees(tab, 'stuck is deleted.');
+    await assert.rejects(api(demo, 'GET', 'groups/stuck'), /UNKNOWN_GROUP/);
+}
+
+/** @param {World} world */
+export function consumersSuite(world) {
+    it('should replay a group after a preview', () => play(world, replay));
+    it('should show a dead letter with its error, and redrive it', () => play(world, redrive));
+    it('should discard, retry and pause, and ask before it deletes', () => play(world, repair));
+}

@@ -1,0 +1,117 @@
+// The packaged program, started as a user starts it.
+import {execFile, spawn} from 'node:child_process';
+import {once} from 'node:events';
+import {appendFileSync, existsSync, readFileSync} from 'node:fs';
+import {createServer} from 'node:net';
+import {join} from 'node:path';
+import {setTimeout} from 'node:timers/promises';
+import {fileURLToPath} from 'node:url';
+import {promisify} from 'node:util';
+import pg from 'pg';
+
+export const PATIENCE_MILLIS = 120_000;
+
+const LAUNCHER = fileURLToPath(new URL('../../../../../penstock', import.meta.url));
+const ENVIRONMENT = {PENSTOCK_JAVA_OPTS: '-XX:TieredStopAtLevel=1', ...process.env, PENSTOCK_NO_BUILD: '1'};
+
+/** @typedef {{postgres: string, token: string, console_url: string, nodes: {id: string, http: string, pid: number}[]}} DemoInfo */
+
+/** Asks until there is an answer. @template T @param {string} what @param {() => T | Promise<T>} look */
+export async function until(what, look) {
+    for (const end = Date.now() + PATIENCE_MILLIS; Date.now() < end; await setTimeout(100)) {
+        const found = await look();
+        if (found) {
+            return found;
+        }
+    }
+    throw new Error(`gave up waiting for ${what}`);
+}
+
+/** @param {import('node:net').Server} server @returns {Promise<number>} its port on the loopback address */
+export async function listen(server, port = 0) {
+    await once(server.listen(port, '127.0.0.1'), 'listening');
+    return /** @type {import('node:net').AddressInfo} */ (server.address()).port;
+}
+
+/** A port with all the neighbours that the demo and a single node take. It is below the ports of outgoing connections. */
+export async function freePorts() {
+    for (let first = 28_400; ; first += 200) {
+        const probes = [0, 1, 2, 10, 50, 100, 101, 102, 110].map((distance) => ({server: createServer(), port: first + distance}));
+        const results = await Promise.allSettled(probes.map(({server, port}) => listen(server, port)));
+        await Promise.all(probes.map(({server}) => new Promise((closed) => server.close(closed))));
+        if (results.every(({status}) => status === 'fulfilled')) {
+            return first;
+        }
+    }
+}
+
+/** @param {string[]} words */
+export const penstock = async (words) => (await promisify(execFile)(LAUNCHER, words, {env: ENVIRONMENT})).stdout;
+
+/** @param {string[]} words */
+function start(words) {
+    const child = spawn(LAUNCHER, words, {env: ENVIRONMENT, stdio: ['ignore', 'pipe', 'pipe']});
+    const ended = once(child, 'exit');
+    let output = '';
+    [child.stdout, child.stderr].forEach((stream) => stream.on('data', (text) => (output += text)));
+    return {
+        /** @template T @param {string} what @param {(output: string) => T | Promise<T>} look */
+        until: (what, look) => until(what, () => {
+            if (child.exitCode !== null) {
+                throw new Error(`penstock ${words[0]} has ended: ${output}`);
+            }
+            return look(output);
+        }),
+        async stop() {
+            child.kill();
+            await ended;
+        },
+    };
+}
+
+/** Postgres and three nodes, which are started again when they end. @param {string} directory @param {number} port */
+export function startDemo(directory, port) {
+    const file = join(directory, 'info.json');
+    const demo = start(['demo', '--no-load', '--http-port', `${port}`, '--pg-port', `${port + 50}`,
+        '--data-dir', join(directory, 'demo'), '--info-file', file]);
+    /** @returns {DemoInfo} */
+    const info = () => JSON.parse(readFileSync(file, 'utf8'));
+    return {stop: demo.stop, info, ready: () => demo.until('the demo', () => existsSync(file))};
+}
+
+/** One node without a source. @param {string} directory @param {number} port */
+export async function startNode(directory, port) {
+    await penstock(['init', '--nodes', `127.0.0.1:${port}`, '--dir', join(directory, 'single')]);
+    const config = join(directory, 'single', '127.0.0.1', 'penstock.yaml');
+    appendFileSync(config, '\nwebhooks:\n  allowed_networks: [127.0.0.1/32]\n');
+    const node = start(['start', '--config', config]);
+    return {
+        stop: node.stop,
+        clientEnv: readFileSync(join(directory, 'single', 'client.env'), 'utf8'),
+        link: () => node.until('the link to the console', (output) => /http:\S+\/console\//.exec(output)?.[0]),
+    };
+}
+
+/** Runs each statement in a transaction of its own. @param {string} url @param {...string} statements */
+export async function sql(url, ...statements) {
+    const client = new pg.Client(url);
+    await client.connect();
+    try {
+        for (const statement of statements) {
+            await client.query(statement);
+        }
+    } finally {
+        await client.end();
+    }
+}
+
+/** @param {DemoInfo} demo @param {string} method @param {string} path @param {object} [body] @returns {Promise<any>} */
+export async function api(demo, method, path, body) {
+    const response = await fetch(new URL(`../v1/${path}`, demo.console_url),
+        {method, body: body && JSON.stringify(body), headers: {Authorization: `Bearer ${demo.token}`}});
+    const text = await response.text();
+    if (!response.ok) {
+        throw new Error(`${method} ${path}: ${text}`);
+    }
+    return text && JSON.parse(text);
+}

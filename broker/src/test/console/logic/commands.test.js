@@ -1,0 +1,46 @@
+// ConsoleCommandsTest lets the program parse each line of commands.txt, so the console shows only commands that exist.
+import assert from 'node:assert/strict';
+import {readFileSync} from 'node:fs';
+import {it} from 'node:test';
+import * as actions from '../../../main/resources/console/api/actions.js';
+import {commandLine, curl} from '../../../main/resources/console/logic/shell.js';
+
+const SECRET = 'hunter2';
+const database = {url: `postgresql://me:${SECRET}@db/shop`, name: 'crm', publication: 'own', tables: ['public.a', 'public.b']};
+const role = {user: 'owner', password: SECRET};
+const endpoint = {url: 'https://app.example/hook', timeout: '5s', headers: {'X-Token': SECRET}};
+const filter = {tables: ['public.a'], actions: ['insert', 'read'], where: 'record.n > 1'};
+const consumer = {name: 'billing', stream: 'crm', filter, mode: 'rows', ordering: 'key', max_deliveries: 5, exclusive_backfill: true};
+const groups = /** @type {Api.Group[]} */ ([{name: 'billing', delivery: 'pull'}, {name: 'hook', delivery: 'webhook'}]);
+const backfill = /** @type {Api.Backfill} */ ({source: 'crm', id: 3});
+
+const EXAMPLES = [
+    actions.checkDatabase(database), actions.fixDatabase(database, [], role), actions.listTables(database), actions.addSource(database),
+    actions.checkSource('crm'), actions.fixSource('crm', [], role), actions.addTable('crm', 'public.c', role),
+    .../** @type {const} */ (['pause', 'resume', 'accept-gap', 'resync']).map((verb) => actions.controlSource('crm', verb)),
+    actions.deleteSource('crm', true), actions.startBackfill('crm', 'public.a', 'billing'),
+    .../** @type {const} */ (['pause', 'resume', 'cancel']).map((verb) => actions.controlBackfill(backfill, verb)),
+    actions.createGroup({...consumer, start: 'earliest', visibility_timeout: '1m'}), actions.createWebhook(consumer, endpoint),
+    actions.updateGroup('billing', {filter, retention: 'hold', max_deliveries: 0}), actions.updateGroup('billing', {filter: {}}),
+    ...groups.flatMap((group) => [
+        actions.controlGroup(group, 'pause'), actions.controlGroup(group, 'resume'), actions.retryNow(group, '7'),
+        actions.deleteGroup(group),
+    ]),
+    actions.discard('billing', '7'), actions.seek('billing', {lsn: '0/16B3748'}),
+    actions.seek('billing', {time: '2026-11-21T10:00:00.000Z'}),
+    actions.redrive('billing'), actions.redrive('billing', '7'), actions.dropDeadLetters('billing'),
+    actions.dropDeadLetters('billing', '7'),
+    actions.receive('billing'), actions.testFilter('crm', filter), actions.testEndpoint(endpoint), actions.testWebhook('hook'),
+    actions.updateWebhook('hook', {...endpoint, headers: {'X-Token': SECRET, 'X-Old': null}}), actions.rotateSecret('hook', '24h'),
+    actions.createKey('app', ['consume:a-*', 'view']), actions.rotateKey('app', '12h'), actions.revokeKey('app'),
+    actions.transferLeadership('n2'), actions.finalizeUpgrade(),
+];
+
+it('should show the commands of commands.txt', () => {
+    const expected = readFileSync(new URL('commands.txt', import.meta.url), 'utf8').trim().split('\n');
+    assert.deepEqual(EXAMPLES.map(({command}) => commandLine(command)), expected);
+});
+
+it('should show no password and no value of a header', () => {
+    assert.deepEqual(EXAMPLES.map((action) => commandLine(action.command) + curl(action, '')).filter((text) => text.includes(SECRET)), []);
+});

@@ -1,0 +1,52 @@
+import assert from 'node:assert/strict';
+import {it} from 'node:test';
+import {groupStatus} from '../../../main/resources/console/logic/consumers.js';
+import {bytes, count, rate, seconds, UNKNOWN} from '../../../main/resources/console/logic/format.js';
+import {agreement, happenings, health} from '../../../main/resources/console/logic/health.js';
+import {allows} from '../../../main/resources/console/logic/scopes.js';
+
+/** @param {string | null} leader @param {...Api.Node['role']} roles of n1, n2 and so on @returns {Api.Cluster} */
+const cluster = (leader, ...roles) => ({
+    cluster_id: 'c', leader, term: 2, feature_level: 5, sources: [{name: 'main', state: 'streaming', code: 'ok', lag_bytes: 0}],
+    nodes: roles.map((role, index) => ({id: `n${index + 1}`, http: '', role, term: 2, applied_index: 1, feature_level: 5})),
+});
+
+it('should never show an unknown figure as 0', () => {
+    assert.deepEqual([count, rate, bytes, seconds].map((format) => format(null)), Array(4).fill(UNKNOWN));
+    assert.deepEqual([count(0), rate(0.004), bytes(1536), seconds(0.012)], ['0', '0.004/s', '1.5 KiB', '12 ms']);
+});
+
+it('should tell an election from the loss of the majority', () => {
+    assert.equal(health(cluster('n1', 'down', 'follower', 'candidate'), []).headline, 'The nodes are electing a leader');
+    assert.equal(health(cluster(null, 'down', 'down', 'candidate'), []).headline, 'The cluster has no majority');
+});
+
+it('should call a cluster well only if its alerts are known', () => {
+    const whole = cluster('n1', 'leader', 'follower', 'follower');
+    assert.deepEqual([health(whole, []).tone, health(whole, undefined).tone], ['good', 'info']);
+});
+
+it('should report a change of the leader as two events', () => {
+    const found = happenings(cluster('n1', 'leader', 'follower', 'follower'), cluster('n2', 'down', 'leader', 'follower'));
+    assert.deepEqual(found.map(({text}) => text), ['n1, the leader, stopped answering.', 'n2 became the leader in term 2.']);
+});
+
+it('should compare digests only at the same offset', () => {
+    const word = (/** @type {string[]} */ ...copies) =>
+        agreement(copies.map((copy) => ({end_offset: copy.charAt(0), digest: copy.charAt(1)}))).word;
+    assert.deepEqual([word('1a', '1a'), word('1a', '1b', '2c'), word('1a', '2b'), word('1a')],
+        ['Identical', 'They differ', 'No difference', 'One copy']);
+});
+
+it('should warn of a backlog for which nobody asks', () => {
+    const activity = {since: '', acknowledged_per_second: 0, last_receive_at: '2026-11-21T10:00:00Z', waiting_receives: 0};
+    const group = /** @type {Api.Group} */ ({delivery: 'pull', backlog: 5, activity});
+    const words = ['10:00:30', '10:05:00'].map((time) => groupStatus(group, Date.parse(`2026-11-21T${time}Z`)).word);
+    assert.deepEqual(words, ['Working', 'Nobody asks']);
+});
+
+it('should match the names in scopes as the server does', () => {
+    const held = ['consume:orders-*', 'view'];
+    assert.deepEqual([allows(held, 'consume', 'orders-eu'), allows(held, 'consume', 'my-orders-eu')], [true, false]);
+    assert.deepEqual([allows(held, 'monitor'), allows(held, 'read')], [true, false]);
+});
