@@ -20,7 +20,7 @@ async function replaceTheLeader(tab, demo) {
     await sees(changes(tab), /became the leader in term/);
     assert.equal(await tab.getByRole('alert').count(), 0);
     await sees(changes(tab), `${leader} is back.`);
-    await sql(demo.postgres, 'insert into orders (status) select \'after\' from generate_series(1, 50)');
+    await sql(demo.postgres, 'insert into orders (id) select generate_series(1001, 1050)');
     await until('traffic in the chart', async () => /^Captured\s+(?!0\/s|–)/.test(await tab.locator('.legend').first().innerText()));
     await assertAccessible(tab);
 }

@@ -12,7 +12,9 @@ import pg from 'pg';
 export const PATIENCE_MILLIS = 120_000;
 
 const LAUNCHER = fileURLToPath(new URL('../../../../../penstock', import.meta.url));
-const ENVIRONMENT = {PENSTOCK_JAVA_OPTS: '-XX:TieredStopAtLevel=1', ...process.env, PENSTOCK_NO_BUILD: '1'};
+
+/** With -Xshare the launcher does not record the classes of a node, which takes longer than it saves here. */
+const ENVIRONMENT = {PENSTOCK_JAVA_OPTS: '-XX:TieredStopAtLevel=1 -Xshare:auto', ...process.env, PENSTOCK_NO_BUILD: '1'};
 
 /** @typedef {{postgres: string, token: string, console_url: string, nodes: {id: string, http: string, pid: number}[]}} DemoInfo */
 

@@ -73,13 +73,13 @@ export const checkSource = (source, tables) =>
 
 /** @type {(source: string, statements: string[], as?: Api.Role) => Api.Action<Api.Report>} */
 export const fixSource = (source, statements, as) => ({
-    ...post(['sources', source, 'fix'], words('sources check', [source], {'fix': true, 'fix-as': as?.user}), {statements, as}),
+    ...post(['sources', source, 'fix'], words('sources check', [source], {fix: true, as: as?.user}), {statements, as}),
     shown: {statements, as: maskedRole(as)},
 });
 
 /** @type {(source: string, table: string, as?: Api.Role) => Api.Action<unknown>} */
 export const addTable = (source, table, as) => ({
-    ...post(['sources', source, 'tables'], words('sources add-table', [source, table], {'fix-as': as?.user}), {tables: [table], as}),
+    ...post(['sources', source, 'tables'], words('sources add-table', [source, table], {as: as?.user}), {tables: [table], as}),
     shown: {tables: [table], as: maskedRole(as)},
 });
 

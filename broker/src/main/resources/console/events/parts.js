@@ -1,4 +1,5 @@
 // How an event looks, in a list and on its own.
+import {useLayoutEffect, useState} from 'preact/hooks';
 import {useQuery, useRunner} from '../api/hooks.js';
 import {download} from '../api/http.js';
 import * as queries from '../api/queries.js';
@@ -110,8 +111,19 @@ export const WithStream = component(({route, view}) => {
     });
 });
 
-/** The published tables, to suggest in a field. A key that may not list them gets none. @param {string} stream */
+/**
+ * The published tables, to suggest in a field. A key that may not list them gets none. A new source creates its publication a
+ * moment after it was added, so this asks until there are some.
+ * @param {string} stream
+ */
 export function useTableNames(stream) {
-    const {data} = useQuery(allows(me().scopes, 'view') && queries.tables(stream));
-    return data?.tables.filter((other) => other.published).map(({name}) => name);
+    const [found, setFound] = useState({stream: '', names: /** @type {string[]} */ ([])});
+    const {data, error} = useQuery(found.stream !== stream && allows(me().scopes, 'view') && queries.tables(stream), {everyMillis: 2000});
+    useLayoutEffect(() => {
+        const names = data?.tables.filter((other) => other.published).map(({name}) => name) ?? [];
+        if (names.length > 0 || error?.status === 404) {
+            setFound({stream, names});
+        }
+    }, [data, error]);
+    return found.stream === stream ? found.names : undefined;
 }

@@ -1,5 +1,6 @@
 // A figure over time, with its values also as a table. A gap in the samples stays a gap.
 import {useEffect, useRef, useState} from 'preact/hooks';
+import Plot from 'uplot';
 import {useStore} from '../api/hooks.js';
 import {timestamp} from '../logic/format.js';
 import {component, h} from './h.js';
@@ -23,7 +24,7 @@ const DASHES = [[], [5, 3], [1.5, 3]];
 /** @param {number} seconds */
 const timeOfDay = (seconds) => timestamp(seconds * 1000, preferences.get().utc).slice(11, 19);
 
-/** @param {HTMLElement} box @param {Props} props @param {(index: number | undefined) => void} onPoint @returns {import('uplot').Options} */
+/** @param {HTMLElement} box @param {Props} props @param {(index: number | undefined) => void} onPoint @returns {Plot.Options} */
 function optionsFor(box, {lines, format}, onPoint) {
     // A canvas knows no variables, so it takes the colours from the legend at each drawing.
     const colour = (/** @type {number} */ line) => getComputedStyle(box.parentElement?.querySelectorAll('.sample')[line] ?? box).color;
@@ -47,7 +48,7 @@ function optionsFor(box, {lines, format}, onPoint) {
     };
 }
 
-/** A sample between two gaps has no line, so it gets a dot. @param {import('uplot')} plot @param {number} series */
+/** A sample between two gaps has no line, so it gets a dot. @param {Plot} plot @param {number} series */
 function lonePoints(plot, series) {
     const values = [...plot.data[series] ?? []];
     return values.flatMap((value, index) => (value != null && values[index - 1] == null && values[index + 1] == null ? [index] : []));
@@ -56,13 +57,9 @@ function lonePoints(plot, series) {
 /** Draws the lines into the element of the returned reference. @param {Props} props @param {(index: number | undefined) => void} onPoint */
 function usePlot(props, onPoint) {
     const box = useRef(/** @type {HTMLDivElement | null} */ (null));
-    const [plot, setPlot] = useState(/** @type {import('uplot') | undefined} */ (undefined));
+    const [plot, setPlot] = useState(/** @type {Plot | undefined} */ (undefined));
     const chosen = useStore(preferences);
-    useEffect(() => {
-        // The library is as large as the rest of a page, which is usable without it.
-        void import('uplot').then(({default: Plot}) =>
-            box.current && setPlot(new Plot(optionsFor(box.current, props, onPoint), [], box.current)));
-    }, []);
+    useEffect(() => setPlot(box.current ? new Plot(optionsFor(box.current, props, onPoint), [], box.current) : undefined), []);
     useEffect(() => {
         const resize = new ResizeObserver(() => box.current && plot?.setSize({width: box.current.clientWidth, height: HEIGHT}));
         if (box.current) {
@@ -104,5 +101,6 @@ export const Chart = component((props) => {
         h('dl.legend', lines.map(({title: name, values}) =>
             h('div', h('dt', h('span.sample'), name), h('dd', format(point === undefined ? latest(values) : values?.[point]))))),
         tabular && asTable(props),
-        h('div.plot', {'ref': box, 'hidden': tabular, 'aria-hidden': true, 'class': times.length === 0 ? 'unread' : isEmpty ? 'blank' : ''}));
+        h('div.plot', {'ref': box, 'hidden': tabular, 'aria-hidden': true,
+            'class': times.length === 0 ? 'unread' : isEmpty ? 'blank' : ''}));
 });
