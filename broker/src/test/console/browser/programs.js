@@ -14,7 +14,7 @@ export const PATIENCE_MILLIS = 120_000;
 const LAUNCHER = fileURLToPath(new URL('../../../../../penstock', import.meta.url));
 
 /** With -Xshare the launcher does not record the classes of a node, which takes longer than it saves here. */
-const ENVIRONMENT = {PENSTOCK_JAVA_OPTS: '-XX:TieredStopAtLevel=1 -Xshare:auto', ...process.env, PENSTOCK_NO_BUILD: '1'};
+const ENVIRONMENT = {...process.env, PENSTOCK_NO_BUILD: '1', PENSTOCK_JAVA_OPTS: '-XX:TieredStopAtLevel=1 -Xshare:auto'};
 
 /** @typedef {{postgres: string, token: string, console_url: string, nodes: {id: string, http: string, pid: number}[]}} DemoInfo */
 

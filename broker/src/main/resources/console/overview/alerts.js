@@ -33,11 +33,11 @@ const list = (alerts) => h('ul.findings', alerts.map((alert) => h('li', {key: `$
         h('p.muted', prose(alert.fix)),
         h('p.hint', subjectLink(alert), mono(alert.code), ' · since ', Time({at: alert.since}))))));
 
-/** Shows nothing if there are none. @type {Component<{about?: (alert: Api.Alert) => boolean}>} */
-export const Alerts = component(({about = () => true}) => {
+/** Shows nothing if there are none. @type {Component<{title?: string, about: (alert: Api.Alert) => boolean}>} */
+export const Alerts = component(({title = 'Alerts', about}) => {
     const alerts = useStore(watched).alerts?.filter(about) ?? [];
     const more = alerts.slice(OPEN);
-    return alerts.length > 0 && card({title: 'Alerts'},
+    return alerts.length > 0 && card({title},
         list(alerts.slice(0, OPEN)),
         more.length > 0 && disclosure(`Show ${count(more.length)} more`, list(more)));
 });

@@ -92,9 +92,10 @@ const Overview = component(({route}) => {
     const nodes = card({title: 'Nodes', actions: more('Cluster', '#/cluster')}, nodeTiles(cluster), happeningList(log.slice(0, 4)));
     return [
         headline(health(cluster, alerts), !isNew && rangeSwitch(route)),
-        Alerts({about: (alert) => alert.code !== 'no_source'}),
+        Alerts({about: ({severity}) => severity !== 'info'}),
         isNew ? [welcome(), nodes] : h('div.columns',
             throughputChart(stats, 'events'), latencyChart(stats), nodes, Backlogs({}), sourcesCard(cluster, stats), tablesCard(stats)),
+        Alerts({title: 'Notes', about: ({severity, code}) => severity === 'info' && code !== 'no_source'}),
     ];
 });
 
