@@ -142,7 +142,8 @@ class ExaminationTest {
     void shouldSayForEachVendorHowLogicalReplicationIsSwitchedOn() {
         made.walLevel = "replica";
         assertThat(bad(Check.WAL_LEVEL, Status.FAIL).fix())
-                .isEqualTo(Fix.byHand("run this, then restart Postgres", "ALTER SYSTEM SET wal_level = logical"));
+                .isEqualTo(Fix.onRequest(
+                        "run this, then restart Postgres", List.of("ALTER SYSTEM SET wal_level = logical")));
         made.vendor = Vendor.NEON;
         assertThat(bad(Check.WAL_LEVEL, Status.FAIL).fix().text()).contains("cannot be undone");
         made.vendor = Vendor.RDS;
