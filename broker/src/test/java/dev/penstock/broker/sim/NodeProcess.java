@@ -112,7 +112,7 @@ final class NodeProcess {
         this.duties = new SteppedLeaderTasks(
                 id,
                 expiry,
-                new SabotagedSubmitter(world, replicator, history),
+                new UnconfirmedOpenings(world, new SabotagedSubmitter(world, replicator, history)),
                 new SabotagedSubmitter(world, expiry, history),
                 node.leaderView(),
                 node,

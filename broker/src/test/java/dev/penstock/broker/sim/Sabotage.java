@@ -8,47 +8,47 @@ enum Sabotage {
     /** The machine stores a batch wherever the source stands. */
     NO_COMPARE("of the stream: expected"),
     /** The machine stores every batch that ends above what it has, also what of it is stored already. */
-    STORE_OVERLAPS("of the stream: expected", 14),
+    STORE_OVERLAPS("of the stream: expected", 29),
     /** An append of unknown outcome is taken as not applied, and its events go out again after whatever the log has. */
-    RELABEL_UNKNOWN("of the stream: expected", 6),
+    RELABEL_UNKNOWN("of the stream: expected", 7),
     /** An append of unknown outcome is taken as applied. */
-    UNKNOWN_IS_STORED("Postgres was told", 9),
+    UNKNOWN_IS_STORED("Postgres was told", 10),
     /** The replicator hears "stored" as soon as it has proposed. */
     CONFIRM_EARLY("Postgres was told"),
     /** A bound that the log refused, because it stands elsewhere, is taken for accepted. */
-    MISMATCH_IS_ACCEPTED("Postgres was told", 42),
+    MISMATCH_IS_ACCEPTED("Postgres was told", 21),
     /** Raft counts what a member has received, whether or not it is on the disk. */
-    COUNT_UNSYNCED("the made-up Raft is broken", 26),
+    COUNT_UNSYNCED("the made-up Raft is broken", 30),
 
     // ---- rows of tables ----
     /** Rows are read as they were, and said to be the latest. */
-    STALE_ROWS("a row is not in its latest state", 21),
+    STALE_ROWS("a row is not in its latest state", 22),
 
     // ---- plans and leases ----
     /** Plans are stamped with the present term, whenever they were made. */
-    IGNORE_PLANNED_TERM("a grant planned in term", 41),
+    IGNORE_PLANNED_TERM("a grant planned in term", 2),
     /** The machine does not compare the term of a plan with that of its entry. */
-    APPLY_ANY_TERM("a grant planned in term", 8),
+    APPLY_ANY_TERM("a grant planned in term", 13),
     /** The machine does not compare the generation and the read position of a plan with the group's. */
     APPLY_STALE_PLANS(" grant"),
     /** The machine does not compare the plan version: what was planned under another filter, or before a pause, is done. */
-    APPLY_OLD_PLAN_VERSIONS("[plan version of a grant", 14),
+    APPLY_OLD_PLAN_VERSIONS("[plan version of a grant", 13),
     /** The planner evaluates that the last event of a grant does not match. */
-    SKIP_A_MATCH("is skipped for ever, but it matches", 2),
+    SKIP_A_MATCH("is skipped for ever, but it matches", 3),
     /** Messages go out as soon as their grant is proposed. */
     HAND_OUT_EARLY("but the log says null", 3),
     /** Log time is advanced from the last applied stamp, which contains the time elapsed already. */
     CLOCK_RUNS_AWAY("before the lease on it ends", 1),
     /** Entries are applied with a stamp that is ahead, by up to a third of a second. */
-    STAMP_AHEAD("before the lease on it ends", 15),
+    STAMP_AHEAD("before the lease on it ends", 16),
 
     // ---- what holders do ----
     /** A client is told that it is done as soon as its ack is proposed: a change of leaders forgets it. */
     ACK_EARLY("but a client had been told", 3),
     /** A client whose ack has an unknown outcome is told that it is done. */
-    ACK_UNKNOWN_IS_OK("but a client had been told", 19),
+    ACK_UNKNOWN_IS_OK("but a client had been told", 20),
     /** A lease that is extended ends at once. */
-    CUT_EXTENDS("before the lease on it ends", 1),
+    CUT_EXTENDS("before the lease on it ends", 2),
     /** A release counts as a delivery. */
     COUNT_RELEASES("[deliveries of", 1),
 
@@ -66,7 +66,7 @@ enum Sabotage {
     /** Messages go out under keys that nobody else has. */
     FORGET_KEYS("goes out while an earlier one is unsettled"),
     /** A group that is to be ordered by a column is ordered by the keys of rows. */
-    FORGET_COLUMNS("goes out while an earlier one is", 5),
+    FORGET_COLUMNS("goes out while an earlier one is", 6),
     /** The state does not say which keys wait. */
     FORGET_WAITING("goes out while an earlier one is waiting", 1),
     /** Of an ordered group, too, every receipt settles what it names. */
@@ -82,11 +82,11 @@ enum Sabotage {
     /** A version of a row is left out for a newer one of another row. */
     LEAVE_OUT_OTHERS("is skipped for ever, but it matches", 6),
     /** Retention takes more than it may. */
-    TRIM_TOO_MUCH("but retention keeps", 18),
+    TRIM_TOO_MUCH("but retention keeps", 23),
     /** Groups hold nothing. */
     FORGET_HOLD("though the group holds the log", 30),
     /** What is given back after it was trimmed is not counted. */
-    FORGET_LOSSES("to retention, but only", 17),
+    FORGET_LOSSES("to retention, but only", 39),
 
     // ---- replicas ----
     /** A replica that restarts misses one entry of those fed again. */
