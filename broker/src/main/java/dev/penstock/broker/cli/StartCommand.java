@@ -21,7 +21,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "start",
         mixinStandardHelpOptions = true,
-        description = "Runs a node in the foreground until SIGINT or SIGTERM, and prints the link of its console.",
+        description = "Runs a node in the foreground until SIGINT or SIGTERM.",
         footer = {"", "Example: ./penstock start --config n1.yaml"})
 final class StartCommand implements Callable<Integer> {
 
