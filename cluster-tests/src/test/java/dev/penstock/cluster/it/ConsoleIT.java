@@ -5,6 +5,7 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Runs the checks and tests of the console, which are in {@code broker/src/test/console}. */
 @Tag("browser")
@@ -23,6 +24,7 @@ class ConsoleIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "console", matches = "true", disabledReason = "it runs with -Dconsole=true")
     void shouldWorkInChromium() throws Exception {
         NpmProject.runIn(PROJECT, "npm", "test");
     }
