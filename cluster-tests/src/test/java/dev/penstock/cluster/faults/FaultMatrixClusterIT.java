@@ -1,13 +1,16 @@
 package dev.penstock.cluster.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.penstock.cluster.machines.InSandbox;
 import dev.penstock.cluster.machines.Sandbox;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -18,7 +21,12 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated
 class FaultMatrixClusterIT {
     private static final long ROWS_PER_SECOND = 600;
+    private static final long FULL_ROWS_PER_SECOND = 10_000;
     private static final String MIN_FREE = "  min_free: " + (DiskFaults.MIN_FREE_BYTES >> 20) + "MiB";
+
+    /** Those whose cost may grow with the state. */
+    private static final List<String> ON_LARGE_STATE = List.of(
+            "killed-leader", "power-cut-cluster", "power-cut-snapshot-receiver", "damaged-manifest", "lost-machine");
 
     private final MatrixOptions options = MatrixOptions.of(System.getProperties(), new Random().nextInt(1_000_000));
 
@@ -32,6 +40,9 @@ class FaultMatrixClusterIT {
     @Test
     @InSandbox
     void shouldKeepThePromisesUnderEveryFault(Sandbox sandbox) throws Exception {
+        assumeFalse(
+                options.selectsOnly(MatrixOptions.NO_FAULT) || options.selectsOnly(MatrixOptions.LARGE_STATE),
+                "-Dfaults selects another test");
         List<Fault> faults = Faults.named(options.names());
         assumeTrue(
                 faults.stream().anyMatch(fault -> fault.obstacle().isEmpty()),
@@ -40,6 +51,41 @@ class FaultMatrixClusterIT {
                 sandbox, "storage:", MIN_FREE, "  snapshot_interval: 20s", "  preserve_log_bytes: 8MiB")) {
             Matrix matrix = new Matrix(cluster, faults, options.seed());
             conclude(sandbox, matrix.run(options.duration(), options.rate().orElse(ROWS_PER_SECOND)));
+        }
+    }
+
+    @Test
+    @InSandbox
+    void shouldRecoverWithAStateOfSeveralGigabytes(Sandbox sandbox) throws Exception {
+        assumeTrue(
+                options.names().isEmpty() || options.selectsOnly(MatrixOptions.LARGE_STATE),
+                "-Dfaults selects another test");
+        long bytes = options.gigabytes() << 30;
+        // Three nodes, each with its Raft log and a copy in transfer, and the WAL of Postgres.
+        long needed = 5 * bytes + (6L << 30);
+        assumeTrue(
+                Files.getFileStore(sandbox.scratch()).getUsableSpace() > needed,
+                "it needs " + (needed >> 30) + " GiB of free disk space");
+        try (MachineCluster cluster =
+                MachineCluster.start(sandbox, "storage:", MIN_FREE, "  preserve_log_bytes: 256MiB")) {
+            cluster.ballast().growTo(bytes);
+            List<Fault> faults = Faults.named(ON_LARGE_STATE).stream()
+                    .map(fault -> fault.times(1))
+                    .toList();
+            Matrix matrix = new Matrix(cluster, faults, options.seed());
+            conclude(sandbox, matrix.run(Optional.empty(), options.rate().orElse(ROWS_PER_SECOND)));
+        }
+    }
+
+    @Test
+    @InSandbox
+    void shouldHaveNoElectionAndNoWarningUnderFullLoad(Sandbox sandbox) throws Exception {
+        assumeTrue(options.selectsOnly(MatrixOptions.NO_FAULT), "it runs only with -Dfaults=none");
+        Fault none =
+                new Fault(MatrixOptions.NO_FAULT, Limits.UNNOTICED, scene -> scene.holdContent(Duration.ofMinutes(1)));
+        try (MachineCluster cluster = MachineCluster.start(sandbox)) {
+            Matrix matrix = new Matrix(cluster, List.of(none), options.seed());
+            conclude(sandbox, matrix.run(options.duration(), options.rate().orElse(FULL_ROWS_PER_SECOND)));
         }
     }
 
