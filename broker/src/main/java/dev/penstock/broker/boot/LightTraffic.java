@@ -5,6 +5,7 @@ import dev.penstock.broker.ports.CommandSubmitter.SubmitResult;
 import dev.penstock.broker.raft.RaftNode;
 import dev.penstock.storage.codec.BatchCodec;
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Action;
@@ -95,7 +96,7 @@ public final class LightTraffic {
     private GroupState group(String name) {
         execute(
                 Reply.GroupCreated.class,
-                new Command.CreateGroup(
+                new GroupCommand.CreateGroup(
                         name, streamId, new StartPosition.Earliest(), new GroupConfig.Builder().build()));
         try (MachineView view = raft.openView()) {
             return view.group(name).orElseThrow();

@@ -5,6 +5,7 @@ import dev.penstock.broker.ports.CommandExecutor;
 import dev.penstock.broker.ports.GroupCommandExecutor;
 import dev.penstock.broker.ports.Readers;
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.DeadLetterCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.GroupConfig;
@@ -236,7 +237,7 @@ final class Acknowledgements {
             }
             long[] deadLetters =
                     kept.values().stream().mapToLong(Long::longValue).distinct().toArray();
-            return commands.execute(new Command.DropDeadLetters(group.id(), deadLetters), (dropped, reply) -> {
+            return commands.execute(new DeadLetterCommand.DropDeadLetters(group.id(), deadLetters), (dropped, reply) -> {
                         int count = CommandExecutor.expect(Reply.DeadLettersChanged.class, reply)
                                 .count();
                         return new Dropped(dropped, count == deadLetters.length);

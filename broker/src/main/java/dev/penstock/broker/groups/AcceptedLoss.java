@@ -1,6 +1,7 @@
 package dev.penstock.broker.groups;
 
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.GroupState;
 import java.util.Map;
@@ -24,11 +25,11 @@ public final class AcceptedLoss {
     }
 
     /** Adds to an update of the group that all of its present loss is accepted. */
-    static Command accepting(MachineView view, Command.UpdateGroup update) {
+    static Command accepting(MachineView view, GroupCommand.UpdateGroup update) {
         long lost = view.group(update.groupId())
                 .map(group -> group.losses().atMost())
                 .orElse(0L);
-        return new Command.UpdateQueue(update, new TreeMap<>(Map.of(ATTRIBUTE, lost == 0 ? "" : Long.toString(lost))));
+        return new GroupCommand.UpdateQueue(update, new TreeMap<>(Map.of(ATTRIBUTE, lost == 0 ? "" : Long.toString(lost))));
     }
 
     /** The attributes that clients have set. */

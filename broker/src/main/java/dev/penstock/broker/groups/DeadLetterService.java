@@ -16,6 +16,7 @@ import dev.penstock.broker.ports.LeaderView;
 import dev.penstock.broker.ports.Readers;
 import dev.penstock.broker.ports.Refused;
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.DeadLetterCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.DeadLetter;
@@ -161,13 +162,13 @@ public final class DeadLetterService {
     public CompletableFuture<Optional<MoveTask>> startMove(String group, Optional<String> destination, int perSecond) {
         return commands.onGroup(
                 group,
-                found -> new Command.StartMove(found.id(), destination.orElse(""), perSecond),
+                found -> new DeadLetterCommand.StartMove(found.id(), destination.orElse(""), perSecond),
                 (found, index, reply) -> taskOf(reply));
     }
 
     /** Empty if it does not run. */
     public CompletableFuture<Optional<MoveTask>> cancelMove(int groupId, long task) {
-        return commands.execute(new Command.CancelMove(groupId, task), (index, reply) -> taskOf(reply));
+        return commands.execute(new DeadLetterCommand.CancelMove(groupId, task), (index, reply) -> taskOf(reply));
     }
 
     private static Optional<MoveTask> taskOf(Reply reply) {
@@ -186,11 +187,11 @@ public final class DeadLetterService {
 
     /** Makes dead letters available again, as if never delivered. */
     public CompletableFuture<Changed> redrive(Selection selection) {
-        return change(selection, (group, deadLetters) -> new Command.Redrive(group, group, deadLetters));
+        return change(selection, (group, deadLetters) -> new DeadLetterCommand.Redrive(group, group, deadLetters));
     }
 
     public CompletableFuture<Changed> drop(Selection selection) {
-        return change(selection, Command.DropDeadLetters::new);
+        return change(selection, DeadLetterCommand.DropDeadLetters::new);
     }
 
     private interface Change {

@@ -25,6 +25,7 @@ import dev.penstock.broker.ports.Readers;
 import dev.penstock.broker.ports.Refused;
 import dev.penstock.broker.ports.Streams;
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.GroupChange;
@@ -163,7 +164,7 @@ public final class GroupService implements AutoCloseable {
                 stream,
                 start,
                 config,
-                create -> attributes.isEmpty() ? create : new Command.CreateQueue(create, attributes));
+                create -> attributes.isEmpty() ? create : new GroupCommand.CreateQueue(create, attributes));
     }
 
     /** @param command that creates the group with what belongs to it */
@@ -172,7 +173,7 @@ public final class GroupService implements AutoCloseable {
             String stream,
             StartPosition start,
             GroupConfig config,
-            Function<Command.CreateGroup, Command> command) {
+            Function<GroupCommand.CreateGroup, Command> command) {
         int streamId;
         StartPosition from;
         try (MachineView view = state.openView()) {
@@ -190,7 +191,7 @@ public final class GroupService implements AutoCloseable {
         } catch (Refused e) {
             return CompletableFuture.failedFuture(leader.leadership().leads() ? e : Refused.notLeading());
         }
-        Command create = command.apply(new Command.CreateGroup(name, streamId, from, config));
+        Command create = command.apply(new GroupCommand.CreateGroup(name, streamId, from, config));
         return groupCount.within(name, () -> execute(name, create));
     }
 
@@ -200,7 +201,7 @@ public final class GroupService implements AutoCloseable {
             String stream,
             StartPosition start,
             GroupConfig config,
-            Function<Command.CreateGroup, Command> command) {
+            Function<GroupCommand.CreateGroup, Command> command) {
         return webhookCount.within(name, () -> create(name, stream, start, config, command));
     }
 
@@ -219,7 +220,7 @@ public final class GroupService implements AutoCloseable {
     /** Completes with the command's Raft index. */
     public CompletableFuture<Long> delete(String name) {
         return commands.onGroup(
-                name, group -> new Command.DeleteGroup(group.id(), group.generation()), (group, index, reply) -> {
+                name, group -> new GroupCommand.DeleteGroup(group.id(), group.generation()), (group, index, reply) -> {
                     CommandExecutor.expect(Reply.Done.class, reply);
                     delivery.deleted(name);
                     catalog.deleted();
@@ -237,18 +238,18 @@ public final class GroupService implements AutoCloseable {
         return update(
                 name,
                 change,
-                update -> attributes.isEmpty() ? withEndpoint(update) : new Command.UpdateQueue(update, attributes));
+                update -> attributes.isEmpty() ? withEndpoint(update) : new GroupCommand.UpdateQueue(update, attributes));
     }
 
     /** A webhook that is resumed is not disabled any more, and its endpoint has all the time again to recover. */
-    private Command withEndpoint(Command.UpdateGroup update) {
+    private Command withEndpoint(GroupCommand.UpdateGroup update) {
         if (!update.change().paused().equals(Optional.of(false))) {
             return update;
         }
         try (MachineView view = state.openView()) {
             return view.group(update.groupId())
                     .flatMap(view::webhook)
-                    .<Command>map(found -> new Command.UpdateWebhook(
+                    .<Command>map(found -> new GroupCommand.UpdateWebhook(
                             update,
                             found.revision(),
                             found.webhook()
@@ -264,7 +265,7 @@ public final class GroupService implements AutoCloseable {
      * @param command that changes the group with what belongs to it; made again if it was overtaken by another change
      */
     public CompletableFuture<Updated> update(
-            String name, GroupChange change, Function<Command.UpdateGroup, Command> command) {
+            String name, GroupChange change, Function<GroupCommand.UpdateGroup, Command> command) {
         try {
             GroupFilter.compile(change.applyTo(GroupConfig.defaults()));
         } catch (IllegalArgumentException e) {
@@ -280,7 +281,7 @@ public final class GroupService implements AutoCloseable {
                                     .equals(group.config().filter().tables()))
                             .ifPresent(filter -> PatternLevel.require(state, filter));
                     return command.apply(
-                            new Command.UpdateGroup(group.id(), group.generation(), group.planVersion(), change));
+                            new GroupCommand.UpdateGroup(group.id(), group.generation(), group.planVersion(), change));
                 },
                 (group, index, reply) -> {
                     CommandExecutor.expect(Reply.Done.class, reply);
@@ -441,7 +442,7 @@ public final class GroupService implements AutoCloseable {
         if (!dryRun) {
             return commands.onGroup(
                     group,
-                    found -> new Command.SeekGroup(found.id(), found.generation(), resolved(found, to)),
+                    found -> new GroupCommand.SeekGroup(found.id(), found.generation(), resolved(found, to)),
                     (found, index, reply) -> {
                         Reply.SeekDone done = CommandExecutor.expect(Reply.SeekDone.class, reply);
                         return new SeekResult(index, done.from(), done.to(), endOf(found) - done.to());
@@ -474,7 +475,7 @@ public final class GroupService implements AutoCloseable {
         return commands.withGroup(
                 group,
                 (view, found) -> commands.execute(
-                        new Command.SeekGroup(found.id(), generation, new StartPosition.AtOffset(offset)),
+                        new GroupCommand.SeekGroup(found.id(), generation, new StartPosition.AtOffset(offset)),
                         (index, reply) -> {
                             CommandExecutor.expect(Reply.SeekDone.class, reply);
                             return index;

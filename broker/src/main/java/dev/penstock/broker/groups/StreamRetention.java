@@ -8,6 +8,7 @@ import dev.penstock.broker.ports.LeaderView;
 import dev.penstock.broker.ports.Refused;
 import dev.penstock.broker.ports.Streams;
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.command.CommandType;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.MachineView;
@@ -53,9 +54,9 @@ public final class StreamRetention {
                             : Refused.notLeading());
         }
         return onStream(stream, id -> {
-            Command.SetRetention limits = new Command.SetRetention(id, retention);
+            RetentionCommand.SetRetention limits = new RetentionCommand.SetRetention(id, retention);
             Command command =
-                    diskShare == DiskShare.NONE ? limits : new Command.SetRetentionWithShare(limits, diskShare);
+                    diskShare == DiskShare.NONE ? limits : new RetentionCommand.SetRetentionWithShare(limits, diskShare);
             return commands.execute(command, (index, reply) -> {
                 CommandExecutor.expect(Reply.Done.class, reply);
                 try (MachineView view = state.openView()) {

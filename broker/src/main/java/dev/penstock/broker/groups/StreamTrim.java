@@ -5,6 +5,7 @@ import dev.penstock.broker.plan.GroupFilter;
 import dev.penstock.broker.plan.LogBatch;
 import dev.penstock.broker.plan.QueueRetention;
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.BatchExtent;
 import dev.penstock.storage.model.GroupState;
@@ -124,7 +125,7 @@ final class StreamTrim {
     List<Command> commands(long logTimeMillis) {
         List<Command> commands = new ArrayList<>();
         if (to > stream.earliest()) {
-            commands.add(new Command.TrimAcknowledged(stream.id(), to, unmatched()));
+            commands.add(new RetentionCommand.TrimAcknowledged(stream.id(), to, unmatched()));
         } else if (holder != null && !holder.paused()) {
             GroupState queue = holder;
             filterOf(queue)
@@ -134,11 +135,11 @@ final class StreamTrim {
         return commands;
     }
 
-    private List<Command.Unmatched> unmatched() {
+    private List<RetentionCommand.Unmatched> unmatched() {
         return readers.stream()
                 .filter(reader -> reader.lowWatermark() < to)
                 .map(Reader::group)
-                .map(group -> new Command.Unmatched(
+                .map(group -> new RetentionCommand.Unmatched(
                         group.id(), group.generation(), group.planVersion(), group.readPosition()))
                 .toList();
     }

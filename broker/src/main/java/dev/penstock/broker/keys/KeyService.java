@@ -6,7 +6,7 @@ import dev.penstock.broker.ports.CommandSubmitter;
 import dev.penstock.broker.ports.ErrorCode;
 import dev.penstock.broker.ports.LeaderView;
 import dev.penstock.broker.ports.Refused;
-import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.KeyCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.ApiKeyState;
@@ -88,7 +88,7 @@ public final class KeyService {
                         ErrorCode.UPGRADE_UNFINISHED,
                         "the scope view can be used when the upgrade of the cluster is finished");
             }
-            return issue(chosen, Command.PutKey.NEW, scopes, 0);
+            return issue(chosen, KeyCommand.PutKey.NEW, scopes, 0);
         } catch (Refused refused) {
             return CompletableFuture.failedFuture(refused);
         }
@@ -118,7 +118,7 @@ public final class KeyService {
         } catch (Refused refused) {
             return CompletableFuture.failedFuture(refused);
         }
-        return commands.execute(new Command.RevokeKey(id, previousOnly), (index, reply) -> {
+        return commands.execute(new KeyCommand.RevokeKey(id, previousOnly), (index, reply) -> {
             CommandExecutor.expect(Reply.KeyChanged.class, reply);
             return index;
         });
@@ -143,9 +143,9 @@ public final class KeyService {
         random.nextBytes(drawn);
         String secret = Base64.getUrlEncoder().withoutPadding().encodeToString(drawn);
         byte[] encrypted = master.encrypt(id, secret, random);
-        return commands.execute(new Command.PutKey(id, revision, encrypted, scopes, overlapMillis), (index, reply) -> {
+        return commands.execute(new KeyCommand.PutKey(id, revision, encrypted, scopes, overlapMillis), (index, reply) -> {
             CommandExecutor.expect(Reply.KeyChanged.class, reply);
-            return new Issued(index, id, secret, scopes, revision == Command.PutKey.NEW ? 0 : overlapMillis);
+            return new Issued(index, id, secret, scopes, revision == KeyCommand.PutKey.NEW ? 0 : overlapMillis);
         });
     }
 

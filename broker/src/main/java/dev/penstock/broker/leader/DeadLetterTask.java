@@ -5,6 +5,7 @@ import dev.penstock.broker.ports.AppliedState;
 import dev.penstock.broker.ports.CommandSubmitter;
 import dev.penstock.storage.codec.BatchCodec;
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.DeadLetterCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.BatchHeader;
@@ -101,7 +102,7 @@ final class DeadLetterTask implements LeaderTask {
         }
         failed = false;
         try {
-            Command.DeadLetter command = next();
+            DeadLetterCommand.DeadLetter command = next();
             if (command != null) {
                 propose(command);
             }
@@ -113,7 +114,7 @@ final class DeadLetterTask implements LeaderTask {
         }
     }
 
-    private Command.@Nullable DeadLetter next() {
+    private DeadLetterCommand.@Nullable DeadLetter next() {
         try (MachineView view = state.openView()) {
             Exhausted from = last;
             List<Exhausted> rows =
@@ -128,7 +129,7 @@ final class DeadLetterTask implements LeaderTask {
                 last = new Exhausted(first.groupId(), first.generation(), Long.MAX_VALUE);
                 GroupState group = view.group(first.groupId()).orElse(null);
                 if (group != null && group.generation() == first.generation()) {
-                    Command.DeadLetter command = commandOf(view, group, rows.subList(i, rows.size()));
+                    DeadLetterCommand.DeadLetter command = commandOf(view, group, rows.subList(i, rows.size()));
                     if (command != null) {
                         return command;
                     }
@@ -139,9 +140,9 @@ final class DeadLetterTask implements LeaderTask {
     }
 
     /** Picks the group's first rows. */
-    private Command.@Nullable DeadLetter commandOf(MachineView view, GroupState group, List<Exhausted> rows) {
+    private DeadLetterCommand.@Nullable DeadLetter commandOf(MachineView view, GroupState group, List<Exhausted> rows) {
         long until = nanoTime.getAsLong() + MAX_READ_NANOS;
-        List<Command.Dead> dead = new ArrayList<>();
+        List<DeadLetterCommand.Dead> dead = new ArrayList<>();
         LogBatch batch = null;
         int bytes = 0;
         for (Exhausted row : rows) {
@@ -165,10 +166,10 @@ final class DeadLetterTask implements LeaderTask {
             if (!dead.isEmpty() && bytes + payload.length > MAX_COMMAND_BYTES) {
                 break;
             }
-            dead.add(new Command.Dead(row.offset(), DeadLetter.MAX_DELIVERIES, payload));
+            dead.add(new DeadLetterCommand.Dead(row.offset(), DeadLetter.MAX_DELIVERIES, payload));
             bytes += payload.length;
         }
-        return dead.isEmpty() ? null : new Command.DeadLetter(group.id(), group.generation(), dead);
+        return dead.isEmpty() ? null : new DeadLetterCommand.DeadLetter(group.id(), group.generation(), dead);
     }
 
     /** The event as it stands in the log, as a batch of its own. */
@@ -179,7 +180,7 @@ final class DeadLetterTask implements LeaderTask {
         return BatchCodec.encode(alone.build());
     }
 
-    private void propose(Command.DeadLetter command) {
+    private void propose(DeadLetterCommand.DeadLetter command) {
         long bytes = command.messages().stream()
                 .mapToLong(message -> message.batch().length)
                 .sum();

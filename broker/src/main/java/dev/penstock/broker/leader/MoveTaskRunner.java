@@ -1,6 +1,7 @@
 package dev.penstock.broker.leader;
 
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.DeadLetterCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.DeadLetter;
@@ -73,7 +74,7 @@ final class MoveTaskRunner implements RepeatedProposal.Task {
             next = deadLetters.stream().skip(max).findFirst().orElseThrow();
             deadLetters.tailSet(next).clear();
         }
-        return new Command.MoveDeadLetters(
+        return new DeadLetterCommand.MoveDeadLetters(
                 group.id(),
                 task.id(),
                 deadLetters.stream().mapToLong(Long::longValue).toArray(),

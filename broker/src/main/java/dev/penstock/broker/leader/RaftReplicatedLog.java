@@ -7,6 +7,7 @@ import dev.penstock.broker.ports.ReadWhenApplied;
 import dev.penstock.replicator.log.ReplicatedLog;
 import dev.penstock.storage.codec.BatchCodec;
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.BackfillCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.BackfillState;
@@ -143,7 +144,7 @@ final class RaftReplicatedLog implements ReplicatedLog {
     }
 
     private Command command(Chunk chunk, byte[] batch) {
-        return new Command.BackfillChunk(
+        return new BackfillCommand.BackfillChunk(
                 streamId(),
                 chunk.backfill(),
                 chunk.number(),
@@ -156,7 +157,7 @@ final class RaftReplicatedLog implements ReplicatedLog {
 
     @Override
     public CompletableFuture<Outcome> failBackfill(long backfill, String reason) {
-        return submit(new Command.ChangeBackfill(streamId(), backfill, BackfillState.Phase.FAILED, reason));
+        return submit(new BackfillCommand.ChangeBackfill(streamId(), backfill, BackfillState.Phase.FAILED, reason));
     }
 
     @Override

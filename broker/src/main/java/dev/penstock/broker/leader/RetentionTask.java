@@ -1,6 +1,7 @@
 package dev.penstock.broker.leader;
 
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.MachineView;
 import java.util.ArrayList;
@@ -50,7 +51,7 @@ final class RetentionTask implements RepeatedProposal.Task {
         List<Command> trims = new ArrayList<>();
         view.streams().stream()
                 .filter(stream -> view.trimNeeded(stream.id(), logTimeMillis))
-                .forEach(stream -> trims.add(new Command.Trim(stream.id(), MAX_BATCHES_PER_COMMAND)));
+                .forEach(stream -> trims.add(new RetentionCommand.Trim(stream.id(), MAX_BATCHES_PER_COMMAND)));
         return trims;
     }
 

@@ -1,6 +1,7 @@
 package dev.penstock.broker.plan;
 
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.BlockedKey;
 import dev.penstock.storage.model.GroupState;
@@ -61,7 +62,7 @@ public final class QueueRetention {
         boolean isWorth =
                 lost > 0 || to - from >= EMPTY_TRIM_OFFSETS || (to > from && isAnyReadyBelow(view, group, to));
         return isWorth
-                ? Optional.of(new Command.TrimQueue(group.id(), group.generation(), group.readPosition(), to, lost))
+                ? Optional.of(new RetentionCommand.TrimQueue(group.id(), group.generation(), group.readPosition(), to, lost))
                 : Optional.empty();
     }
 

@@ -10,7 +10,7 @@ import dev.penstock.broker.ports.LeaderView;
 import dev.penstock.broker.ports.Refused;
 import dev.penstock.broker.ports.SourceView;
 import dev.penstock.broker.ports.Streams;
-import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.BackfillCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.BackfillState;
@@ -72,7 +72,7 @@ public final class BackfillService {
 
     public CompletableFuture<Started> start(BackfillRequest wanted) {
         return ofSource(wanted.source(), source -> {
-            Command.StartBackfill command = new Command.StartBackfill(
+            BackfillCommand.StartBackfill command = new BackfillCommand.StartBackfill(
                     source.streamId(),
                     wanted.table().schema(),
                     wanted.table().table(),
@@ -219,7 +219,7 @@ public final class BackfillService {
         return ofSource(
                 source,
                 known -> commands.execute(
-                        new Command.BackfillTables(known.streamId(), tables, sinceWallMillis),
+                        new BackfillCommand.BackfillTables(known.streamId(), tables, sinceWallMillis),
                         (index, reply) -> result.apply(
                                 index,
                                 CommandExecutor.expect(Reply.BackfillsStarted.class, reply)
@@ -231,7 +231,7 @@ public final class BackfillService {
         return ofSource(
                 sourceName,
                 source ->
-                        commands.execute(new Command.ChangeBackfill(source.streamId(), id, to, ""), (index, reply) -> {
+                        commands.execute(new BackfillCommand.ChangeBackfill(source.streamId(), id, to, ""), (index, reply) -> {
                             if (reply instanceof Reply.Rejected rejected
                                     && rejected.reason() == Reply.Rejection.UNKNOWN_BACKFILL) {
                                 // The log knows the source by a number, which means nothing to its users.

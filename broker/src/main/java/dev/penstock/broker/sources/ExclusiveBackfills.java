@@ -6,7 +6,7 @@ import dev.penstock.broker.ports.AppliedState;
 import dev.penstock.broker.ports.CommandExecutor;
 import dev.penstock.broker.ports.ErrorCode;
 import dev.penstock.broker.ports.Refused;
-import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.BackfillCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Action;
@@ -86,7 +86,7 @@ public final class ExclusiveBackfills {
         Set<Long> existed = known.stream().map(BackfillState::id).collect(Collectors.toSet());
         GroupState group = target.group();
         return commands.execute(
-                new Command.BackfillForGroup(group.id(), target.tables(), where, rate, false), (index, reply) -> {
+                new BackfillCommand.BackfillForGroup(group.id(), target.tables(), where, rate, false), (index, reply) -> {
                     try (MachineView view = state.openView()) {
                         return ids(reply).stream()
                                 .flatMap(id -> view.backfill(group.streamId(), id).stream())
@@ -109,7 +109,7 @@ public final class ExclusiveBackfills {
             return CompletableFuture.failedFuture(deleted);
         }
         return commands.execute(
-                new Command.BackfillForGroup(groupId, tables, "", 0, true), (index, reply) -> ids(reply));
+                new BackfillCommand.BackfillForGroup(groupId, tables, "", 0, true), (index, reply) -> ids(reply));
     }
 
     /** Returns the name of the backfill's group; empty if that group was deleted. */

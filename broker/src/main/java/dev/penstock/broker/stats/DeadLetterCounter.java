@@ -5,6 +5,7 @@ import dev.penstock.broker.ports.AppliedState;
 import dev.penstock.broker.ports.CommandSubmitter;
 import dev.penstock.broker.ports.CommandSubmitter.SubmitResult;
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.DeadLetterCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.GroupState;
@@ -28,7 +29,7 @@ public final class DeadLetterCounter implements CommandSubmitter {
     /** For dead letters it reads the name of their group, on the thread that has just read their events. */
     @Override
     public CompletableFuture<SubmitResult> append(Command command, long plannedTerm) {
-        Optional<String> group = command instanceof Command.DeadLetter dead ? nameOf(dead.groupId()) : Optional.empty();
+        Optional<String> group = command instanceof DeadLetterCommand.DeadLetter dead ? nameOf(dead.groupId()) : Optional.empty();
         CompletableFuture<SubmitResult> result = submitter.append(command, plannedTerm);
         CompletableFuture<?> unused = result.thenAccept(applied -> {
             if (group.isPresent() && applied.replies().get(0) instanceof Reply.DeadLettersChanged changed) {

@@ -11,6 +11,7 @@ import dev.penstock.broker.ports.GroupCommandExecutor;
 import dev.penstock.broker.ports.ReadWhenApplied;
 import dev.penstock.broker.ports.Refused;
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.DeadLetter;
 import dev.penstock.storage.model.EventFilter;
@@ -296,12 +297,12 @@ public final class WebhookService {
             if (revision.orElse(before.revision()) != before.revision()) {
                 throw new Refused(ErrorCode.GROUP_CHANGED, "webhook '" + name + "' was changed meanwhile");
             }
-            return new Command.UpdateWebhook(update, before.revision(), webhook.apply(before.webhook()));
+            return new GroupCommand.UpdateWebhook(update, before.revision(), webhook.apply(before.webhook()));
         });
     }
 
     private CompletableFuture<Long> submit(
-            String name, GroupChange change, BiFunction<Command.UpdateGroup, WebhookState, Command> command) {
+            String name, GroupChange change, BiFunction<GroupCommand.UpdateGroup, WebhookState, Command> command) {
         return groups.update(name, change, update -> {
                     try (MachineView view = state.openView()) {
                         return command.apply(update, named(view, name));

@@ -1,6 +1,7 @@
 package dev.penstock.broker.webhooks;
 
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.model.Webhook;
 import dev.penstock.storage.model.WebhookState;
 import dev.penstock.storage.model.WebhookTransport;
@@ -15,14 +16,14 @@ final class WebhookWrites {
 
     private WebhookWrites() {}
 
-    static Command create(Command.CreateGroup group, Webhook webhook, Optional<WebhookTransport> transport) {
-        Command.CreateWebhook create = new Command.CreateWebhook(group, webhook);
-        return transport.isEmpty() ? create : new Command.CreateWebhookWithTransport(create, transport.get());
+    static Command create(GroupCommand.CreateGroup group, Webhook webhook, Optional<WebhookTransport> transport) {
+        GroupCommand.CreateWebhook create = new GroupCommand.CreateWebhook(group, webhook);
+        return transport.isEmpty() ? create : new GroupCommand.CreateWebhookWithTransport(create, transport.get());
     }
 
     static Command update(
             String name,
-            Command.UpdateGroup group,
+            GroupCommand.UpdateGroup group,
             WebhookState before,
             WebhookChange settings,
             EndpointSecrets secrets) {
@@ -31,9 +32,9 @@ final class WebhookWrites {
         Webhook webhook = settings.applyTo(before.webhook())
                 .headers(settings.headers().isEmpty() ? stored : secrets.encrypt(name, headers))
                 .build();
-        Command.UpdateWebhook update = new Command.UpdateWebhook(group, before.revision(), webhook);
+        GroupCommand.UpdateWebhook update = new GroupCommand.UpdateWebhook(group, before.revision(), webhook);
         Optional<WebhookTransport> transport =
                 settings.applyTo(before.transport(), text -> secrets.encrypt(name, text));
-        return transport.isEmpty() ? update : new Command.UpdateWebhookWithTransport(update, transport.get());
+        return transport.isEmpty() ? update : new GroupCommand.UpdateWebhookWithTransport(update, transport.get());
     }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.penstock.broker.events.Events;
 import dev.penstock.broker.ports.DiskReport;
 import dev.penstock.broker.ports.LocalLog;
-import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.kv.InMemoryStore;
 import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.machine.MachineView;
@@ -34,7 +34,7 @@ class DiskWatchTest {
 
     /** On a disk with room for twice the stream more. */
     private long bounded(Retention retention, int share) {
-        log.submit(List.of(new Command.SetRetentionWithShare(new Command.SetRetention(1, retention), share)))
+        log.submit(List.of(new RetentionCommand.SetRetentionWithShare(new RetentionCommand.SetRetention(1, retention), share)))
                 .join();
         try (MachineView view = log.openView()) {
             return DiskWatch.boundedBytes(view, new DiskReport(0, 2 * bytes, bytes, 0, false, OptionalLong.empty()));

@@ -11,6 +11,7 @@ import dev.penstock.broker.webhooks.Attempt;
 import dev.penstock.broker.webhooks.ServedWebhooks;
 import dev.penstock.broker.webhooks.WebhookChange;
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.Retention;
@@ -100,7 +101,7 @@ class StateSurveyorTest {
         }
         assertThat(survey(Clock.systemUTC()).unlimitedStreams()).containsExactly("main");
 
-        apply(new Command.SetRetention(1, new Retention(0, 1, 0)), new Command.Trim(1, 2));
+        apply(new RetentionCommand.SetRetention(1, new Retention(0, 1, 0)), new RetentionCommand.Trim(1, 2));
         assertThat(lost()).isEqualTo(Map.of("a", 20L, "hook", 20L));
         assertThat(survey(Clock.systemUTC()).unlimitedStreams()).isEmpty();
 
@@ -108,7 +109,7 @@ class StateSurveyorTest {
         assertThat(lost()).isEqualTo(Map.of("hook", 20L));
         assertThat(served.groups.describe("a").attributes()).isEmpty();
 
-        apply(new Command.Trim(1, 1));
+        apply(new RetentionCommand.Trim(1, 1));
         losses.accept("hook").join();
         assertThat(lost()).isEqualTo(Map.of("a", 10L));
     }

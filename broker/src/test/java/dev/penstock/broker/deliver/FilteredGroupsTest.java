@@ -7,7 +7,7 @@ import dev.penstock.broker.events.Events;
 import dev.penstock.broker.groups.GroupService;
 import dev.penstock.broker.groups.ServedGroups;
 import dev.penstock.broker.ports.LocalLog;
-import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.kv.InMemoryStore;
 import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.model.GroupConfig;
@@ -89,7 +89,7 @@ class FilteredGroupsTest {
         create("g", GroupConfig.defaults());
         int stream = groups.describe("g").group().streamId();
         log.submit(List.of(
-                        new Command.CreateGroup("newer", stream, new StartPosition.Earliest(), where("record.a =~ 1"))))
+                        new GroupCommand.CreateGroup("newer", stream, new StartPosition.Earliest(), where("record.a =~ 1"))))
                 .get();
         events.insert(Events.ORDERS, 1);
 

@@ -8,7 +8,8 @@ import dev.penstock.broker.groups.SteppedGroups;
 import dev.penstock.broker.plan.BatchCache;
 import dev.penstock.broker.ports.LocalLog;
 import dev.penstock.storage.codec.BatchCodec;
-import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.RetentionCommand;
+import dev.penstock.storage.command.DeadLetterCommand;
 import dev.penstock.storage.kv.InMemoryStore;
 import dev.penstock.storage.kv.Transaction;
 import dev.penstock.storage.machine.Machine;
@@ -271,8 +272,8 @@ class KeyOrderSimulationTest {
     private void trim(Random random) {
         long bytes = 1_000L + random.nextInt(20_000);
         log.submit(List.of(
-                        new Command.SetRetention(1, new Retention(0, bytes, 0)),
-                        new Command.Trim(1, 1 + random.nextInt(5))))
+                        new RetentionCommand.SetRetention(1, new Retention(0, bytes, 0)),
+                        new RetentionCommand.Trim(1, 1 + random.nextInt(5))))
                 .join();
         try (MachineView view = machine.openView()) {
             checker.trimmed((int) view.stream(1).orElseThrow().earliest());
@@ -305,15 +306,15 @@ class KeyOrderSimulationTest {
     }
 
     private void moveToDeadLetters() {
-        List<Command.Dead> exhausted = new ArrayList<>();
+        List<DeadLetterCommand.Dead> exhausted = new ArrayList<>();
         GroupState group;
         try (MachineView view = machine.openView()) {
             group = view.group("g").orElseThrow();
             view.exhausted(1_000)
-                    .forEach(one -> exhausted.add(new Command.Dead(
+                    .forEach(one -> exhausted.add(new DeadLetterCommand.Dead(
                             one.offset(), DeadLetter.MAX_DELIVERIES, payload(view, group.streamId(), one.offset()))));
         }
-        log.append(new Command.DeadLetter(group.id(), group.generation(), exhausted))
+        log.append(new DeadLetterCommand.DeadLetter(group.id(), group.generation(), exhausted))
                 .join();
     }
 

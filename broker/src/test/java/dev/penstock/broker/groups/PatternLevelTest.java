@@ -8,6 +8,7 @@ import dev.penstock.broker.ports.ErrorCode;
 import dev.penstock.broker.ports.LocalLog;
 import dev.penstock.broker.ports.Refused;
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.kv.InMemoryStore;
 import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.model.GroupChange;
@@ -77,7 +78,7 @@ class PatternLevelTest {
 
     @Test
     void shouldAcceptAgainWhatTheReleaseBeforeStored() {
-        log.submit(List.of(new Command.CreateGroup("old", 1, new StartPosition.Latest(), TENANTS)))
+        log.submit(List.of(new GroupCommand.CreateGroup("old", 1, new StartPosition.Latest(), TENANTS)))
                 .join();
         GroupChange same = new GroupChange.Builder().filter(TENANTS.filter()).build();
 

@@ -17,7 +17,7 @@ import dev.penstock.broker.ports.ErrorCode;
 import dev.penstock.broker.ports.LocalLog;
 import dev.penstock.broker.ports.Refused;
 import dev.penstock.storage.codec.BatchCodec;
-import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.DeadLetterCommand;
 import dev.penstock.storage.kv.InMemoryStore;
 import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.machine.MachineView;
@@ -246,16 +246,16 @@ class EventTraceTest {
     }
 
     private void moveToDeadLetters(String group, long offset) {
-        Command.DeadLetter command;
+        DeadLetterCommand.DeadLetter command;
         try (MachineView view = log.openView()) {
             GroupState state = view.group(group).orElseThrow();
             StoredBatch stored = view.batchAt(state.streamId(), offset).orElseThrow();
             EventBatch.Builder alone = new EventBatch.Builder("main", "shop", SourcePosition.ORIGIN);
             alone.add(BatchCodec.decode(stored.encoded()).event(Math.toIntExact(offset - stored.baseOffset())));
-            command = new Command.DeadLetter(
+            command = new DeadLetterCommand.DeadLetter(
                     state.id(),
                     state.generation(),
-                    List.of(new Command.Dead(offset, DeadLetter.MAX_DELIVERIES, BatchCodec.encode(alone.build()))));
+                    List.of(new DeadLetterCommand.Dead(offset, DeadLetter.MAX_DELIVERIES, BatchCodec.encode(alone.build()))));
         }
         log.submit(List.of(command)).join();
     }

@@ -6,6 +6,7 @@ import dev.penstock.broker.events.Events;
 import dev.penstock.broker.groups.PulseMark;
 import dev.penstock.broker.ports.LocalLog;
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.kv.InMemoryStore;
 import dev.penstock.storage.machine.Machine;
@@ -74,8 +75,8 @@ class DiskShareTaskTest {
         }
     }
 
-    private static Command.CreateGroup create(String name, GroupConfig.Builder config) {
-        return new Command.CreateGroup(name, 1, new StartPosition.Earliest(), config.build());
+    private static GroupCommand.CreateGroup create(String name, GroupConfig.Builder config) {
+        return new GroupCommand.CreateGroup(name, 1, new StartPosition.Earliest(), config.build());
     }
 
     private static GroupConfig.Builder ofCustomers() {
@@ -153,7 +154,7 @@ class DiskShareTaskTest {
     @Test
     void shouldNotPassTheCursorOfPrismaPulse() {
         settle();
-        apply(new Command.CreateTaggedGroup(
+        apply(new GroupCommand.CreateTaggedGroup(
                 create("named", ofCustomers()), new TreeMap<>(Map.of(PulseMark.TAG, PulseMark.VALUE))));
         insert(main, 5);
         diskBytes = 0;

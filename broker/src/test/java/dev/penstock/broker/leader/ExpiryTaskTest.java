@@ -8,6 +8,7 @@ import dev.penstock.broker.ports.CommandSubmitter.SubmitFailed;
 import dev.penstock.broker.ports.LocalLog;
 import dev.penstock.broker.ports.ScriptedSubmitter;
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.kv.InMemoryStore;
 import dev.penstock.storage.machine.Machine;
@@ -34,7 +35,7 @@ class ExpiryTaskTest {
     void leaseOneMessageThatIsOverdue() {
         Events events = Events.open(log);
         events.insert(Events.ORDERS, 1);
-        log.submit(List.of(new Command.CreateGroup("g", 1, new StartPosition.Earliest(), GroupConfig.defaults())))
+        log.submit(List.of(new GroupCommand.CreateGroup("g", 1, new StartPosition.Earliest(), GroupConfig.defaults())))
                 .join();
         GroupState group = group();
         Reply granted = log.submit(List.of(new Command.Grant(

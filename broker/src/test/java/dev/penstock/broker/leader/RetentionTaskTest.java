@@ -7,7 +7,8 @@ import dev.penstock.broker.events.Events;
 import dev.penstock.broker.ports.CommandSubmitter.SubmitFailed;
 import dev.penstock.broker.ports.LocalLog;
 import dev.penstock.broker.ports.ScriptedSubmitter;
-import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.RetentionCommand;
+import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.kv.InMemoryStore;
 import dev.penstock.storage.machine.Machine;
@@ -37,7 +38,7 @@ class RetentionTaskTest {
         for (int i = 0; i < 450; i++) {
             events.insert(Events.ORDERS, 1);
         }
-        log.submit(List.of(new Command.SetRetention(1, new Retention(1_000, 0, 0))))
+        log.submit(List.of(new RetentionCommand.SetRetention(1, new Retention(1_000, 0, 0))))
                 .join();
     }
 
@@ -78,7 +79,7 @@ class RetentionTaskTest {
             assertThat(new RetentionTask().nextMillis(view)).isEqualTo(log.logTimeMillis() + 1_000);
         }
 
-        log.submit(List.of(new Command.SetRetention(1, new Retention(0, 1L << 40, 0))))
+        log.submit(List.of(new RetentionCommand.SetRetention(1, new Retention(0, 1L << 40, 0))))
                 .join();
 
         try (MachineView view = log.openView()) {
@@ -116,7 +117,7 @@ class RetentionTaskTest {
     @Test
     void shouldSayOnceAMinuteWhatAGroupLost() {
         // given
-        log.submit(List.of(new Command.CreateGroup("workers", 1, new StartPosition.Earliest(), GroupConfig.defaults())))
+        log.submit(List.of(new GroupCommand.CreateGroup("workers", 1, new StartPosition.Earliest(), GroupConfig.defaults())))
                 .join();
         RetentionTask task = new RetentionTask();
 

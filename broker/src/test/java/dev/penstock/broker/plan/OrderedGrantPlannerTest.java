@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.penstock.broker.ports.LocalLog;
 import dev.penstock.storage.codec.BatchCodec;
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.kv.InMemoryStore;
 import dev.penstock.storage.machine.Machine;
@@ -62,7 +63,7 @@ class OrderedGrantPlannerTest {
                 .ordering(GroupConfig.Ordering.KEY)
                 .tables(List.of("public.*"))
                 .build();
-        log.submit(List.of(new Command.CreateGroup("g", 1, new StartPosition.Earliest(), config)))
+        log.submit(List.of(new GroupCommand.CreateGroup("g", 1, new StartPosition.Earliest(), config)))
                 .join();
     }
 
@@ -333,7 +334,7 @@ class OrderedGrantPlannerTest {
         GroupState group = group();
         GroupChange change =
                 new GroupChange.Builder().mode(GroupConfig.Mode.ROWS).build();
-        log.submit(List.of(new Command.UpdateGroup(group.id(), group.generation(), group.planVersion(), change)))
+        log.submit(List.of(new GroupCommand.UpdateGroup(group.id(), group.generation(), group.planVersion(), change)))
                 .join();
     }
 
@@ -348,7 +349,7 @@ class OrderedGrantPlannerTest {
         GroupChange change = new GroupChange.Builder()
                 .filter(new EventFilter(List.of("public.*"), List.of(actions), ""))
                 .build();
-        log.submit(List.of(new Command.UpdateGroup(group.id(), group.generation(), group.planVersion(), change)))
+        log.submit(List.of(new GroupCommand.UpdateGroup(group.id(), group.generation(), group.planVersion(), change)))
                 .join();
     }
 

@@ -7,6 +7,7 @@ import dev.penstock.broker.events.Events;
 import dev.penstock.broker.ports.LocalLog;
 import dev.penstock.storage.codec.BatchCodec;
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.kv.InMemoryStore;
 import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.machine.MachineView;
@@ -79,7 +80,7 @@ class RowVersionsTest {
     }
 
     private void create(String where, long delayMillis) {
-        log.submit(List.of(new Command.CreateGroup(
+        log.submit(List.of(new GroupCommand.CreateGroup(
                         "g",
                         1,
                         new StartPosition.Earliest(),

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.penstock.broker.events.Events;
 import dev.penstock.broker.ports.LocalLog;
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.kv.InMemoryStore;
 import dev.penstock.storage.machine.Machine;
@@ -291,7 +292,7 @@ class UnorderedGrantPlannerTest {
     }
 
     private void create(GroupConfig config) {
-        log.submit(List.of(new Command.CreateGroup("g", streamId(), new StartPosition.Earliest(), config)))
+        log.submit(List.of(new GroupCommand.CreateGroup("g", streamId(), new StartPosition.Earliest(), config)))
                 .join();
     }
 

@@ -12,6 +12,7 @@ import dev.penstock.broker.ports.LocalLog;
 import dev.penstock.broker.ports.Refused;
 import dev.penstock.broker.send.SendService.Sent;
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.kv.InMemoryStore;
 import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.model.Emitted;
@@ -149,7 +150,7 @@ class SendServiceTest {
         CompletableFuture<Sent> sent =
                 late.send("jobs", List.of(new byte[0]), System.nanoTime() + TimeUnit.SECONDS.toNanos(60));
         events.message("penstock:m:jobs", "another's", 41, 77, SendOptions.NONE);
-        log.submit(List.of(new Command.SetRetention(1, new Retention(0, 1, 0)), new Command.Trim(1, 10)))
+        log.submit(List.of(new RetentionCommand.SetRetention(1, new Retention(0, 1, 0)), new RetentionCommand.Trim(1, 10)))
                 .join();
 
         // when

@@ -3,6 +3,7 @@ package dev.penstock.broker.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.DeadLetterCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.command.Reply.ItemResult;
 import dev.penstock.storage.machine.MachineView;
@@ -315,7 +316,7 @@ final class GroupLedger {
         });
     }
 
-    void putBack(Command.Redrive redrive, Reply.DeadLettersChanged reply, long index) {
+    void putBack(DeadLetterCommand.Redrive redrive, Reply.DeadLettersChanged reply, long index) {
         List<Long> offsets = deadLetters.putBack(redrive.deadLetters(), index);
         assertThat(reply.count()).as("dead letters put back").isEqualTo(offsets.size());
         for (long offset : offsets) {
@@ -330,7 +331,7 @@ final class GroupLedger {
     }
 
     /** By late acks alone, and only where the receipts are good for that. */
-    void dropped(Command.DropDeadLetters drop) {
+    void dropped(DeadLetterCommand.DropDeadLetters drop) {
         for (long deadLetter : drop.deadLetters()) {
             if (!deadLetters.isDoneLate(deadLetter) || isOrdered()) {
                 throw new AssertionError(

@@ -6,6 +6,10 @@ import dev.penstock.broker.raft.SimulatedRaft.Handed;
 import dev.penstock.replicator.flow.SimulatedSource;
 import dev.penstock.storage.codec.Batches;
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.RetentionCommand;
+import dev.penstock.storage.command.DeadLetterCommand;
+import dev.penstock.storage.command.BackfillCommand;
+import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.CommandBatch;
 import dev.penstock.storage.command.CommandCodec;
 import dev.penstock.storage.command.Reply;
@@ -168,22 +172,22 @@ final class History {
 
     private void one(Command command, Reply reply, Moment moment) {
         stream.applied(command, reply, moment, this::startOfQueue);
-        if (command instanceof Command.CreateGroup create && reply instanceof Reply.GroupCreated created) {
+        if (command instanceof GroupCommand.CreateGroup create && reply instanceof Reply.GroupCreated created) {
             created(create, created);
-        } else if (command instanceof Command.DeleteGroup delete && reply instanceof Reply.Done) {
+        } else if (command instanceof GroupCommand.DeleteGroup delete && reply instanceof Reply.Done) {
             groups.remove(delete.groupId());
             world.totals.deletes++;
-        } else if (command instanceof Command.SeekGroup seek && reply instanceof Reply.SeekDone sought) {
+        } else if (command instanceof GroupCommand.SeekGroup seek && reply instanceof Reply.SeekDone sought) {
             known(seek.groupId()).sought(sought);
             world.totals.seeks++;
-        } else if (command instanceof Command.UpdateGroup update && reply instanceof Reply.Done) {
+        } else if (command instanceof GroupCommand.UpdateGroup update && reply instanceof Reply.Done) {
             known(update.groupId()).changed(update.change(), moment);
             world.totals.changes++;
-        } else if (command instanceof Command.Redrive redrive && reply instanceof Reply.DeadLettersChanged changed) {
+        } else if (command instanceof DeadLetterCommand.Redrive redrive && reply instanceof Reply.DeadLettersChanged changed) {
             known(redrive.groupId()).putBack(redrive, changed, moment.index());
-        } else if (command instanceof Command.DropDeadLetters drop && reply instanceof Reply.DeadLettersChanged) {
+        } else if (command instanceof DeadLetterCommand.DropDeadLetters drop && reply instanceof Reply.DeadLettersChanged) {
             known(drop.groupId()).dropped(drop);
-        } else if (command instanceof Command.TrimQueue trim && reply instanceof Reply.Done) {
+        } else if (command instanceof RetentionCommand.TrimQueue trim && reply instanceof Reply.Done) {
             known(trim.groupId()).retired(trim.to(), moment);
         } else if (command instanceof Command.Grant grant) {
             granted(grant, reply, moment);
@@ -191,7 +195,7 @@ final class History {
             granted(attempt.grant(), reply, moment);
         } else if (command instanceof Command.RepeatAttempt repeat && reply instanceof Reply.Granted again) {
             known(repeat.groupId()).repeated(again, repeat.visibilityMillis(), moment);
-        } else if (command instanceof Command.BackfillChunk chunk
+        } else if (command instanceof BackfillCommand.BackfillChunk chunk
                 && chunk.last()
                 && !(reply instanceof Reply.Rejected)) {
             world.totals.backfills++;
@@ -214,7 +218,7 @@ final class History {
         return reply instanceof Reply.Expired expired && expired.count() > 0;
     }
 
-    private void created(Command.CreateGroup create, Reply.GroupCreated created) {
+    private void created(GroupCommand.CreateGroup create, Reply.GroupCreated created) {
         if (created.existed()) {
             assertThat(known(created.groupId()).name).isEqualTo(create.name());
             return;

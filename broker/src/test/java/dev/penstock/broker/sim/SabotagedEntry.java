@@ -3,6 +3,8 @@ package dev.penstock.broker.sim;
 import dev.penstock.storage.codec.BatchCodec;
 import dev.penstock.storage.codec.Batches;
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.DeadLetterCommand;
+import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.CommandBatch;
 import dev.penstock.storage.command.CommandCodec;
 import dev.penstock.storage.machine.Machine;
@@ -75,10 +77,10 @@ final class SabotagedEntry {
             case NO_COMPARE -> command instanceof Command.Append append ? anywhere(machine, append, false) : command;
             case STORE_OVERLAPS -> command instanceof Command.Append append ? anywhere(machine, append, true) : command;
             case IMMORTAL ->
-                command instanceof Command.CreateGroup create
+                command instanceof GroupCommand.CreateGroup create
                         ? SabotagedRules.create(create, new GroupChange.Builder().maxDeliveries(0))
                         : command;
-            case DEAD_IS_DROPPED -> command instanceof Command.DeadLetter dead ? dropped(machine, dead) : command;
+            case DEAD_IS_DROPPED -> command instanceof DeadLetterCommand.DeadLetter dead ? dropped(machine, dead) : command;
             case APPLY_STALE_PLANS -> command instanceof Command.Grant grant ? anyTime(machine, grant) : command;
             case APPLY_OLD_PLAN_VERSIONS ->
                 command instanceof Command.Grant grant ? underThisPlanVersion(machine, grant) : command;
@@ -100,7 +102,7 @@ final class SabotagedEntry {
         };
     }
 
-    private static Command.Ack dropped(Machine machine, Command.DeadLetter dead) {
+    private static Command.Ack dropped(Machine machine, DeadLetterCommand.DeadLetter dead) {
         List<LeaseRef> leases = new ArrayList<>();
         try (MachineView view = machine.openView()) {
             view.group(dead.groupId())

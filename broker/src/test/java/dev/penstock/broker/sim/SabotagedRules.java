@@ -2,6 +2,8 @@ package dev.penstock.broker.sim;
 
 import dev.penstock.storage.codec.BatchCodec;
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.RetentionCommand;
+import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.DelayPlan;
@@ -62,7 +64,7 @@ final class SabotagedRules {
     }
 
     static Command delaysForgotten(Command command) {
-        if (command instanceof Command.CreateGroup create) {
+        if (command instanceof GroupCommand.CreateGroup create) {
             return create(create, new GroupChange.Builder().delayMillis(0));
         } else if (command instanceof Command.Grant grant && grant.delays().count() > 0) {
             DelayPlan now = new DelayPlan(
@@ -87,7 +89,7 @@ final class SabotagedRules {
     }
 
     static Command columnsForgotten(Command command) {
-        if (!(command instanceof Command.CreateGroup create)) {
+        if (!(command instanceof GroupCommand.CreateGroup create)) {
             return command;
         }
         GroupConfig of = create.config();
@@ -105,23 +107,23 @@ final class SabotagedRules {
                 new TreeMap<>());
         return of.keyColumns().isEmpty()
                 ? command
-                : new Command.CreateGroup(create.name(), create.streamId(), create.start(), byRow);
+                : new GroupCommand.CreateGroup(create.name(), create.streamId(), create.start(), byRow);
     }
 
     static Command holdForgotten(Command command) {
-        return command instanceof Command.CreateGroup create
+        return command instanceof GroupCommand.CreateGroup create
                 ? create(create, new GroupChange.Builder().hold(false))
                 : command;
     }
 
-    static Command.CreateGroup create(Command.CreateGroup create, GroupChange.Builder change) {
+    static GroupCommand.CreateGroup create(GroupCommand.CreateGroup create, GroupChange.Builder change) {
         GroupConfig config = change.build().applyTo(create.config());
-        return new Command.CreateGroup(create.name(), create.streamId(), create.start(), config);
+        return new GroupCommand.CreateGroup(create.name(), create.streamId(), create.start(), config);
     }
 
     static Command retentionQuartered(Command command) {
-        return command instanceof Command.SetRetention set
-                ? new Command.SetRetention(
+        return command instanceof RetentionCommand.SetRetention set
+                ? new RetentionCommand.SetRetention(
                         set.streamId(),
                         new Retention(
                                 set.retention().ageMillis() / 4,

@@ -2,6 +2,7 @@ package dev.penstock.broker.sim;
 
 import dev.penstock.broker.ports.CommandSubmitter;
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.DeadLetterCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.command.Reply.ItemResult;
 import dev.penstock.storage.model.KeyOrder;
@@ -34,7 +35,7 @@ final class SabotagedSubmitter implements CommandSubmitter {
 
     @Override
     public CompletableFuture<SubmitResult> submit(List<Command> commands) {
-        if (sabotaged(Sabotage.KEEP_WHAT_IS_DONE) && commands.get(0) instanceof Command.DropDeadLetters drop) {
+        if (sabotaged(Sabotage.KEEP_WHAT_IS_DONE) && commands.get(0) instanceof DeadLetterCommand.DropDeadLetters drop) {
             return CompletableFuture.completedFuture(new SubmitResult(
                     history.length(), List.of(new Reply.DeadLettersChanged(drop.deadLetters().length))));
         }
@@ -75,7 +76,7 @@ final class SabotagedSubmitter implements CommandSubmitter {
 
     @Override
     public CompletableFuture<SubmitResult> append(Command command, long plannedTerm) {
-        if (sabotaged(Sabotage.DEAD_LETTER_OF_ANOTHER) && command instanceof Command.DeadLetter dead) {
+        if (sabotaged(Sabotage.DEAD_LETTER_OF_ANOTHER) && command instanceof DeadLetterCommand.DeadLetter dead) {
             return next.append(exchanged(dead), plannedTerm);
         }
         CompletableFuture<SubmitResult> response = next.append(command, plannedTerm);
@@ -98,14 +99,14 @@ final class SabotagedSubmitter implements CommandSubmitter {
         };
     }
 
-    private static Command.DeadLetter exchanged(Command.DeadLetter dead) {
-        List<Command.Dead> messages = new ArrayList<>();
+    private static DeadLetterCommand.DeadLetter exchanged(DeadLetterCommand.DeadLetter dead) {
+        List<DeadLetterCommand.Dead> messages = new ArrayList<>();
         for (int i = 0; i < dead.messages().size(); i++) {
-            Command.Dead one = dead.messages().get(i);
-            Command.Dead other = dead.messages().get(dead.messages().size() - 1 - i);
-            messages.add(new Command.Dead(one.offset(), one.reason(), other.batch()));
+            DeadLetterCommand.Dead one = dead.messages().get(i);
+            DeadLetterCommand.Dead other = dead.messages().get(dead.messages().size() - 1 - i);
+            messages.add(new DeadLetterCommand.Dead(one.offset(), one.reason(), other.batch()));
         }
-        return new Command.DeadLetter(dead.groupId(), dead.generation(), messages);
+        return new DeadLetterCommand.DeadLetter(dead.groupId(), dead.generation(), messages);
     }
 
     private static boolean isUnknown(Throwable failure) {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.penstock.replicator.flow.SimulatedSource;
 import dev.penstock.storage.codec.BatchCodec;
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.RetentionCommand;
+import dev.penstock.storage.command.BackfillCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.EventBatch;
@@ -82,14 +84,14 @@ final class StreamLedger {
             bound = bound.max(moved.bound());
         } else if (command instanceof Command.Append append) {
             appended(append.batch(), reply, moment, starts);
-        } else if (command instanceof Command.BackfillChunk chunk && chunk.batch().length > 0) {
+        } else if (command instanceof BackfillCommand.BackfillChunk chunk && chunk.batch().length > 0) {
             if (reply instanceof Reply.Appended) {
                 List<String> rows = lines(BatchCodec.decode(chunk.batch()));
                 source.reported(Math.toIntExact(end), rows);
                 world.totals.rowsRead += rows.size();
             }
             appended(chunk.batch(), reply, moment, starts);
-        } else if (command instanceof Command.SetRetention set && reply instanceof Reply.Done) {
+        } else if (command instanceof RetentionCommand.SetRetention set && reply instanceof Reply.Done) {
             kept.retention(set.retention());
         } else if (reply instanceof Reply.Trimmed trimmed) {
             trimmed(trimmed, moment);

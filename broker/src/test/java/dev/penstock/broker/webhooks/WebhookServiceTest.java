@@ -14,7 +14,7 @@ import dev.penstock.broker.keys.MasterKey;
 import dev.penstock.broker.leader.LeaderSteps;
 import dev.penstock.broker.plan.BatchCache;
 import dev.penstock.broker.ports.LocalLog;
-import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.kv.InMemoryStore;
 import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.model.GroupChange;
@@ -133,7 +133,7 @@ class WebhookServiceTest {
     @Test
     void shouldNeedFeatureLevelFiveOnlyForATransport() {
         WebhookState before = new WebhookState(1, 1, new Webhook.Builder().build(), WebhookTransport.NONE);
-        Command.UpdateGroup group = new Command.UpdateGroup(1, 1, 1, new GroupChange.Builder().build());
+        GroupCommand.UpdateGroup group = new GroupCommand.UpdateGroup(1, 1, 1, new GroupChange.Builder().build());
         EndpointSecrets secrets =
                 new EndpointSecrets(Optional.of(new MasterKey("a master key of 32 characters or more")));
 

@@ -44,7 +44,7 @@ public final class CommandCodec {
         if (command instanceof Command.Append append) {
             return append.batch().length + 16;
         }
-        if (command instanceof Command.DeadLetter dead) {
+        if (command instanceof DeadLetterCommand.DeadLetter dead) {
             return dead.messages().stream()
                     .mapToInt(message -> message.batch().length + 64)
                     .sum();

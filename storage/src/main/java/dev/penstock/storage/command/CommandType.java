@@ -74,23 +74,23 @@ public enum CommandType {
             in -> new Command.SourceTimeline(in.integer(), ModelCodec.readPosition(in), in.integer())),
     START_BACKFILL(
             8,
-            Command.StartBackfill.class,
+            BackfillCommand.StartBackfill.class,
             (out, c) -> out.zigzag(c.streamId())
                     .text(c.schema())
                     .text(c.table())
                     .text(c.where())
                     .zigzag(c.rowsPerSecond()),
-            in -> new Command.StartBackfill(in.integer(), in.text(), in.text(), in.text(), in.integer())),
+            in -> new BackfillCommand.StartBackfill(in.integer(), in.text(), in.text(), in.text(), in.integer())),
     CHANGE_BACKFILL(
             9,
-            Command.ChangeBackfill.class,
+            BackfillCommand.ChangeBackfill.class,
             (out, c) ->
                     out.zigzag(c.streamId()).zigzag(c.id()).u8(c.to().code()).text(c.reason()),
-            in -> new Command.ChangeBackfill(
+            in -> new BackfillCommand.ChangeBackfill(
                     in.integer(), in.zigzag(), in.coded("backfill phase", BackfillState.Phase.values()), in.text())),
     BACKFILL_CHUNK(
             10,
-            Command.BackfillChunk.class,
+            BackfillCommand.BackfillChunk.class,
             (out, c) -> out.zigzag(c.streamId())
                     .zigzag(c.id())
                     .zigzag(c.chunk())
@@ -99,7 +99,7 @@ public enum CommandType {
                     .zigzag(c.estimate())
                     .flag(c.last())
                     .raw(c.batch()),
-            in -> new Command.BackfillChunk(
+            in -> new BackfillCommand.BackfillChunk(
                     in.integer(),
                     in.zigzag(),
                     in.zigzag(),
@@ -133,90 +133,90 @@ public enum CommandType {
             Command.SourceTables.class,
             (out, c) -> ModelCodec.writeTexts(out.zigzag(c.streamId()), c.tables()),
             in -> new Command.SourceTables(in.integer(), ModelCodec.readTexts(in))),
-    CREATE_GROUP(16, Command.CreateGroup.class, CommandType::writeCreateGroup, CommandType::readCreateGroup),
+    CREATE_GROUP(16, GroupCommand.CreateGroup.class, CommandType::writeCreateGroup, CommandType::readCreateGroup),
     DELETE_GROUP(
             17,
-            Command.DeleteGroup.class,
+            GroupCommand.DeleteGroup.class,
             (out, c) -> out.zigzag(c.groupId()).zigzag(c.generation()),
-            in -> new Command.DeleteGroup(in.integer(), in.zigzag())),
+            in -> new GroupCommand.DeleteGroup(in.integer(), in.zigzag())),
     SEEK_GROUP(
             18,
-            Command.SeekGroup.class,
+            GroupCommand.SeekGroup.class,
             (out, c) -> ModelCodec.writeStart(out.zigzag(c.groupId()).zigzag(c.generation()), c.to()),
-            in -> new Command.SeekGroup(in.integer(), in.zigzag(), ModelCodec.readStart(in))),
-    UPDATE_GROUP(19, Command.UpdateGroup.class, CommandType::writeUpdateGroup, CommandType::readUpdateGroup),
+            in -> new GroupCommand.SeekGroup(in.integer(), in.zigzag(), ModelCodec.readStart(in))),
+    UPDATE_GROUP(19, GroupCommand.UpdateGroup.class, CommandType::writeUpdateGroup, CommandType::readUpdateGroup),
     PUT_KEY(
             20,
-            Command.PutKey.class,
+            KeyCommand.PutKey.class,
             (out, c) -> ModelCodec.writeTexts(
                     out.text(c.id()).zigzag(c.revision()).sized(c.secret()).zigzag(c.overlapMillis()), c.scopes()),
             CommandType::readPutKey),
     REVOKE_KEY(
             21,
-            Command.RevokeKey.class,
+            KeyCommand.RevokeKey.class,
             (out, c) -> out.text(c.id()).flag(c.previousOnly()),
-            in -> new Command.RevokeKey(in.text(), in.flag("extent of a revocation"))),
+            in -> new KeyCommand.RevokeKey(in.text(), in.flag("extent of a revocation"))),
     BACKFILL_TABLES(
             22,
-            Command.BackfillTables.class,
+            BackfillCommand.BackfillTables.class,
             (out, c) ->
                     ModelCodec.writeTexts(out.zigzag(c.streamId()), c.tables()).zigzag(c.sinceWallMillis()),
-            in -> new Command.BackfillTables(in.integer(), ModelCodec.readTexts(in), in.zigzag())),
+            in -> new BackfillCommand.BackfillTables(in.integer(), ModelCodec.readTexts(in), in.zigzag())),
     BACKFILL_FOR_GROUP(
             65,
             5,
-            Command.BackfillForGroup.class,
+            BackfillCommand.BackfillForGroup.class,
             (out, c) -> ModelCodec.writeTexts(out.zigzag(c.groupId()), c.tables())
                     .text(c.where())
                     .zigzag(c.rowsPerSecond())
                     .flag(c.once()),
-            in -> new Command.BackfillForGroup(
+            in -> new BackfillCommand.BackfillForGroup(
                     in.integer(), ModelCodec.readTexts(in), in.text(), in.integer(), in.flag("once"))),
     CREATE_QUEUE(
             23,
             3,
-            Command.CreateQueue.class,
+            GroupCommand.CreateQueue.class,
             (out, c) -> {
                 writeCreateGroup(out, c.create());
                 ModelCodec.writeTags(out, c.attributes());
             },
-            in -> new Command.CreateQueue(readCreateGroup(in), ModelCodec.readTags(in))),
+            in -> new GroupCommand.CreateQueue(readCreateGroup(in), ModelCodec.readTags(in))),
     UPDATE_QUEUE(
             24,
             3,
-            Command.UpdateQueue.class,
+            GroupCommand.UpdateQueue.class,
             (out, c) -> {
                 writeUpdateGroup(out, c.update());
                 ModelCodec.writeTags(out, c.attributes());
             },
-            in -> new Command.UpdateQueue(readUpdateGroup(in), ModelCodec.readTags(in))),
+            in -> new GroupCommand.UpdateQueue(readUpdateGroup(in), ModelCodec.readTags(in))),
     CREATE_WEBHOOK(
             25,
             4,
-            Command.CreateWebhook.class,
+            GroupCommand.CreateWebhook.class,
             (out, c) -> {
                 writeCreateGroup(out, c.create());
                 ModelCodec.writeWebhook(out, c.webhook());
             },
-            in -> new Command.CreateWebhook(readCreateGroup(in), ModelCodec.readWebhook(in))),
+            in -> new GroupCommand.CreateWebhook(readCreateGroup(in), ModelCodec.readWebhook(in))),
     UPDATE_WEBHOOK(
             26,
             4,
-            Command.UpdateWebhook.class,
+            GroupCommand.UpdateWebhook.class,
             (out, c) -> {
                 writeUpdateGroup(out, c.update());
                 ModelCodec.writeWebhook(out.zigzag(c.revision()), c.webhook());
             },
-            in -> new Command.UpdateWebhook(readUpdateGroup(in), in.zigzag(), ModelCodec.readWebhook(in))),
+            in -> new GroupCommand.UpdateWebhook(readUpdateGroup(in), in.zigzag(), ModelCodec.readWebhook(in))),
     CREATE_TAGGED_GROUP(
             61,
             5,
-            Command.CreateTaggedGroup.class,
+            GroupCommand.CreateTaggedGroup.class,
             (out, c) -> {
                 writeCreateGroup(out, c.create());
                 ModelCodec.writeTags(out, c.tags());
             },
-            in -> new Command.CreateTaggedGroup(readCreateGroup(in), ModelCodec.readTags(in))),
+            in -> new GroupCommand.CreateTaggedGroup(readCreateGroup(in), ModelCodec.readTags(in))),
     GRANT(32, Command.Grant.class, GrantCodec::write, GrantCodec::read),
     ACK(
             33,
@@ -253,7 +253,7 @@ public enum CommandType {
             in -> LeaseCodec.read(in, Command.Release::new)),
     DEAD_LETTER(
             37,
-            Command.DeadLetter.class,
+            DeadLetterCommand.DeadLetter.class,
             (out, c) -> {
                 out.zigzag(c.groupId())
                         .zigzag(c.generation())
@@ -262,47 +262,47 @@ public enum CommandType {
                         .forEach(dead ->
                                 out.zigzag(dead.offset()).text(dead.reason()).sized(dead.batch()));
             },
-            in -> new Command.DeadLetter(
+            in -> new DeadLetterCommand.DeadLetter(
                     in.integer(),
                     in.zigzag(),
-                    in.list("dead messages", 3, () -> new Command.Dead(in.zigzag(), in.text(), in.sized())))),
+                    in.list("dead messages", 3, () -> new DeadLetterCommand.Dead(in.zigzag(), in.text(), in.sized())))),
     REDRIVE(
             38,
-            Command.Redrive.class,
+            DeadLetterCommand.Redrive.class,
             (out, c) -> out.zigzag(c.groupId()).zigzag(c.destination()).rising(c.deadLetters(), 0),
-            in -> new Command.Redrive(in.integer(), in.integer(), in.rising(0))),
+            in -> new DeadLetterCommand.Redrive(in.integer(), in.integer(), in.rising(0))),
     DROP_DEAD_LETTERS(
             39,
-            Command.DropDeadLetters.class,
+            DeadLetterCommand.DropDeadLetters.class,
             (out, c) -> out.zigzag(c.groupId()).rising(c.deadLetters(), 0),
-            in -> new Command.DropDeadLetters(in.integer(), in.rising(0))),
+            in -> new DeadLetterCommand.DropDeadLetters(in.integer(), in.rising(0))),
     START_MOVE(
             40,
-            Command.StartMove.class,
+            DeadLetterCommand.StartMove.class,
             (out, c) -> out.zigzag(c.groupId()).text(c.destination()).zigzag(c.perSecond()),
-            in -> new Command.StartMove(in.integer(), in.text(), in.integer())),
+            in -> new DeadLetterCommand.StartMove(in.integer(), in.text(), in.integer())),
     MOVE_DEAD_LETTERS(
             41,
-            Command.MoveDeadLetters.class,
+            DeadLetterCommand.MoveDeadLetters.class,
             (out, c) -> out.zigzag(c.groupId())
                     .zigzag(c.task())
                     .rising(c.deadLetters(), 0)
                     .zigzag(c.next()),
-            in -> new Command.MoveDeadLetters(in.integer(), in.zigzag(), in.rising(0), in.zigzag())),
+            in -> new DeadLetterCommand.MoveDeadLetters(in.integer(), in.zigzag(), in.rising(0), in.zigzag())),
     CANCEL_MOVE(
             42,
-            Command.CancelMove.class,
+            DeadLetterCommand.CancelMove.class,
             (out, c) -> out.zigzag(c.groupId()).zigzag(c.task()),
-            in -> new Command.CancelMove(in.integer(), in.zigzag())),
+            in -> new DeadLetterCommand.CancelMove(in.integer(), in.zigzag())),
     TRIM_QUEUE(
             43,
-            Command.TrimQueue.class,
+            RetentionCommand.TrimQueue.class,
             (out, c) -> out.zigzag(c.groupId())
                     .zigzag(c.generation())
                     .zigzag(c.previousReadPosition())
                     .zigzag(c.to())
                     .zigzag(c.lost()),
-            in -> new Command.TrimQueue(in.integer(), in.zigzag(), in.zigzag(), in.zigzag(), in.zigzag())),
+            in -> new RetentionCommand.TrimQueue(in.integer(), in.zigzag(), in.zigzag(), in.zigzag(), in.zigzag())),
     EXPIRE(48, Command.Expire.class, (out, c) -> out.zigzag(c.max()), in -> new Command.Expire(in.integer())),
     EXPIRE_OR_RELEASE(
             59,
@@ -319,9 +319,9 @@ public enum CommandType {
     SWEEP(49, Command.Sweep.class, (out, c) -> out.zigzag(c.max()), in -> new Command.Sweep(in.integer())),
     TRIM(
             50,
-            Command.Trim.class,
+            RetentionCommand.Trim.class,
             (out, c) -> out.zigzag(c.streamId()).zigzag(c.max()),
-            in -> new Command.Trim(in.integer(), in.integer())),
+            in -> new RetentionCommand.Trim(in.integer(), in.integer())),
     MARK(51, Command.Mark.class, (out, c) -> {}, in -> new Command.Mark()),
     RAISE_FEATURE_LEVEL(
             52,
@@ -330,14 +330,14 @@ public enum CommandType {
             in -> new Command.RaiseFeatureLevel(in.integer())),
     SET_RETENTION(
             53,
-            Command.SetRetention.class,
+            RetentionCommand.SetRetention.class,
             (out, c) -> ModelCodec.writeRetention(out.zigzag(c.streamId()), c.retention()),
-            in -> new Command.SetRetention(in.integer(), ModelCodec.readRetention(in))),
+            in -> new RetentionCommand.SetRetention(in.integer(), ModelCodec.readRetention(in))),
     SET_RETENTION_WITH_SHARE(
-            62, 5, Command.SetRetentionWithShare.class, RetentionCodec::writeWithShare, RetentionCodec::readWithShare),
+            62, 5, RetentionCommand.SetRetentionWithShare.class, RetentionCodec::writeWithShare, RetentionCodec::readWithShare),
     SET_DEFAULT_DISK_SHARE(
-            63, 5, Command.SetDefaultDiskShare.class, RetentionCodec::writeDefault, RetentionCodec::readDefault),
-    TRIM_ACKNOWLEDGED(64, 5, Command.TrimAcknowledged.class, RetentionCodec::writeTrim, RetentionCodec::readTrim),
+            63, 5, RetentionCommand.SetDefaultDiskShare.class, RetentionCodec::writeDefault, RetentionCodec::readDefault),
+    TRIM_ACKNOWLEDGED(64, 5, RetentionCommand.TrimAcknowledged.class, RetentionCodec::writeTrim, RetentionCodec::readTrim),
     GRANT_ATTEMPT(
             54,
             Command.GrantAttempt.class,
@@ -367,23 +367,23 @@ public enum CommandType {
     CREATE_WEBHOOK_WITH_TRANSPORT(
             57,
             5,
-            Command.CreateWebhookWithTransport.class,
+            GroupCommand.CreateWebhookWithTransport.class,
             (out, c) -> {
                 CREATE_WEBHOOK.write(out, c.create());
                 ModelCodec.writeTransport(out, c.transport());
             },
-            in -> new Command.CreateWebhookWithTransport(
-                    (Command.CreateWebhook) CREATE_WEBHOOK.read(in), ModelCodec.readTransport(in))),
+            in -> new GroupCommand.CreateWebhookWithTransport(
+                    (GroupCommand.CreateWebhook) CREATE_WEBHOOK.read(in), ModelCodec.readTransport(in))),
     UPDATE_WEBHOOK_WITH_TRANSPORT(
             58,
             5,
-            Command.UpdateWebhookWithTransport.class,
+            GroupCommand.UpdateWebhookWithTransport.class,
             (out, c) -> {
                 UPDATE_WEBHOOK.write(out, c.update());
                 ModelCodec.writeTransport(out, c.transport());
             },
-            in -> new Command.UpdateWebhookWithTransport(
-                    (Command.UpdateWebhook) UPDATE_WEBHOOK.read(in), ModelCodec.readTransport(in)));
+            in -> new GroupCommand.UpdateWebhookWithTransport(
+                    (GroupCommand.UpdateWebhook) UPDATE_WEBHOOK.read(in), ModelCodec.readTransport(in)));
 
     private static final int LARGEST = 128;
     private static final @Nullable CommandType[] BY_TAG = new CommandType[LARGEST];
@@ -461,28 +461,28 @@ public enum CommandType {
         return reader.apply(in);
     }
 
-    private static void writeCreateGroup(ByteWriter out, Command.CreateGroup c) {
+    private static void writeCreateGroup(ByteWriter out, GroupCommand.CreateGroup c) {
         ModelCodec.writeStart(out.text(c.name()).zigzag(c.streamId()), c.start());
         ModelCodec.writeConfig(out, c.config());
     }
 
-    private static Command.CreateGroup readCreateGroup(ByteReader in) {
-        return new Command.CreateGroup(in.text(), in.integer(), ModelCodec.readStart(in), ModelCodec.readConfig(in));
+    private static GroupCommand.CreateGroup readCreateGroup(ByteReader in) {
+        return new GroupCommand.CreateGroup(in.text(), in.integer(), ModelCodec.readStart(in), ModelCodec.readConfig(in));
     }
 
-    private static void writeUpdateGroup(ByteWriter out, Command.UpdateGroup c) {
+    private static void writeUpdateGroup(ByteWriter out, GroupCommand.UpdateGroup c) {
         ModelCodec.writeChange(out.zigzag(c.groupId()).zigzag(c.generation()).zigzag(c.planVersion()), c.change());
     }
 
-    private static Command.UpdateGroup readUpdateGroup(ByteReader in) {
-        return new Command.UpdateGroup(in.integer(), in.zigzag(), in.zigzag(), ModelCodec.readChange(in));
+    private static GroupCommand.UpdateGroup readUpdateGroup(ByteReader in) {
+        return new GroupCommand.UpdateGroup(in.integer(), in.zigzag(), in.zigzag(), ModelCodec.readChange(in));
     }
 
-    private static Command.PutKey readPutKey(ByteReader in) {
+    private static KeyCommand.PutKey readPutKey(ByteReader in) {
         String id = in.text();
         long revision = in.zigzag();
         byte[] secret = in.sized();
         long overlapMillis = in.zigzag();
-        return new Command.PutKey(id, revision, secret, ModelCodec.readTexts(in), overlapMillis);
+        return new KeyCommand.PutKey(id, revision, secret, ModelCodec.readTexts(in), overlapMillis);
     }
 }

@@ -11,27 +11,27 @@ final class RetentionCodec {
 
     private RetentionCodec() {}
 
-    static void writeWithShare(ByteWriter out, Command.SetRetentionWithShare c) {
+    static void writeWithShare(ByteWriter out, RetentionCommand.SetRetentionWithShare c) {
         ModelCodec.writeRetention(out.zigzag(c.set().streamId()), c.set().retention());
         out.zigzag(c.percent());
     }
 
-    static Command.SetRetentionWithShare readWithShare(ByteReader in) {
-        return new Command.SetRetentionWithShare(
-                new Command.SetRetention(in.integer(), ModelCodec.readRetention(in)), in.integer());
+    static RetentionCommand.SetRetentionWithShare readWithShare(ByteReader in) {
+        return new RetentionCommand.SetRetentionWithShare(
+                new RetentionCommand.SetRetention(in.integer(), ModelCodec.readRetention(in)), in.integer());
     }
 
-    static void writeDefault(ByteWriter out, Command.SetDefaultDiskShare c) {
+    static void writeDefault(ByteWriter out, RetentionCommand.SetDefaultDiskShare c) {
         out.zigzag(c.percent()).flag(c.newCluster());
     }
 
-    static Command.SetDefaultDiskShare readDefault(ByteReader in) {
-        return new Command.SetDefaultDiskShare(in.integer(), in.flag("new cluster"));
+    static RetentionCommand.SetDefaultDiskShare readDefault(ByteReader in) {
+        return new RetentionCommand.SetDefaultDiskShare(in.integer(), in.flag("new cluster"));
     }
 
-    static void writeTrim(ByteWriter out, Command.TrimAcknowledged c) {
+    static void writeTrim(ByteWriter out, RetentionCommand.TrimAcknowledged c) {
         out.zigzag(c.streamId()).zigzag(c.to()).varint(c.unmatched().size());
-        for (Command.Unmatched group : c.unmatched()) {
+        for (RetentionCommand.Unmatched group : c.unmatched()) {
             out.zigzag(group.groupId())
                     .zigzag(group.generation())
                     .zigzag(group.planVersion())
@@ -39,13 +39,13 @@ final class RetentionCodec {
         }
     }
 
-    static Command.TrimAcknowledged readTrim(ByteReader in) {
-        return new Command.TrimAcknowledged(
+    static RetentionCommand.TrimAcknowledged readTrim(ByteReader in) {
+        return new RetentionCommand.TrimAcknowledged(
                 in.integer(),
                 in.zigzag(),
                 in.list(
                         "groups",
                         LEAST_UNMATCHED_BYTES,
-                        () -> new Command.Unmatched(in.integer(), in.zigzag(), in.zigzag(), in.zigzag())));
+                        () -> new RetentionCommand.Unmatched(in.integer(), in.zigzag(), in.zigzag(), in.zigzag())));
     }
 }

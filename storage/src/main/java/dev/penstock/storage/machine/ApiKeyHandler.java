@@ -1,6 +1,6 @@
 package dev.penstock.storage.machine;
 
-import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.KeyCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.command.Reply.Rejected;
 import dev.penstock.storage.command.Reply.Rejection;
@@ -25,16 +25,16 @@ final class ApiKeyHandler {
 
     private static final byte[] NOTHING = new byte[0];
 
-    Reply put(ApplyContext entry, Command.PutKey c) {
+    Reply put(ApplyContext entry, KeyCommand.PutKey c) {
         String fault = faultOf(c);
         if (fault != null) {
             return Refusal.malformed(fault);
         }
         Optional<ApiKeyState> known = ApiKeyTable.get(entry.tx, c.id());
-        return c.revision() == Command.PutKey.NEW ? create(entry, c, known) : rotate(entry, c, known);
+        return c.revision() == KeyCommand.PutKey.NEW ? create(entry, c, known) : rotate(entry, c, known);
     }
 
-    private static Reply create(ApplyContext entry, Command.PutKey c, Optional<ApiKeyState> known) {
+    private static Reply create(ApplyContext entry, KeyCommand.PutKey c, Optional<ApiKeyState> known) {
         if (known.isPresent()) {
             return new Rejected(
                     Rejection.KEY_EXISTS,
@@ -67,7 +67,7 @@ final class ApiKeyHandler {
         return new Reply.KeyChanged(c.id(), entry.index, 0);
     }
 
-    private static Reply rotate(ApplyContext entry, Command.PutKey c, Optional<ApiKeyState> known) {
+    private static Reply rotate(ApplyContext entry, KeyCommand.PutKey c, Optional<ApiKeyState> known) {
         if (known.isEmpty()) {
             return unknown(c.id());
         }
@@ -99,7 +99,7 @@ final class ApiKeyHandler {
     }
 
     /** Revokes a key; a second revocation changes nothing and gets the same reply. */
-    Reply revoke(ApplyContext entry, Command.RevokeKey c) {
+    Reply revoke(ApplyContext entry, KeyCommand.RevokeKey c) {
         Optional<ApiKeyState> known = isId(c.id()) ? ApiKeyTable.get(entry.tx, c.id()) : Optional.empty();
         if (known.isEmpty()) {
             return unknown(c.id());
@@ -129,15 +129,15 @@ final class ApiKeyHandler {
         return new Rejected(Rejection.UNKNOWN_KEY, "expected a known key, but there is no '" + id + "'");
     }
 
-    private static @Nullable String faultOf(Command.PutKey c) {
+    private static @Nullable String faultOf(KeyCommand.PutKey c) {
         if (!isId(c.id())) {
             return "expected a key id of " + NameRules.RULE;
         }
         if (c.secret().length == 0 || c.secret().length > MAX_SECRET_BYTES) {
             return "expected a sealed secret of 1 to " + MAX_SECRET_BYTES + " bytes";
         }
-        if (c.revision() < Command.PutKey.NEW) {
-            return "expected a revision of at least " + Command.PutKey.NEW;
+        if (c.revision() < KeyCommand.PutKey.NEW) {
+            return "expected a revision of at least " + KeyCommand.PutKey.NEW;
         }
         if (c.scopes().isEmpty()
                 || c.scopes().size() > ApiKeyState.MAX_SCOPES

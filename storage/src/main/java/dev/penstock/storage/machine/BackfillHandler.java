@@ -1,6 +1,6 @@
 package dev.penstock.storage.machine;
 
-import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.BackfillCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.command.Reply.Rejected;
 import dev.penstock.storage.command.Reply.Rejection;
@@ -39,7 +39,7 @@ final class BackfillHandler {
         this.appends = appends;
     }
 
-    Reply start(ApplyContext entry, Command.StartBackfill c) {
+    Reply start(ApplyContext entry, BackfillCommand.StartBackfill c) {
         if (state.source(c.streamId()) == null) {
             return Refusal.unknownSource(c.streamId());
         }
@@ -84,7 +84,7 @@ final class BackfillHandler {
         return new Reply.BackfillStarted(id, false);
     }
 
-    Reply startAll(ApplyContext entry, Command.BackfillTables c) {
+    Reply startAll(ApplyContext entry, BackfillCommand.BackfillTables c) {
         if (state.source(c.streamId()) == null) {
             return Refusal.unknownSource(c.streamId());
         }
@@ -153,7 +153,7 @@ final class BackfillHandler {
         return TableName.text(one.schema(), one.table());
     }
 
-    Reply change(ApplyContext entry, Command.ChangeBackfill c) {
+    Reply change(ApplyContext entry, BackfillCommand.ChangeBackfill c) {
         Optional<BackfillState> found = BackfillTable.get(entry.tx, c.streamId(), Math.max(0, c.id()));
         if (found.isEmpty()) {
             return unknown(c.streamId(), c.id());
@@ -177,7 +177,7 @@ final class BackfillHandler {
      * Stores a chunk also if the backfill was paused or canceled while the chunk was on its way: the source's next
      * batches follow it, and would be refused with it. Cancels a backfill whose only group was deleted.
      */
-    Reply chunk(ApplyContext entry, Command.BackfillChunk c) {
+    Reply chunk(ApplyContext entry, BackfillCommand.BackfillChunk c) {
         SourceState source = state.source(c.streamId());
         if (source == null) {
             return Refusal.unknownSource(c.streamId());
@@ -208,7 +208,7 @@ final class BackfillHandler {
         return reply;
     }
 
-    private static BackfillState moved(BackfillState backfill, Command.BackfillChunk c, long wallMillis) {
+    private static BackfillState moved(BackfillState backfill, BackfillCommand.BackfillChunk c, long wallMillis) {
         return new BackfillState(
                 backfill.streamId(),
                 backfill.id(),

@@ -2,7 +2,7 @@ package dev.penstock.storage.machine;
 
 import dev.penstock.storage.codec.BatchCodec;
 import dev.penstock.storage.codec.StoredFormatException;
-import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.DeadLetterCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.command.Reply.Rejected;
 import dev.penstock.storage.model.BatchHeader;
@@ -40,7 +40,7 @@ final class DeadLetterHandler {
      * Settles and stores each message atomically: its key stays blocked until its event is kept, and no event is kept
      * twice.
      */
-    Reply deadLetter(ApplyContext entry, Command.DeadLetter c) {
+    Reply deadLetter(ApplyContext entry, DeadLetterCommand.DeadLetter c) {
         Group group = state.group(c.groupId());
         if (group == null) {
             return Refusal.unknownGroup(c.groupId());
@@ -55,7 +55,7 @@ final class DeadLetterHandler {
         }
         int count = 0;
         for (int i = 0; i < headers.size(); i++) {
-            Command.Dead dead = c.messages().get(i);
+            DeadLetterCommand.Dead dead = c.messages().get(i);
             UnsettledTable.Stored row = dead.offset() < 0 ? null : messages.find(entry, group, dead.offset());
             if (row != null && row.message().state() == State.EXHAUSTED) {
                 messages.moveToDeadLetters(entry, group, row, dead, headers.get(i));
@@ -66,13 +66,13 @@ final class DeadLetterHandler {
     }
 
     /** @param headers receives the headers of all valid batches */
-    private @Nullable String faultOf(Group group, Command.DeadLetter c, List<BatchHeader> headers) {
+    private @Nullable String faultOf(Group group, DeadLetterCommand.DeadLetter c, List<BatchHeader> headers) {
         if (c.messages().size() > MAX_MESSAGES) {
             return "expected at most " + MAX_MESSAGES + " dead messages, but got "
                     + c.messages().size();
         }
         StreamState stream = state.stream(group.streamId);
-        for (Command.Dead dead : c.messages()) {
+        for (DeadLetterCommand.Dead dead : c.messages()) {
             if (dead.reason().length() > DeadLetter.MAX_REASON_CHARACTERS) {
                 return "expected a reason of at most " + DeadLetter.MAX_REASON_CHARACTERS + " characters";
             }
@@ -95,7 +95,7 @@ final class DeadLetterHandler {
      * Redrives kept dead letters, and unleased redriven messages from another group. Their deliveries count from 0
      * again.
      */
-    Reply redrive(ApplyContext entry, Command.Redrive c) {
+    Reply redrive(ApplyContext entry, DeadLetterCommand.Redrive c) {
         Group group = state.group(c.groupId());
         if (group == null) {
             return Refusal.unknownGroup(c.groupId());
@@ -117,7 +117,7 @@ final class DeadLetterHandler {
             return false;
         }
         DeadLetter deadLetter = stored.deadLetter();
-        Group to = state.group(destination == Command.Redrive.TO_ORIGIN ? deadLetter.origin() : destination);
+        Group to = state.group(destination == DeadLetterCommand.Redrive.TO_ORIGIN ? deadLetter.origin() : destination);
         if (to == null || !DeadLetters.accepts(to, group)) {
             return false;
         }
@@ -134,7 +134,7 @@ final class DeadLetterHandler {
         return true;
     }
 
-    Reply drop(ApplyContext entry, Command.DropDeadLetters c) {
+    Reply drop(ApplyContext entry, DeadLetterCommand.DropDeadLetters c) {
         Group group = state.group(c.groupId());
         if (group == null) {
             return Refusal.unknownGroup(c.groupId());

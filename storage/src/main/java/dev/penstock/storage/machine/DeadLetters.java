@@ -1,6 +1,6 @@
 package dev.penstock.storage.machine;
 
-import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.DeadLetterCommand;
 import dev.penstock.storage.kv.BrokenStateException;
 import dev.penstock.storage.model.BatchHeader;
 import dev.penstock.storage.model.DeadLetter;
@@ -33,7 +33,7 @@ final class DeadLetters {
     }
 
     /** Stores the payload of an exhausted message; the caller decides where the dead letter goes. */
-    DeadLetter store(ApplyContext entry, Group group, UnsettledMessage message, Command.Dead dead, BatchHeader header) {
+    DeadLetter store(ApplyContext entry, Group group, UnsettledMessage message, DeadLetterCommand.Dead dead, BatchHeader header) {
         StreamState stream = streamFor(group);
         state.put(AppendHandler.storeAtEnd(entry, stream, header, dead.batch(), List.of()));
         return new DeadLetter(

@@ -1,6 +1,6 @@
 package dev.penstock.storage.machine;
 
-import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.model.DiskShare;
 import dev.penstock.storage.model.StreamState;
@@ -26,7 +26,7 @@ final class DiskShareHandler {
         this.trims = trims;
     }
 
-    Reply set(ApplyContext entry, Command.SetRetentionWithShare c) {
+    Reply set(ApplyContext entry, RetentionCommand.SetRetentionWithShare c) {
         if (!DiskShare.isValid(c.percent())) {
             return invalidShare();
         }
@@ -38,7 +38,7 @@ final class DiskShareHandler {
     }
 
     /** A new cluster may create its first streams before it has reached the feature level of this command. */
-    Reply setDefault(ApplyContext entry, Command.SetDefaultDiskShare c) {
+    Reply setDefault(ApplyContext entry, RetentionCommand.SetDefaultDiskShare c) {
         if (!DiskShare.isValid(c.percent())) {
             return invalidShare();
         }
@@ -60,7 +60,7 @@ final class DiskShareHandler {
         return Refusal.malformed("expected a disk share of 0 to " + DiskShare.MAX_PERCENT + " percent");
     }
 
-    Reply trim(ApplyContext entry, Command.TrimAcknowledged c) {
+    Reply trim(ApplyContext entry, RetentionCommand.TrimAcknowledged c) {
         if (!entry.isPlannedInItsTerm()) {
             return Refusal.staleTerm(entry);
         }
@@ -81,13 +81,13 @@ final class DiskShareHandler {
     }
 
     /** The offset, at most that of the command, below which no group needs an event. */
-    private static long settledTo(ApplyContext entry, List<Group> groups, Command.TrimAcknowledged c) {
-        Map<Integer, Command.Unmatched> unmatched = new TreeMap<>();
+    private static long settledTo(ApplyContext entry, List<Group> groups, RetentionCommand.TrimAcknowledged c) {
+        Map<Integer, RetentionCommand.Unmatched> unmatched = new TreeMap<>();
         c.unmatched().forEach(claim -> unmatched.put(claim.groupId(), claim));
         long to = c.to();
         for (Group group : groups) {
             MachineState.updateLowWatermark(entry.tx, group);
-            Command.Unmatched claim = unmatched.get(group.id);
+            RetentionCommand.Unmatched claim = unmatched.get(group.id);
             boolean needsNothing = claim != null
                     && claim.generation() == group.generation
                     && claim.planVersion() == group.planVersion

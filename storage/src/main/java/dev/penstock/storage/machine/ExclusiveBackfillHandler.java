@@ -1,6 +1,6 @@
 package dev.penstock.storage.machine;
 
-import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.BackfillCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.command.Reply.Rejected;
 import dev.penstock.storage.command.Reply.Rejection;
@@ -24,7 +24,7 @@ final class ExclusiveBackfillHandler {
         this.state = state;
     }
 
-    Reply start(ApplyContext entry, Command.BackfillForGroup c) {
+    Reply start(ApplyContext entry, BackfillCommand.BackfillForGroup c) {
         Group group = state.group(c.groupId());
         if (group == null) {
             return Refusal.unknownGroup(c.groupId());
@@ -44,7 +44,7 @@ final class ExclusiveBackfillHandler {
         return start(entry, c, group.streamId, tables);
     }
 
-    private static Reply start(ApplyContext entry, Command.BackfillForGroup c, int streamId, List<TableName> tables) {
+    private static Reply start(ApplyContext entry, BackfillCommand.BackfillForGroup c, int streamId, List<TableName> tables) {
         List<BackfillState> all = BackfillTable.all(entry.tx, streamId);
         Set<TableName> fresh = new LinkedHashSet<>(tables);
         List<BackfillState> known = all.stream()
@@ -79,7 +79,7 @@ final class ExclusiveBackfillHandler {
         return new Reply.BackfillsStarted(tables.stream().map(ids::get).toList());
     }
 
-    private static boolean counts(BackfillState one, Command.BackfillForGroup c) {
+    private static boolean counts(BackfillState one, BackfillCommand.BackfillForGroup c) {
         return !one.phase().isOver() || (c.once() && one.phase() == Phase.DONE);
     }
 

@@ -1,6 +1,6 @@
 package dev.penstock.storage.machine;
 
-import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.command.Reply.Rejected;
 import dev.penstock.storage.command.Reply.Rejection;
@@ -36,12 +36,12 @@ final class GroupHandler {
         this.state = state;
     }
 
-    Reply create(ApplyContext entry, Command.CreateGroup c) {
+    Reply create(ApplyContext entry, GroupCommand.CreateGroup c) {
         return create(entry, c, new TreeMap<>());
     }
 
     /** @param attributes attributes of the queue, which an existing group must have too; may be empty */
-    Reply create(ApplyContext entry, Command.CreateGroup c, SortedMap<String, String> attributes) {
+    Reply create(ApplyContext entry, GroupCommand.CreateGroup c, SortedMap<String, String> attributes) {
         String fault = faultOf(c);
         if (fault == null) {
             fault = UpdateHandler.faultOfAttributes(attributes);
@@ -92,7 +92,7 @@ final class GroupHandler {
     }
 
     /** Leaves an existing group as it is, with or without the tags. */
-    Reply create(ApplyContext entry, Command.CreateTaggedGroup c) {
+    Reply create(ApplyContext entry, GroupCommand.CreateTaggedGroup c) {
         String fault = UpdateHandler.faultOf(c.tags());
         if (fault != null) {
             return Refusal.malformed(fault);
@@ -106,7 +106,7 @@ final class GroupHandler {
         return reply;
     }
 
-    Reply delete(ApplyContext entry, Command.DeleteGroup c) {
+    Reply delete(ApplyContext entry, GroupCommand.DeleteGroup c) {
         Group group = state.group(c.groupId());
         if (group == null) {
             return Refusal.unknownGroup(c.groupId());
@@ -127,7 +127,7 @@ final class GroupHandler {
         return new Reply.Done();
     }
 
-    Reply seek(ApplyContext entry, Command.SeekGroup c) {
+    Reply seek(ApplyContext entry, GroupCommand.SeekGroup c) {
         Group group = state.group(c.groupId());
         if (group == null) {
             return Refusal.unknownGroup(c.groupId());
@@ -179,7 +179,7 @@ final class GroupHandler {
                 "expected an offset from " + stream.earliest() + " to " + stream.end() + " of stream " + stream.name());
     }
 
-    private @Nullable String faultOf(Command.CreateGroup c) {
+    private @Nullable String faultOf(GroupCommand.CreateGroup c) {
         int level = state.counters().featureLevel();
         if (!NameRules.isGroup(c.name(), level) || !GroupName.isValid(c.name(), isOrdered(c.config()))) {
             return "expected a group name of " + GroupName.RULE;
@@ -192,7 +192,7 @@ final class GroupHandler {
     }
 
     /** Group of another name for the same queue. */
-    private @Nullable String twinOf(Command.CreateGroup c) {
+    private @Nullable String twinOf(GroupCommand.CreateGroup c) {
         boolean ordered = isOrdered(c.config());
         for (String name : GroupName.ofQueue(GroupName.queueOf(c.name(), ordered))) {
             Group group = state.group(name);

@@ -1,6 +1,6 @@
 package dev.penstock.storage.machine;
 
-import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.DeadLetterCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.command.Reply.Rejected;
 import dev.penstock.storage.command.Reply.Rejection;
@@ -27,7 +27,7 @@ final class MoveHandler {
         this.deadLetters = deadLetters;
     }
 
-    Reply start(ApplyContext entry, Command.StartMove c) {
+    Reply start(ApplyContext entry, DeadLetterCommand.StartMove c) {
         Group group = state.group(c.groupId());
         if (group == null) {
             return Refusal.unknownGroup(c.groupId());
@@ -62,7 +62,7 @@ final class MoveHandler {
     }
 
     /** Applies a step once: a repeated one is refused, since the task has passed its dead letters. */
-    Reply step(ApplyContext entry, Command.MoveDeadLetters c) {
+    Reply step(ApplyContext entry, DeadLetterCommand.MoveDeadLetters c) {
         List<MoveTask> tasks = MoveTable.of(entry.tx, c.groupId());
         Group group = state.group(c.groupId());
         if (group == null || !runs(tasks, c.task())) {
@@ -85,7 +85,7 @@ final class MoveHandler {
         return changed(entry, tasks, task.stepped(moved, c.deadLetters().length - moved, c.next(), entry.clockMillis));
     }
 
-    Reply cancel(ApplyContext entry, Command.CancelMove c) {
+    Reply cancel(ApplyContext entry, DeadLetterCommand.CancelMove c) {
         List<MoveTask> tasks = MoveTable.of(entry.tx, c.groupId());
         return runs(tasks, c.task())
                 ? changed(entry, tasks, tasks.get(0).cancelled())
@@ -107,7 +107,7 @@ final class MoveHandler {
     /** Id of the destination; that of no group if the group is gone. */
     private int idOf(String destination) {
         Group to = state.group(destination);
-        return destination.isEmpty() ? Command.Redrive.TO_ORIGIN : to == null ? -1 : to.id;
+        return destination.isEmpty() ? DeadLetterCommand.Redrive.TO_ORIGIN : to == null ? -1 : to.id;
     }
 
     private static Rejected notRunning(int groupId, long task) {

@@ -1,6 +1,6 @@
 package dev.penstock.storage.machine;
 
-import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.command.Reply.Overtaken;
 import dev.penstock.storage.model.DiskShare;
@@ -40,7 +40,7 @@ final class TrimHandler {
         this.messages = messages;
     }
 
-    Reply setRetention(ApplyContext entry, Command.SetRetention c) {
+    Reply setRetention(ApplyContext entry, RetentionCommand.SetRetention c) {
         StreamState stream = state.stream(c.streamId());
         if (stream == null || stream.isInternal()) {
             return Refusal.unknownStream(c.streamId());
@@ -59,7 +59,7 @@ final class TrimHandler {
         return new Reply.Done();
     }
 
-    Reply trim(ApplyContext entry, Command.Trim c) {
+    Reply trim(ApplyContext entry, RetentionCommand.Trim c) {
         if (!entry.isPlannedInItsTerm()) {
             return Refusal.staleTerm(entry);
         }
@@ -107,7 +107,7 @@ final class TrimHandler {
     }
 
     /** Trims one queue, as if the log began there for this group alone. */
-    Reply trimQueue(ApplyContext entry, Command.TrimQueue c) {
+    Reply trimQueue(ApplyContext entry, RetentionCommand.TrimQueue c) {
         if (!entry.isPlannedInItsTerm()) {
             return Refusal.staleTerm(entry);
         }

@@ -1,6 +1,6 @@
 package dev.penstock.storage.machine;
 
-import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.DeadLetterCommand;
 import dev.penstock.storage.kv.BrokenStateException;
 import dev.penstock.storage.kv.ColumnFamily;
 import dev.penstock.storage.kv.Cursor;
@@ -122,7 +122,7 @@ final class UnsettledMessages {
     }
 
     /** Stores an exhausted message as a dead letter, and removes it from the group. */
-    void moveToDeadLetters(ApplyContext entry, Group group, Stored exhausted, Command.Dead dead, BatchHeader header) {
+    void moveToDeadLetters(ApplyContext entry, Group group, Stored exhausted, DeadLetterCommand.Dead dead, BatchHeader header) {
         Optional<String> error = exhausted.hasError()
                 ? ErrorTable.get(entry.tx, ErrorTable.key(group.id, group.generation, dead.offset()))
                 : Optional.empty();

@@ -1,6 +1,6 @@
 package dev.penstock.storage.machine;
 
-import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.command.Reply.Rejected;
 import dev.penstock.storage.command.Reply.Rejection;
@@ -31,12 +31,12 @@ final class UpdateHandler {
         this.state = state;
     }
 
-    Reply update(ApplyContext entry, Command.UpdateGroup c) {
+    Reply update(ApplyContext entry, GroupCommand.UpdateGroup c) {
         return update(entry, c, new TreeMap<>());
     }
 
     /** @param newAttributes new values by name; an empty value removes the attribute */
-    Reply update(ApplyContext entry, Command.UpdateGroup c, SortedMap<String, String> newAttributes) {
+    Reply update(ApplyContext entry, GroupCommand.UpdateGroup c, SortedMap<String, String> newAttributes) {
         Group group = state.group(c.groupId());
         if (group == null) {
             return Refusal.unknownGroup(c.groupId());

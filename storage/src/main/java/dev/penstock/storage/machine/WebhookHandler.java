@@ -1,6 +1,6 @@
 package dev.penstock.storage.machine;
 
-import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.command.Reply.Rejected;
 import dev.penstock.storage.command.Reply.Rejection;
@@ -22,17 +22,17 @@ final class WebhookHandler {
         this.updates = updates;
     }
 
-    Reply create(ApplyContext entry, Command.CreateWebhook c) {
+    Reply create(ApplyContext entry, GroupCommand.CreateWebhook c) {
         return create(entry, c, WebhookTransport.NONE);
     }
 
-    Reply create(ApplyContext entry, Command.CreateWebhookWithTransport c) {
+    Reply create(ApplyContext entry, GroupCommand.CreateWebhookWithTransport c) {
         String fault = faultOf(c.transport());
         return fault != null ? Refusal.malformed(fault) : create(entry, c.create(), c.transport());
     }
 
     /** Leaves an existing group as it is, with or without an endpoint. */
-    private Reply create(ApplyContext entry, Command.CreateWebhook c, WebhookTransport transport) {
+    private Reply create(ApplyContext entry, GroupCommand.CreateWebhook c, WebhookTransport transport) {
         String fault = faultOf(c.webhook());
         if (fault != null) {
             return Refusal.malformed(fault);
@@ -44,17 +44,17 @@ final class WebhookHandler {
         return reply;
     }
 
-    Reply update(ApplyContext entry, Command.UpdateWebhook c) {
+    Reply update(ApplyContext entry, GroupCommand.UpdateWebhook c) {
         return update(entry, c, Optional.empty());
     }
 
-    Reply update(ApplyContext entry, Command.UpdateWebhookWithTransport c) {
+    Reply update(ApplyContext entry, GroupCommand.UpdateWebhookWithTransport c) {
         String fault = faultOf(c.transport());
         return fault != null ? Refusal.malformed(fault) : update(entry, c.update(), Optional.of(c.transport()));
     }
 
     /** @param transport empty = it stays as it is */
-    private Reply update(ApplyContext entry, Command.UpdateWebhook c, Optional<WebhookTransport> transport) {
+    private Reply update(ApplyContext entry, GroupCommand.UpdateWebhook c, Optional<WebhookTransport> transport) {
         String fault = faultOf(c.webhook());
         if (fault != null) {
             return Refusal.malformed(fault);

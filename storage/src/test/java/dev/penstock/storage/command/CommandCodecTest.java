@@ -61,8 +61,7 @@ class CommandCodecTest {
 
     @Test
     void shouldHaveATypeForEveryCommand() {
-        assertThat(Command.class.getDeclaredClasses())
-                .filteredOn(one -> one.isRecord() && Command.class.isAssignableFrom(one))
+        assertThat(RepeatedCommandsTest.commandsOf(Command.class).distinct())
                 .hasSameSizeAs(CommandType.values());
     }
 

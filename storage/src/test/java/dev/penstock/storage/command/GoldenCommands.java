@@ -62,10 +62,10 @@ public final class GoldenCommands {
                 new Command.SourceBound(1, POSITION, Lsn.parse("16/B374D900")),
                 new Command.StopSource(1, POSITION, "slot_missing", new byte[] {9, 8}),
                 new Command.ResumeSource(1, POSITION, 3, "slot_b", "7423112344512345679", 4, Lsn.parse("17/0")),
-                new Command.CreateGroup("orders-worker", 1, new StartPosition.Earliest(), config),
-                new Command.CreateGroup("latest", 1, new StartPosition.Latest(), GroupConfig.defaults()),
-                new Command.DeleteGroup(4, 1234),
-                new Command.SeekGroup(4, 1234, new StartPosition.AtOffset(4711)),
+                new GroupCommand.CreateGroup("orders-worker", 1, new StartPosition.Earliest(), config),
+                new GroupCommand.CreateGroup("latest", 1, new StartPosition.Latest(), GroupConfig.defaults()),
+                new GroupCommand.DeleteGroup(4, 1234),
+                new GroupCommand.SeekGroup(4, 1234, new StartPosition.AtOffset(4711)),
                 new Command.Grant(
                         4, 1234, 1200, 90, 110, new long[] {91, 95, 109}, new long[] {3, 80}, KeyPlan.NONE, 30_000),
                 new Command.Grant(5, 1234, 1200, 90, 99, new long[] {91, 92, 93, 98}, new long[0], KEYS, 0),
@@ -78,17 +78,17 @@ public final class GoldenCommands {
                 new Command.Mark(),
                 new Command.RaiseFeatureLevel(1),
                 new Command.SourceTimeline(1, POSITION, 4),
-                new Command.UpdateGroup(4, 1234, 1200, everything()),
-                new Command.Trim(1, 1000),
-                new Command.SetRetention(1, new Retention(604_800_000, 20L << 30, 40L << 30)),
-                new Command.UpdateGroup(
+                new GroupCommand.UpdateGroup(4, 1234, 1200, everything()),
+                new RetentionCommand.Trim(1, 1000),
+                new RetentionCommand.SetRetention(1, new Retention(604_800_000, 20L << 30, 40L << 30)),
+                new GroupCommand.UpdateGroup(
                         4, 1234, 1200, new GroupChange.Builder().paused(false).build()),
-                new Command.SeekGroup(4, 1234, new StartPosition.AtTime(1_790_000_000_123_456L, 77)),
-                new Command.SeekGroup(4, 1234, new StartPosition.AtLsn(new Lsn(0x16B3748), 78)),
-                new Command.PutKey(
+                new GroupCommand.SeekGroup(4, 1234, new StartPosition.AtTime(1_790_000_000_123_456L, 77)),
+                new GroupCommand.SeekGroup(4, 1234, new StartPosition.AtLsn(new Lsn(0x16B3748), 78)),
+                new KeyCommand.PutKey(
                         "orders-app", 1234, new byte[] {1, 2, 3}, List.of("consume:orders-*", "monitor"), 43_200_000),
-                new Command.RevokeKey("orders-app", true),
-                new Command.CreateGroup("jobs", 1, new StartPosition.Latest(), queue()),
+                new KeyCommand.RevokeKey("orders-app", true),
+                new GroupCommand.CreateGroup("jobs", 1, new StartPosition.Latest(), queue()),
                 new Command.Grant(
                         4,
                         1234,
@@ -100,7 +100,7 @@ public final class GoldenCommands {
                         KeyPlan.NONE,
                         30_000,
                         new DelayPlan(new long[] {90, 95}, new long[] {1_790_000_000_000L, 1_789_999_999_000L})),
-                new Command.UpdateGroup(
+                new GroupCommand.UpdateGroup(
                         4,
                         1234,
                         1200,
@@ -108,17 +108,17 @@ public final class GoldenCommands {
                                 .paused(true)
                                 .queue(new QueueConfig(262_144, 60_000, false))
                                 .build()),
-                new Command.DeadLetter(
+                new DeadLetterCommand.DeadLetter(
                         4,
                         1234,
                         List.of(
-                                new Command.Dead(100, "max_deliveries", new byte[] {1, 2, (byte) 0xff}),
-                                new Command.Dead(103, "", new byte[0]))),
-                new Command.Redrive(4, 9, new long[] {3, 4, 700}),
-                new Command.DropDeadLetters(4, new long[] {5}),
-                new Command.StartBackfill(1, "public", "orders", "amount > 100", 5_000),
-                new Command.ChangeBackfill(1, 7, BackfillState.Phase.FAILED, "the table is gone"),
-                new Command.BackfillChunk(1, 7, 12, new byte[] {4, 2}, 1_000, 50_000, true, new byte[] {1, 2, 3}),
+                                new DeadLetterCommand.Dead(100, "max_deliveries", new byte[] {1, 2, (byte) 0xff}),
+                                new DeadLetterCommand.Dead(103, "", new byte[0]))),
+                new DeadLetterCommand.Redrive(4, 9, new long[] {3, 4, 700}),
+                new DeadLetterCommand.DropDeadLetters(4, new long[] {5}),
+                new BackfillCommand.StartBackfill(1, "public", "orders", "amount > 100", 5_000),
+                new BackfillCommand.ChangeBackfill(1, 7, BackfillState.Phase.FAILED, "the table is gone"),
+                new BackfillCommand.BackfillChunk(1, 7, 12, new byte[] {4, 2}, 1_000, 50_000, true, new byte[] {1, 2, 3}),
                 new Command.PutSource(
                         "crm",
                         new SourceSetup(
@@ -183,11 +183,11 @@ public final class GoldenCommands {
                 new Command.SourceBound(0, SourcePosition.ORIGIN, new Lsn(-1)),
                 new Command.StopSource(Integer.MAX_VALUE, last, "", new byte[0]),
                 new Command.ResumeSource(0, last, -1, "", "", -1, Lsn.ZERO),
-                new Command.CreateGroup("", -1, new StartPosition.AtOffset(Long.MIN_VALUE), plain),
-                new Command.CreateGroup("Zeilen ä", 128, new StartPosition.AtOffset(Long.MAX_VALUE), keyed),
-                new Command.DeleteGroup(-1, Long.MIN_VALUE),
-                new Command.SeekGroup(63, 64, new StartPosition.Earliest()),
-                new Command.SeekGroup(-64, -65, new StartPosition.Latest()),
+                new GroupCommand.CreateGroup("", -1, new StartPosition.AtOffset(Long.MIN_VALUE), plain),
+                new GroupCommand.CreateGroup("Zeilen ä", 128, new StartPosition.AtOffset(Long.MAX_VALUE), keyed),
+                new GroupCommand.DeleteGroup(-1, Long.MIN_VALUE),
+                new GroupCommand.SeekGroup(63, 64, new StartPosition.Earliest()),
+                new GroupCommand.SeekGroup(-64, -65, new StartPosition.Latest()),
                 new Command.Grant(0, 0, 0, 0, 0, new long[0], new long[0], KeyPlan.NONE, 0),
                 new Command.Grant(
                         -1,
@@ -211,14 +211,14 @@ public final class GoldenCommands {
                 new Command.Expire(Integer.MIN_VALUE),
                 new Command.Sweep(Integer.MAX_VALUE),
                 new Command.RaiseFeatureLevel(65_535),
-                new Command.DeadLetter(-1, Long.MIN_VALUE, List.of()),
-                new Command.DeadLetter(
-                        Integer.MAX_VALUE, Long.MAX_VALUE, List.of(new Command.Dead(Long.MIN_VALUE, "日本", new byte[] {0
+                new DeadLetterCommand.DeadLetter(-1, Long.MIN_VALUE, List.of()),
+                new DeadLetterCommand.DeadLetter(
+                        Integer.MAX_VALUE, Long.MAX_VALUE, List.of(new DeadLetterCommand.Dead(Long.MIN_VALUE, "日本", new byte[] {0
                         }))),
-                new Command.Redrive(-1, Integer.MIN_VALUE, new long[] {Long.MAX_VALUE, -1, Long.MIN_VALUE}),
-                new Command.DropDeadLetters(Integer.MIN_VALUE, new long[0]),
-                new Command.UpdateGroup(-1, Long.MIN_VALUE, Long.MAX_VALUE, new GroupChange.Builder().build()),
-                new Command.UpdateGroup(
+                new DeadLetterCommand.Redrive(-1, Integer.MIN_VALUE, new long[] {Long.MAX_VALUE, -1, Long.MIN_VALUE}),
+                new DeadLetterCommand.DropDeadLetters(Integer.MIN_VALUE, new long[0]),
+                new GroupCommand.UpdateGroup(-1, Long.MIN_VALUE, Long.MAX_VALUE, new GroupChange.Builder().build()),
+                new GroupCommand.UpdateGroup(
                         Integer.MAX_VALUE,
                         -1,
                         -1,
@@ -233,7 +233,7 @@ public final class GoldenCommands {
                                 .tags(Map.of("", "日本"))
                                 .removedTags(List.of(""))
                                 .build()),
-                new Command.CreateGroup(
+                new GroupCommand.CreateGroup(
                         "waits",
                         1,
                         new StartPosition.Earliest(),
@@ -244,29 +244,29 @@ public final class GoldenCommands {
                                 .hold(true)
                                 .deadLetterGroup("日本")
                                 .build()),
-                new Command.StartBackfill(-1, "", "", "日本", -1),
-                new Command.ChangeBackfill(Integer.MAX_VALUE, Long.MIN_VALUE, BackfillState.Phase.RUNNING, ""),
-                new Command.BackfillChunk(
+                new BackfillCommand.StartBackfill(-1, "", "", "日本", -1),
+                new BackfillCommand.ChangeBackfill(Integer.MAX_VALUE, Long.MIN_VALUE, BackfillState.Phase.RUNNING, ""),
+                new BackfillCommand.BackfillChunk(
                         -1, Long.MIN_VALUE, Long.MAX_VALUE, new byte[0], -1, Long.MIN_VALUE, false, new byte[0]),
-                new Command.Trim(Integer.MIN_VALUE, Integer.MAX_VALUE),
-                new Command.SetRetention(-1, new Retention(Long.MIN_VALUE, Long.MAX_VALUE, -1)));
+                new RetentionCommand.Trim(Integer.MIN_VALUE, Integer.MAX_VALUE),
+                new RetentionCommand.SetRetention(-1, new Retention(Long.MIN_VALUE, Long.MAX_VALUE, -1)));
     }
 
     public static List<Command> added() {
         return List.of(
-                new Command.StartMove(4, "orders", 500),
-                new Command.MoveDeadLetters(4, 2, new long[] {3, 4, 700}, 701),
-                new Command.CancelMove(4, 2),
-                new Command.StartMove(Integer.MIN_VALUE, "", -1),
-                new Command.MoveDeadLetters(-1, Long.MIN_VALUE, new long[] {Long.MAX_VALUE, -1}, Long.MIN_VALUE),
-                new Command.CancelMove(Integer.MAX_VALUE, -1),
-                new Command.TrimQueue(4, 1234, 90, 120, 7),
-                new Command.TrimQueue(Integer.MIN_VALUE, -1, Long.MAX_VALUE, Long.MIN_VALUE, -1),
-                new Command.CreateGroup("by-customer", 1, new StartPosition.Earliest(), byColumns()),
+                new DeadLetterCommand.StartMove(4, "orders", 500),
+                new DeadLetterCommand.MoveDeadLetters(4, 2, new long[] {3, 4, 700}, 701),
+                new DeadLetterCommand.CancelMove(4, 2),
+                new DeadLetterCommand.StartMove(Integer.MIN_VALUE, "", -1),
+                new DeadLetterCommand.MoveDeadLetters(-1, Long.MIN_VALUE, new long[] {Long.MAX_VALUE, -1}, Long.MIN_VALUE),
+                new DeadLetterCommand.CancelMove(Integer.MAX_VALUE, -1),
+                new RetentionCommand.TrimQueue(4, 1234, 90, 120, 7),
+                new RetentionCommand.TrimQueue(Integer.MIN_VALUE, -1, Long.MAX_VALUE, Long.MIN_VALUE, -1),
+                new GroupCommand.CreateGroup("by-customer", 1, new StartPosition.Earliest(), byColumns()),
                 new Command.DeleteStream(2),
                 new Command.DeleteStream(Integer.MIN_VALUE),
-                new Command.BackfillTables(1, List.of("public.orders", "sales.ä"), Long.MAX_VALUE),
-                new Command.BackfillTables(Integer.MIN_VALUE, List.of(), -1),
+                new BackfillCommand.BackfillTables(1, List.of("public.orders", "sales.ä"), Long.MAX_VALUE),
+                new BackfillCommand.BackfillTables(Integer.MIN_VALUE, List.of(), -1),
                 new Command.SourceTables(1, List.of("public.orders", "sales.ä")),
                 new Command.SourceTables(Integer.MIN_VALUE, List.of("")),
                 new Command.GrantAttempt(
@@ -285,16 +285,16 @@ public final class GoldenCommands {
         TreeMap<String, String> attributes = new TreeMap<>(Map.of(
                 "DeduplicationScope", "messageGroup", "RedriveAllowPolicy", "{\"redrivePermission\":\"denyAll\"}"));
         return List.of(
-                new Command.CreateQueue(
-                        new Command.CreateGroup("jobs", 1, new StartPosition.Latest(), queue()), attributes),
-                new Command.CreateQueue(
-                        new Command.CreateGroup("", -1, new StartPosition.AtOffset(Long.MIN_VALUE), byColumns()),
+                new GroupCommand.CreateQueue(
+                        new GroupCommand.CreateGroup("jobs", 1, new StartPosition.Latest(), queue()), attributes),
+                new GroupCommand.CreateQueue(
+                        new GroupCommand.CreateGroup("", -1, new StartPosition.AtOffset(Long.MIN_VALUE), byColumns()),
                         new TreeMap<>()),
-                new Command.UpdateQueue(
-                        new Command.UpdateGroup(4, 1234, 1200, everything()),
+                new GroupCommand.UpdateQueue(
+                        new GroupCommand.UpdateGroup(4, 1234, 1200, everything()),
                         new TreeMap<>(Map.of("Policy", "", "ä", "日本"))),
-                new Command.UpdateQueue(
-                        new Command.UpdateGroup(-1, Long.MIN_VALUE, Long.MAX_VALUE, new GroupChange.Builder().build()),
+                new GroupCommand.UpdateQueue(
+                        new GroupCommand.UpdateGroup(-1, Long.MIN_VALUE, Long.MAX_VALUE, new GroupChange.Builder().build()),
                         new TreeMap<>()));
     }
 
@@ -310,11 +310,11 @@ public final class GoldenCommands {
     /** Commands of feature level 5 for disk shares. */
     public static List<Command> ofDiskShares() {
         return List.of(
-                new Command.SetRetentionWithShare(new Command.SetRetention(2, new Retention(7, 8, 9)), 90),
-                new Command.SetRetentionWithShare(new Command.SetRetention(-1, new Retention(-1, 0, 0)), -1),
-                new Command.SetDefaultDiskShare(Integer.MAX_VALUE, false),
-                new Command.TrimAcknowledged(1, 4711, List.of(new Command.Unmatched(1, 4, 4, 0))),
-                new Command.TrimAcknowledged(-1, Long.MIN_VALUE, List.of()));
+                new RetentionCommand.SetRetentionWithShare(new RetentionCommand.SetRetention(2, new Retention(7, 8, 9)), 90),
+                new RetentionCommand.SetRetentionWithShare(new RetentionCommand.SetRetention(-1, new Retention(-1, 0, 0)), -1),
+                new RetentionCommand.SetDefaultDiskShare(Integer.MAX_VALUE, false),
+                new RetentionCommand.TrimAcknowledged(1, 4711, List.of(new RetentionCommand.Unmatched(1, 4, 4, 0))),
+                new RetentionCommand.TrimAcknowledged(-1, Long.MIN_VALUE, List.of()));
     }
 
     /** Commands of feature level 5 for messages that fail. */
@@ -329,19 +329,19 @@ public final class GoldenCommands {
     /** Commands of feature level 5 that start backfills. */
     public static List<Command> ofExclusiveBackfills() {
         return List.of(
-                new Command.BackfillForGroup(1, List.of("public.orders", "ä.日本"), "id > 5", 100, false),
-                new Command.BackfillForGroup(-1, List.of(), "", Integer.MIN_VALUE, true));
+                new BackfillCommand.BackfillForGroup(1, List.of("public.orders", "ä.日本"), "id > 5", 100, false),
+                new BackfillCommand.BackfillForGroup(-1, List.of(), "", Integer.MIN_VALUE, true));
     }
 
     /** Commands of feature level 4. */
     public static List<Command> ofWebhooks() {
         return List.of(
-                new Command.CreateWebhook(
-                        new Command.CreateGroup("hook", 1, new StartPosition.Latest(), byColumns()), webhook("")),
-                new Command.UpdateWebhook(
-                        new Command.UpdateGroup(4, 1234, 1200, everything()), 1199, webhook("no answer since \u00e4")),
-                new Command.UpdateWebhook(
-                        new Command.UpdateGroup(-1, Long.MIN_VALUE, Long.MAX_VALUE, new GroupChange.Builder().build()),
+                new GroupCommand.CreateWebhook(
+                        new GroupCommand.CreateGroup("hook", 1, new StartPosition.Latest(), byColumns()), webhook("")),
+                new GroupCommand.UpdateWebhook(
+                        new GroupCommand.UpdateGroup(4, 1234, 1200, everything()), 1199, webhook("no answer since \u00e4")),
+                new GroupCommand.UpdateWebhook(
+                        new GroupCommand.UpdateGroup(-1, Long.MIN_VALUE, Long.MAX_VALUE, new GroupChange.Builder().build()),
                         -1,
                         new Webhook(
                                 "",
@@ -362,12 +362,12 @@ public final class GoldenCommands {
     public static List<Command> ofWebhookTransports() {
         List<Command> plain = ofWebhooks();
         return List.of(
-                new Command.CreateWebhookWithTransport(
-                        (Command.CreateWebhook) plain.get(0),
+                new GroupCommand.CreateWebhookWithTransport(
+                        (GroupCommand.CreateWebhook) plain.get(0),
                         new WebhookTransport(600_000, new byte[] {5, 6}, new byte[] {7, (byte) 0xff})),
-                new Command.UpdateWebhookWithTransport((Command.UpdateWebhook) plain.get(1), WebhookTransport.NONE),
-                new Command.UpdateWebhookWithTransport(
-                        (Command.UpdateWebhook) plain.get(1), new WebhookTransport(-1, new byte[0], new byte[0])));
+                new GroupCommand.UpdateWebhookWithTransport((GroupCommand.UpdateWebhook) plain.get(1), WebhookTransport.NONE),
+                new GroupCommand.UpdateWebhookWithTransport(
+                        (GroupCommand.UpdateWebhook) plain.get(1), new WebhookTransport(-1, new byte[0], new byte[0])));
     }
 
     public static Webhook webhook(String disabled) {
@@ -387,8 +387,8 @@ public final class GoldenCommands {
     }
 
     static List<Command> ofTaggedGroups() {
-        return List.of(new Command.CreateTaggedGroup(
-                new Command.CreateGroup("mailer", 1, new StartPosition.Latest(), GroupConfig.defaults()),
+        return List.of(new GroupCommand.CreateTaggedGroup(
+                new GroupCommand.CreateGroup("mailer", 1, new StartPosition.Latest(), GroupConfig.defaults()),
                 new TreeMap<>(Map.of("pulse", "named stream", "ä", "日本"))));
     }
 

@@ -3,6 +3,7 @@ package dev.penstock.storage.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -15,12 +16,15 @@ import org.junit.jupiter.api.Test;
 
 /** The comment of each command describes its repetition after an unknown outcome. */
 class RepeatedCommandsTest {
-    private static final Path SOURCE = Path.of("src/main/java/dev/penstock/storage/command/Command.java");
+    private static final Path SOURCES = Path.of("src/main/java/dev/penstock/storage/command");
     private static final Pattern RECORD = Pattern.compile("\\*/\\s+record (\\w+)\\(");
 
     @Test
     void shouldSayOfEachCommandWhatHappensWhenItIsRepeated() throws IOException {
-        String source = Files.readString(SOURCE);
+        StringBuilder files = new StringBuilder();
+try (DirectoryStream<Path> all = Files.newDirectoryStream(SOURCES, "*Command.java")) {
+for (Path file : all) { files.append(Files.readString(file)); } }
+String source = files.toString();
         Set<String> commented = new TreeSet<>();
         RECORD.matcher(source).results().forEach(record -> {
             String comment = source.substring(source.lastIndexOf("/**", record.start()), record.start());
@@ -34,7 +38,7 @@ class RepeatedCommandsTest {
         assertThat(commented).containsExactlyInAnyOrderElementsOf(commands);
     }
 
-    private static Stream<Class<?>> commandsOf(Class<?> type) {
+    static Stream<Class<?>> commandsOf(Class<?> type) {
         return type.isRecord()
                 ? Stream.of(type)
                 : Arrays.stream(type.getPermittedSubclasses()).flatMap(RepeatedCommandsTest::commandsOf);

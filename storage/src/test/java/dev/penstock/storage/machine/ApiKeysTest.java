@@ -2,7 +2,7 @@ package dev.penstock.storage.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.KeyCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.command.Reply.Rejected;
 import dev.penstock.storage.command.Reply.Rejection;
@@ -16,8 +16,8 @@ class ApiKeysTest {
 
     private final MachineFixture f = new MachineFixture();
 
-    private Command.PutKey put(String id, long revision, int secret, long overlapMillis) {
-        return new Command.PutKey(id, revision, new byte[] {(byte) secret, 7}, List.of("consume:*"), overlapMillis);
+    private KeyCommand.PutKey put(String id, long revision, int secret, long overlapMillis) {
+        return new KeyCommand.PutKey(id, revision, new byte[] {(byte) secret, 7}, List.of("consume:*"), overlapMillis);
     }
 
     private ApiKeyState key(String id) {
@@ -113,8 +113,8 @@ class ApiKeysTest {
         long revision = create("app", 1);
         f.apply(put("app", revision, 2, HOUR));
 
-        Reply first = f.apply(new Command.RevokeKey("app", false));
-        Reply again = f.apply(new Command.RevokeKey("app", false));
+        Reply first = f.apply(new KeyCommand.RevokeKey("app", false));
+        Reply again = f.apply(new KeyCommand.RevokeKey("app", false));
 
         assertThat(again).isEqualTo(first);
         assertThat(key("app").revoked()).isTrue();
@@ -129,35 +129,35 @@ class ApiKeysTest {
         long revision = create("app", 1);
         f.apply(put("app", revision, 2, HOUR));
 
-        f.apply(new Command.RevokeKey("app", true));
+        f.apply(new KeyCommand.RevokeKey("app", true));
 
         assertThat(key("app").revoked()).isFalse();
         assertThat(key("app").secret()).containsExactly(2, 7);
         assertThat(key("app").previousSecret()).isEmpty();
         long after = key("app").revision();
-        assertThat(f.apply(new Command.RevokeKey("app", true))).isEqualTo(new Reply.KeyChanged("app", after, 0));
+        assertThat(f.apply(new KeyCommand.RevokeKey("app", true))).isEqualTo(new Reply.KeyChanged("app", after, 0));
     }
 
     @Test
     void shouldRefuseToRevokeWhatThereIsNot() {
-        assertRejected(f.apply(new Command.RevokeKey("app", false)), Rejection.UNKNOWN_KEY);
-        assertRejected(f.apply(new Command.RevokeKey("", true)), Rejection.UNKNOWN_KEY);
+        assertRejected(f.apply(new KeyCommand.RevokeKey("app", false)), Rejection.UNKNOWN_KEY);
+        assertRejected(f.apply(new KeyCommand.RevokeKey("", true)), Rejection.UNKNOWN_KEY);
     }
 
     @Test
     void shouldRefuseNonsense() {
         byte[] secret = {1};
-        for (Command.PutKey nonsense : List.of(
-                new Command.PutKey("", -1, secret, List.of("admin"), 0),
-                new Command.PutKey("a.b", -1, secret, List.of("admin"), 0),
-                new Command.PutKey("app", -1, new byte[0], List.of("admin"), 0),
-                new Command.PutKey("app", -1, new byte[ApiKeyHandler.MAX_SECRET_BYTES + 1], List.of("admin"), 0),
-                new Command.PutKey("app", -2, secret, List.of("admin"), 0),
-                new Command.PutKey("app", -1, secret, List.of(), 0),
-                new Command.PutKey("app", -1, secret, List.of(""), 0),
-                new Command.PutKey("app", -1, secret, List.of("a".repeat(129)), 0),
-                new Command.PutKey("app", -1, secret, List.of("admin"), -1),
-                new Command.PutKey("app", -1, secret, List.of("admin"), Long.MAX_VALUE))) {
+        for (KeyCommand.PutKey nonsense : List.of(
+                new KeyCommand.PutKey("", -1, secret, List.of("admin"), 0),
+                new KeyCommand.PutKey("a.b", -1, secret, List.of("admin"), 0),
+                new KeyCommand.PutKey("app", -1, new byte[0], List.of("admin"), 0),
+                new KeyCommand.PutKey("app", -1, new byte[ApiKeyHandler.MAX_SECRET_BYTES + 1], List.of("admin"), 0),
+                new KeyCommand.PutKey("app", -2, secret, List.of("admin"), 0),
+                new KeyCommand.PutKey("app", -1, secret, List.of(), 0),
+                new KeyCommand.PutKey("app", -1, secret, List.of(""), 0),
+                new KeyCommand.PutKey("app", -1, secret, List.of("a".repeat(129)), 0),
+                new KeyCommand.PutKey("app", -1, secret, List.of("admin"), -1),
+                new KeyCommand.PutKey("app", -1, secret, List.of("admin"), Long.MAX_VALUE))) {
             assertRejected(f.apply(nonsense), Rejection.MALFORMED);
         }
         assertThat(keys()).isEmpty();
@@ -170,8 +170,8 @@ class ApiKeysTest {
             create("k" + i, i);
         }
         assertRejected(f.apply(put("more", -1, 1, 0)), Rejection.KEY_LIMIT);
-        f.apply(new Command.RevokeKey("k7", false));
-        f.apply(new Command.RevokeKey("k3", false));
+        f.apply(new KeyCommand.RevokeKey("k7", false));
+        f.apply(new KeyCommand.RevokeKey("k3", false));
 
         create("more", 1);
 

@@ -3,6 +3,7 @@ package dev.penstock.storage.machine;
 import dev.penstock.storage.codec.BatchCodec;
 import dev.penstock.storage.codec.Batches;
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.CommandCodec;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.kv.rocks.RocksStore;
@@ -141,7 +142,7 @@ final class ApplyBenchmark {
     private void deliveries(String what, Ordering ordering, long messages) {
         GroupConfig config = new GroupConfig.Builder().ordering(ordering).build();
         Reply.GroupCreated group = (Reply.GroupCreated) apply(List.of(CommandCodec.encodeCommand(
-                        new Command.CreateGroup(what.replace(' ', '_'), 1, new StartPosition.Earliest(), config))))
+                        new GroupCommand.CreateGroup(what.replace(' ', '_'), 1, new StartPosition.Earliest(), config))))
                 .get(0);
         long readPosition = 0;
         long grantNanos = 0;

@@ -1,6 +1,7 @@
 package dev.penstock.storage.machine;
 
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.BackfillCommand;
 import dev.penstock.storage.model.BackfillState;
 import dev.penstock.storage.model.BackfillState.Phase;
 import java.util.List;
@@ -31,7 +32,7 @@ final class BackfillCommands {
             if (dice % 4 == 0) {
                 List<Integer> groups = model.groups.keySet().stream().sorted().toList();
                 int pick = random.nextInt(groups.size() + 1);
-                return new Command.BackfillForGroup(
+                return new BackfillCommand.BackfillForGroup(
                         pick < groups.size() ? groups.get(pick) : 0,
                         List.of("public.t" + random.nextInt(2)),
                         random.nextInt(4) == 0 ? "a > 1" : "",
@@ -43,9 +44,9 @@ final class BackfillCommands {
                         random.nextBoolean() ? Long.MAX_VALUE : model.envelope.wallMillis() - random.nextInt(2_000);
                 return random.nextInt(4) == 0
                         ? new Command.SourceTables(streamId, List.of("public.t" + random.nextInt(3)))
-                        : new Command.BackfillTables(streamId, List.of("public.t1", "public.t0"), since);
+                        : new BackfillCommand.BackfillTables(streamId, List.of("public.t1", "public.t0"), since);
             }
-            return new Command.StartBackfill(
+            return new BackfillCommand.StartBackfill(
                     streamId,
                     "public",
                     random.nextInt(9) == 0 ? "" : "t" + random.nextInt(3),
@@ -55,11 +56,11 @@ final class BackfillCommands {
         long id = random.nextInt(15) == 0 ? random.nextInt(5) - 1 : one.id();
         if (dice < 5 || (one.phase() != Phase.RUNNING && dice < 16)) {
             Phase to = dice > 9 ? Phase.RUNNING : List.of(Phase.values()).get(random.nextInt(5));
-            return new Command.ChangeBackfill(streamId, id, to, "the table is gone");
+            return new BackfillCommand.ChangeBackfill(streamId, id, to, "the table is gone");
         }
         byte[] cursor = new byte[1 + random.nextInt(3)];
         random.nextBytes(cursor);
-        return new Command.BackfillChunk(
+        return new BackfillCommand.BackfillChunk(
                 streamId,
                 id,
                 one.chunks() - (random.nextInt(12) == 0 ? 1 : 0),

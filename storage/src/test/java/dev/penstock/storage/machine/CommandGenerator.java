@@ -3,6 +3,10 @@ package dev.penstock.storage.machine;
 import dev.penstock.storage.codec.BatchCodec;
 import dev.penstock.storage.codec.Batches;
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.KeyCommand;
+import dev.penstock.storage.command.RetentionCommand;
+import dev.penstock.storage.command.DeadLetterCommand;
+import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.Model.GroupModel;
 import dev.penstock.storage.machine.Model.Message;
@@ -69,7 +73,7 @@ final class CommandGenerator {
         } else if (dice < 115) {
             return sources.setRetention();
         } else if (dice < 130) {
-            return new Command.Trim(rarely() ? 9 : 1 + random.nextInt(2), random.nextInt(8) - (rarely() ? 8 : 0));
+            return new RetentionCommand.Trim(rarely() ? 9 : 1 + random.nextInt(2), random.nextInt(8) - (rarely() ? 8 : 0));
         } else if (dice < 154) {
             return deadLetters(random.nextInt(6));
         } else if (dice < 166) {
@@ -103,12 +107,12 @@ final class CommandGenerator {
     private Command keyCommand() {
         String id = rarely() ? "" : "k" + random.nextInt(6);
         if (random.nextInt(4) == 0) {
-            return new Command.RevokeKey(id, random.nextInt(3) > 0);
+            return new KeyCommand.RevokeKey(id, random.nextInt(3) > 0);
         }
         long revision = random.nextBoolean() ? -1 : model.keys.revision(id) - (rarely() ? 1 : 0);
         byte[] secret = new byte[rarely() ? 0 : 2];
         random.nextBytes(secret);
-        return new Command.PutKey(
+        return new KeyCommand.PutKey(
                 id, revision, secret, List.of("consume:" + random.nextInt(3)), random.nextInt(3) * 50L);
     }
 
@@ -138,12 +142,12 @@ final class CommandGenerator {
                 .deadLetterGroup(random.nextInt(4) > 0 ? "" : "g" + random.nextInt(MAX_GROUPS))
                 .build();
         String name = rarely() ? "not a name" : "g" + random.nextInt(MAX_GROUPS);
-        Command.CreateGroup create = new Command.CreateGroup(name, rarely() ? 9 : 1 + random.nextInt(2), start, config);
+        GroupCommand.CreateGroup create = new GroupCommand.CreateGroup(name, rarely() ? 9 : 1 + random.nextInt(2), start, config);
         return switch (random.nextInt(8)) {
-            case 0, 1 -> new Command.CreateQueue(create, attributes(1));
-            case 2 -> new Command.CreateWebhook(create, webhook());
-            case 3 -> new Command.CreateWebhookWithTransport(new Command.CreateWebhook(create, webhook()), transport());
-            case 4 -> new Command.CreateTaggedGroup(create, attributes(1));
+            case 0, 1 -> new GroupCommand.CreateQueue(create, attributes(1));
+            case 2 -> new GroupCommand.CreateWebhook(create, webhook());
+            case 3 -> new GroupCommand.CreateWebhookWithTransport(new GroupCommand.CreateWebhook(create, webhook()), transport());
+            case 4 -> new GroupCommand.CreateTaggedGroup(create, attributes(1));
             default -> create;
         };
     }
@@ -189,7 +193,7 @@ final class CommandGenerator {
 
     private Command deleteGroup() {
         GroupModel g = anyGroup();
-        return new Command.DeleteGroup(g.id, rarely() ? g.generation - 1 : g.generation);
+        return new GroupCommand.DeleteGroup(g.id, rarely() ? g.generation - 1 : g.generation);
     }
 
     private Command seek() {
@@ -200,7 +204,7 @@ final class CommandGenerator {
             case 1 -> new StartPosition.Latest();
             default -> new StartPosition.AtOffset(end - random.nextInt(30) + 2);
         };
-        return new Command.SeekGroup(g.id, rarely() ? g.generation - 1 : g.generation, to);
+        return new GroupCommand.SeekGroup(g.id, rarely() ? g.generation - 1 : g.generation, to);
     }
 
     private Command update() {
@@ -233,33 +237,33 @@ final class CommandGenerator {
                 change.tags(tags).removedTags(removed);
             }
         }
-        Command.UpdateGroup update = new Command.UpdateGroup(
+        GroupCommand.UpdateGroup update = new GroupCommand.UpdateGroup(
                 g.id,
                 rarely() ? g.generation - 1 : g.generation,
                 rarely() ? g.planVersion - 1 : g.planVersion,
                 change.build());
         if (!g.webhook.isEmpty() || rarely()) {
             long revision = g.webhook.keySet().stream().findFirst().orElse(0L);
-            Command.UpdateWebhook plain =
-                    new Command.UpdateWebhook(update, rarely() ? revision - 1 : revision, webhook());
-            return random.nextBoolean() ? plain : new Command.UpdateWebhookWithTransport(plain, transport());
+            GroupCommand.UpdateWebhook plain =
+                    new GroupCommand.UpdateWebhook(update, rarely() ? revision - 1 : revision, webhook());
+            return random.nextBoolean() ? plain : new GroupCommand.UpdateWebhookWithTransport(plain, transport());
         }
-        return random.nextInt(4) > 0 ? update : new Command.UpdateQueue(update, attributes(0));
+        return random.nextInt(4) > 0 ? update : new GroupCommand.UpdateQueue(update, attributes(0));
     }
 
     private Command deadLetters(int kind) {
         GroupModel g = anyGroup();
         if (kind < 3) {
-            List<Command.Dead> dead = new ArrayList<>();
+            List<DeadLetterCommand.Dead> dead = new ArrayList<>();
             for (Message message : g.messages.values()) {
                 if (message.state == State.EXHAUSTED ? random.nextInt(4) > 0 : rarely()) {
-                    dead.add(new Command.Dead(message.offset, "max_deliveries", payload(g)));
+                    dead.add(new DeadLetterCommand.Dead(message.offset, "max_deliveries", payload(g)));
                 }
             }
             if (rarely()) {
-                dead.add(new Command.Dead(random.nextInt(60) - 2, "x".repeat(60 + random.nextInt(6)), payload(g)));
+                dead.add(new DeadLetterCommand.Dead(random.nextInt(60) - 2, "x".repeat(60 + random.nextInt(6)), payload(g)));
             }
-            return new Command.DeadLetter(g.id, rarely() ? g.generation - 1 : g.generation, dead);
+            return new DeadLetterCommand.DeadLetter(g.id, rarely() ? g.generation - 1 : g.generation, dead);
         }
         TreeSet<Long> deadLetters = new TreeSet<>();
         for (long deadLetter : g.deadLetters.kept.keySet()) {
@@ -279,8 +283,8 @@ final class CommandGenerator {
             return move(g, deadLetters);
         }
         return kind == 3 || random.nextInt(3) > 0
-                ? new Command.Redrive(g.id, destination(g), LeaseCommands.toArray(deadLetters))
-                : new Command.DropDeadLetters(g.id, LeaseCommands.toArray(deadLetters));
+                ? new DeadLetterCommand.Redrive(g.id, destination(g), LeaseCommands.toArray(deadLetters))
+                : new DeadLetterCommand.DropDeadLetters(g.id, LeaseCommands.toArray(deadLetters));
     }
 
     private Command move(GroupModel g, NavigableSet<Long> deadLetters) {
@@ -288,20 +292,20 @@ final class CommandGenerator {
         int dice = random.nextInt(8);
         if (task == null || !task.isRunning() || dice == 0) {
             String destination = random.nextBoolean() ? "" : anyGroup().name;
-            return new Command.StartMove(rarely() ? 99 : g.id, destination, rarely() ? -1 : random.nextInt(3));
+            return new DeadLetterCommand.StartMove(rarely() ? 99 : g.id, destination, rarely() ? -1 : random.nextInt(3));
         }
         long id = rarely() ? task.id() - 1 : task.id();
         if (dice == 1) {
-            return new Command.CancelMove(g.id, id);
+            return new DeadLetterCommand.CancelMove(g.id, id);
         }
         NavigableSet<Long> wanted = rarely() ? deadLetters : new TreeSet<>(deadLetters.tailSet(task.next()));
         long next = wanted.isEmpty() || dice < 4 ? -1 : wanted.last() + (rarely() ? 0 : 1);
-        return new Command.MoveDeadLetters(g.id, id, LeaseCommands.toArray(wanted), next);
+        return new DeadLetterCommand.MoveDeadLetters(g.id, id, LeaseCommands.toArray(wanted), next);
     }
 
     private int destination(GroupModel g) {
         return switch (random.nextInt(3)) {
-            case 0 -> Command.Redrive.TO_ORIGIN;
+            case 0 -> DeadLetterCommand.Redrive.TO_ORIGIN;
             case 1 -> anyGroup().id;
             default -> g.id;
         };

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.tuple;
 import dev.penstock.storage.codec.BatchCodec;
 import dev.penstock.storage.codec.Batches;
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.DeadLetterCommand;
+import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.command.Reply.ItemResult;
 import dev.penstock.storage.command.Reply.Rejection;
@@ -153,7 +155,7 @@ class DeadLettersTest {
     void shouldStoreNothingTwice() {
         List<LeaseRef> leases = leased("g", Ordering.NONE, 1, 1);
         f.nack("g", leases, 0);
-        Command.DeadLetter command = f.deadLetterOf("g", 0, 0);
+        DeadLetterCommand.DeadLetter command = f.deadLetterOf("g", 0, 0);
 
         assertThat(f.apply(command)).isEqualTo(new Reply.DeadLettersChanged(1));
         assertThat(f.apply(command)).isEqualTo(new Reply.DeadLettersChanged(0));
@@ -172,8 +174,8 @@ class DeadLettersTest {
         damaged[damaged.length - 1] ^= 1;
 
         for (byte[] batch : List.of(two, foreign, damaged, new byte[0])) {
-            Command.Dead dead = new Command.Dead(0, "max_deliveries", batch);
-            assertThat(f.apply(new Command.DeadLetter(g.id(), g.generation(), List.of(dead))))
+            DeadLetterCommand.Dead dead = new DeadLetterCommand.Dead(0, "max_deliveries", batch);
+            assertThat(f.apply(new DeadLetterCommand.DeadLetter(g.id(), g.generation(), List.of(dead))))
                     .isInstanceOfSatisfying(
                             Reply.Rejected.class, no -> assertThat(no.reason()).isEqualTo(Rejection.MALFORMED));
         }
@@ -296,7 +298,7 @@ class DeadLettersTest {
         f.redrive("g", 1);
         GroupState g = f.group("g");
 
-        f.apply(new Command.SeekGroup(g.id(), g.generation(), new StartPosition.Earliest()));
+        f.apply(new GroupCommand.SeekGroup(g.id(), g.generation(), new StartPosition.Earliest()));
         f.apply(new Command.Sweep(1));
         f.apply(new Command.Sweep(100));
 
@@ -313,7 +315,7 @@ class DeadLettersTest {
         f.moveToDeadLetters("g", 0, 1, 2, 3);
         f.redrive("g", 3);
         GroupState g = f.group("g");
-        f.apply(new Command.DeleteGroup(g.id(), g.generation()));
+        f.apply(new GroupCommand.DeleteGroup(g.id(), g.generation()));
 
         assertThat(f.apply(new Command.Sweep(2))).isEqualTo(new Reply.Swept(2, true));
         assertThat(f.apply(new Command.Sweep(2))).isEqualTo(new Reply.Swept(2, true));
@@ -365,7 +367,7 @@ class DeadLettersTest {
         f.moveToDeadLetters("g", 1);
         deadLettersTo("gone", "g", Ordering.NONE);
         GroupState gone = f.group("gone");
-        f.apply(new Command.DeleteGroup(gone.id(), gone.generation()));
+        f.apply(new GroupCommand.DeleteGroup(gone.id(), gone.generation()));
         f.nack("g", leases.subList(2, 3), 0);
         f.moveToDeadLetters("g", 2);
 
@@ -382,7 +384,7 @@ class DeadLettersTest {
         f.retry("target", 1000, MachineFixture.redriven(1));
 
         // One is leased, and stays.
-        assertThat(f.move("target", Command.Redrive.TO_ORIGIN, 0, 1)).isEqualTo(1);
+        assertThat(f.move("target", DeadLetterCommand.Redrive.TO_ORIGIN, 0, 1)).isEqualTo(1);
         assertThat(f.move("target", f.group("third").id(), 2)).isEqualTo(1);
         assertThat(f.move("target", 99, 1)).isZero();
         assertThat(f.move("third", f.group("g").id(), 2)).isZero();
@@ -402,21 +404,21 @@ class DeadLettersTest {
         f.moveToDeadLetters("g", 0, 1, 2, 3);
         int deadLetterTarget = f.group("target").id();
 
-        MoveTask begun = moved(new Command.StartMove(deadLetterTarget, "", 0));
+        MoveTask begun = moved(new DeadLetterCommand.StartMove(deadLetterTarget, "", 0));
         assertThat(begun.toMove()).isEqualTo(4);
-        assertThat(refusal(new Command.StartMove(deadLetterTarget, "", 0))).isEqualTo(Rejection.NOT_AVAILABLE);
-        Command first = new Command.MoveDeadLetters(deadLetterTarget, begun.id(), new long[] {0, 1}, 2);
+        assertThat(refusal(new DeadLetterCommand.StartMove(deadLetterTarget, "", 0))).isEqualTo(Rejection.NOT_AVAILABLE);
+        Command first = new DeadLetterCommand.MoveDeadLetters(deadLetterTarget, begun.id(), new long[] {0, 1}, 2);
         assertThat(moved(first).moved()).isEqualTo(2);
         f.restart();
         assertThat(refusal(first)).isEqualTo(Rejection.NOT_AVAILABLE);
-        MoveTask over = moved(new Command.MoveDeadLetters(deadLetterTarget, begun.id(), new long[] {2, 3}, -1));
+        MoveTask over = moved(new DeadLetterCommand.MoveDeadLetters(deadLetterTarget, begun.id(), new long[] {2, 3}, -1));
 
         assertThat(over.phase()).isEqualTo(MoveTask.Phase.COMPLETED);
         assertThat(over.moved()).isEqualTo(4);
         assertThat(f.group("g").ready()).isEqualTo(4);
-        assertThat(refusal(new Command.CancelMove(deadLetterTarget, begun.id())))
+        assertThat(refusal(new DeadLetterCommand.CancelMove(deadLetterTarget, begun.id())))
                 .isEqualTo(Rejection.NOT_AVAILABLE);
-        assertThat(moved(new Command.StartMove(deadLetterTarget, "gone", 0)).id())
+        assertThat(moved(new DeadLetterCommand.StartMove(deadLetterTarget, "gone", 0)).id())
                 .isEqualTo(2);
     }
 
@@ -450,7 +452,7 @@ class DeadLettersTest {
         f.moveToDeadLetters("g", 0);
         int internal = f.deadLetters("g").get(0).streamId();
 
-        assertThat(f.apply(new Command.CreateGroup(
+        assertThat(f.apply(new GroupCommand.CreateGroup(
                         "h",
                         internal,
                         new StartPosition.Earliest(),

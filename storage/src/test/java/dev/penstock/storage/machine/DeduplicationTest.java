@@ -2,7 +2,7 @@ package dev.penstock.storage.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.kv.ColumnFamily;
 import dev.penstock.storage.kv.Cursor;
@@ -89,11 +89,11 @@ class DeduplicationTest {
     void shouldForgetAtAPurgeAndWhenTheQueueIsCreatedAgain() {
         append("line", 7);
         GroupState line = f.group("line");
-        f.apply(new Command.SeekGroup(line.id(), line.generation(), new StartPosition.Latest()));
+        f.apply(new GroupCommand.SeekGroup(line.id(), line.generation(), new StartPosition.Latest()));
         assertThat(append("line", 7)).isEmpty();
         assertThat(append("line", 7)).containsExactly(0);
         line = f.group("line");
-        f.apply(new Command.DeleteGroup(line.id(), line.generation()));
+        f.apply(new GroupCommand.DeleteGroup(line.id(), line.generation()));
         assertThat(append("line", 7)).isEmpty();
         f.apply(QueueFixture.queue("line", Ordering.KEY));
         assertThat(append("line", 7)).isEmpty();
@@ -102,7 +102,7 @@ class DeduplicationTest {
 
     @Test
     void shouldKnowRepetitionsWithinTheirMessageGroupWhereTheQueueSaysSo() {
-        f.apply(new Command.CreateQueue(
+        f.apply(new GroupCommand.CreateQueue(
                 QueueFixture.queue("groups", Ordering.KEY),
                 new TreeMap<>(Map.of("DeduplicationScope", "messageGroup"))));
 
@@ -139,7 +139,7 @@ class DeduplicationTest {
         append("line", 7);
         append("line", 7);
         GroupState line = f.group("line");
-        f.apply(new Command.SeekGroup(line.id(), line.generation(), new StartPosition.Earliest()));
+        f.apply(new GroupCommand.SeekGroup(line.id(), line.generation(), new StartPosition.Earliest()));
         assertThat(append("line", 7)).containsExactly(0);
     }
 

@@ -3,6 +3,7 @@ package dev.penstock.storage.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.model.DelayPlan;
 import dev.penstock.storage.model.GroupConfig.Ordering;
@@ -92,7 +93,7 @@ class DelayedMessagesTest {
             assertThat(view.lowWatermark(f.group("jobs"))).isZero();
         }
         GroupState g = f.group("jobs");
-        f.apply(new Command.DeleteGroup(g.id(), g.generation()));
+        f.apply(new GroupCommand.DeleteGroup(g.id(), g.generation()));
         assertThat(f.apply(new Command.Sweep(10))).isEqualTo(new Reply.Swept(1, false));
     }
 

@@ -3,6 +3,9 @@ package dev.penstock.storage.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.RetentionCommand;
+import dev.penstock.storage.command.BackfillCommand;
+import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.command.Reply.Rejected;
 import dev.penstock.storage.command.Reply.Rejection;
@@ -48,7 +51,7 @@ class DeletedStreamsTest {
         for (int i = 0; i <= TrimHandler.MAX_BATCHES; i++) {
             f.append(100 + i, 1);
         }
-        f.apply(new Command.StartBackfill(1, "public", "orders", "", 0));
+        f.apply(new BackfillCommand.StartBackfill(1, "public", "orders", "", 0));
         f.apply(new Command.PauseSource("main", true));
 
         // when
@@ -80,7 +83,7 @@ class DeletedStreamsTest {
         f.create("readers", Ordering.NONE);
         Reply read = f.apply(DELETE);
         GroupState group = f.group("readers");
-        f.apply(new Command.DeleteGroup(group.id(), group.generation()));
+        f.apply(new GroupCommand.DeleteGroup(group.id(), group.generation()));
         f.apply(new Command.PutSource(
                 "main", new SourceSetup("url", "shop", "slot", "pub", List.of(), "string", "", new byte[0])));
         Reply written = f.apply(DELETE);
@@ -97,8 +100,8 @@ class DeletedStreamsTest {
     void shouldFreeWhatWasTrimmedBeforeWithTheNextCheckpoint(@TempDir Path directory) {
         f.append(100, 3);
         f.append(200, 3);
-        f.apply(new Command.SetRetention(1, new Retention(0, 1, 0)));
-        f.apply(new Command.Trim(1, 1));
+        f.apply(new RetentionCommand.SetRetention(1, new Retention(0, 1, 0)));
+        f.apply(new RetentionCommand.Trim(1, 1));
         f.apply(DELETE);
         boolean stillThere = !isLogEmpty();
 
@@ -112,15 +115,15 @@ class DeletedStreamsTest {
     @Test
     void shouldNotTakeAMessageForOneOfADeletedStream() {
         // given
-        Command.CreateGroup queue = QueueFixture.queue("line", Ordering.KEY);
+        GroupCommand.CreateGroup queue = QueueFixture.queue("line", Ordering.KEY);
         f.apply(queue);
         f.apply(QueueFixture.append(SourcePosition.ORIGIN, 100, Sent.of("line", 7), Sent.of("line", 8)));
         GroupState group = f.group("line");
-        f.apply(new Command.DeleteGroup(group.id(), group.generation()));
+        f.apply(new GroupCommand.DeleteGroup(group.id(), group.generation()));
         f.apply(DELETE);
         f.stampMillis++;
         recreate();
-        f.apply(new Command.CreateGroup("line", 2, queue.start(), queue.config()));
+        f.apply(new GroupCommand.CreateGroup("line", 2, queue.start(), queue.config()));
 
         // when
         Command.Append one = QueueFixture.append(SourcePosition.ORIGIN, 10, Sent.of("line", 7));

@@ -1,6 +1,7 @@
 package dev.penstock.storage.machine;
 
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.command.Reply.Rejection;
 import dev.penstock.storage.machine.Model.GroupModel;
@@ -15,7 +16,7 @@ final class DiskShareModel {
 
     private DiskShareModel() {}
 
-    static Reply set(Model model, Command.SetRetentionWithShare c) {
+    static Reply set(Model model, RetentionCommand.SetRetentionWithShare c) {
         if (c.percent() < 0 || c.percent() > 90) {
             return Model.no(Rejection.MALFORMED);
         }
@@ -26,7 +27,7 @@ final class DiskShareModel {
         return reply;
     }
 
-    static Reply setDefault(Model model, Command.SetDefaultDiskShare c) {
+    static Reply setDefault(Model model, RetentionCommand.SetDefaultDiskShare c) {
         if (c.percent() < 0 || c.percent() > 90) {
             return Model.no(Rejection.MALFORMED);
         }
@@ -39,7 +40,7 @@ final class DiskShareModel {
         return new Reply.Done();
     }
 
-    static Reply trim(Model model, Command.TrimAcknowledged c) {
+    static Reply trim(Model model, RetentionCommand.TrimAcknowledged c) {
         if (model.envelope.planningTerm() != model.term) {
             return Model.no(Rejection.STALE_TERM);
         }
@@ -62,7 +63,7 @@ final class DiskShareModel {
         return new Reply.Trimmed(s.earliest, going.size(), List.of(), false);
     }
 
-    private static boolean needs(GroupModel g, long end, Command.TrimAcknowledged c) {
+    private static boolean needs(GroupModel g, long end, RetentionCommand.TrimAcknowledged c) {
         boolean matchesNothing = c.unmatched().stream()
                 .anyMatch(claim -> claim.groupId() == g.id
                         && claim.generation() == g.generation
@@ -83,21 +84,21 @@ final class DiskShareModel {
         int percent = random.nextInt(100);
         int dice = random.nextInt(8);
         if (dice == 0) {
-            return new Command.SetDefaultDiskShare(percent, random.nextBoolean());
+            return new RetentionCommand.SetDefaultDiskShare(percent, random.nextBoolean());
         } else if (dice < 3) {
             Retention retention = model.sources.all.getOrDefault(streamId, new Source()).retention;
-            return new Command.SetRetentionWithShare(new Command.SetRetention(streamId, retention), percent);
+            return new RetentionCommand.SetRetentionWithShare(new RetentionCommand.SetRetention(streamId, retention), percent);
         }
-        List<Command.Unmatched> claims = readers(model, streamId).stream()
+        List<RetentionCommand.Unmatched> claims = readers(model, streamId).stream()
                 .filter(g -> random.nextInt(5) > 0)
-                .map(g -> new Command.Unmatched(
+                .map(g -> new RetentionCommand.Unmatched(
                         g.id,
                         g.generation - stale(random),
                         g.planVersion - stale(random),
                         g.readPosition + stale(random)))
                 .toList();
         long earliest = model.sources.all.getOrDefault(streamId, new Source()).earliest;
-        return new Command.TrimAcknowledged(streamId, earliest + random.nextInt(20), claims);
+        return new RetentionCommand.TrimAcknowledged(streamId, earliest + random.nextInt(20), claims);
     }
 
     private static int stale(Random random) {

@@ -3,6 +3,7 @@ package dev.penstock.storage.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig.Ordering;
@@ -27,16 +28,16 @@ class DiskShareTest {
     }
 
     private void share() {
-        f.apply(new Command.SetRetentionWithShare(new Command.SetRetention(1, Retention.UNLIMITED), 70));
+        f.apply(new RetentionCommand.SetRetentionWithShare(new RetentionCommand.SetRetention(1, Retention.UNLIMITED), 70));
     }
 
-    private long trimAll(Command.Unmatched... unmatched) {
-        return ((Reply.Trimmed) f.apply(new Command.TrimAcknowledged(1, 50, List.of(unmatched)))).earliest();
+    private long trimAll(RetentionCommand.Unmatched... unmatched) {
+        return ((Reply.Trimmed) f.apply(new RetentionCommand.TrimAcknowledged(1, 50, List.of(unmatched)))).earliest();
     }
 
-    private Command.Unmatched unmatched(String name) {
+    private RetentionCommand.Unmatched unmatched(String name) {
         GroupState g = f.group(name);
-        return new Command.Unmatched(g.id(), g.generation(), g.planVersion(), g.readPosition());
+        return new RetentionCommand.Unmatched(g.id(), g.generation(), g.planVersion(), g.readPosition());
     }
 
     private int shareOf(int streamId) {
@@ -48,7 +49,7 @@ class DiskShareTest {
     @Test
     void shouldTrimNothingOfAStreamWhoseShareWasTakenAway() {
         share();
-        f.apply(new Command.SetRetention(1, Retention.UNLIMITED));
+        f.apply(new RetentionCommand.SetRetention(1, Retention.UNLIMITED));
 
         assertThat(trimAll()).isZero();
     }
@@ -110,7 +111,7 @@ class DiskShareTest {
     void shouldPassAGroupThatMatchesNothingUnlessItWasChangedSince() {
         share();
         f.create("idle", Ordering.NONE);
-        Command.Unmatched stale = unmatched("idle");
+        RetentionCommand.Unmatched stale = unmatched("idle");
         f.apply(f.update("idle", new GroupChange.Builder().paused(true).build()));
         assertThat(trimAll(stale)).isZero();
 
@@ -121,9 +122,9 @@ class DiskShareTest {
 
     @Test
     void shouldGiveTheDefaultToLaterStreamsAndLeaveExistingOnes() {
-        f.apply(new Command.SetDefaultDiskShare(70, false));
+        f.apply(new RetentionCommand.SetDefaultDiskShare(70, false));
         f.apply(new Command.SourceIntent("crm", "crm", "slot2", "pub"));
-        f.apply(new Command.SetDefaultDiskShare(50, true));
+        f.apply(new RetentionCommand.SetDefaultDiskShare(50, true));
 
         assertThat(List.of(shareOf(1), shareOf(2))).containsExactly(0, 70);
         f.apply(new Command.DeleteStream(2));
@@ -133,9 +134,9 @@ class DiskShareTest {
     @Test
     void shouldGiveTheFirstDefaultOfANewClusterToItsStreamsWithoutARetention() {
         f.apply(new Command.SourceIntent("crm", "crm", "slot2", "pub"));
-        f.apply(new Command.SetRetention(2, new Retention(1_000, 0, 0)));
+        f.apply(new RetentionCommand.SetRetention(2, new Retention(1_000, 0, 0)));
 
-        f.apply(new Command.SetDefaultDiskShare(70, true));
+        f.apply(new RetentionCommand.SetDefaultDiskShare(70, true));
 
         assertThat(List.of(shareOf(1), shareOf(2))).containsExactly(70, 0);
     }

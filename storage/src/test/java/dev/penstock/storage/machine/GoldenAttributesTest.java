@@ -3,6 +3,7 @@ package dev.penstock.storage.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.GoldenCommands;
 import dev.penstock.storage.kv.KeyRange;
 import dev.penstock.storage.machine.QueueFixture.Sent;
@@ -27,7 +28,7 @@ class GoldenAttributesTest {
         List<Command> commands = new ArrayList<>(List.of(
                 new Command.SourceIntent("main", "shop", "slot", "pub"),
                 new Command.SourceReady(1, "7", 1, new Lsn(5)),
-                new Command.CreateQueue(
+                new GroupCommand.CreateQueue(
                         QueueFixture.queue("line", Ordering.KEY),
                         new TreeMap<>(Map.of("DeduplicationScope", "messageGroup", "Policy", "{}"))),
                 QueueFixture.queue("jobs", Ordering.NONE),
@@ -37,13 +38,13 @@ class GoldenAttributesTest {
                         new Sent("penstock:m:line", 7, -1, 1),
                         new Sent("penstock:m:line", 7, -1, 2),
                         new Sent("penstock:m:line", 7, -1, 1)),
-                new Command.UpdateQueue(
-                        new Command.UpdateGroup(1, 3, 3, none),
+                new GroupCommand.UpdateQueue(
+                        new GroupCommand.UpdateGroup(1, 3, 3, none),
                         new TreeMap<>(Map.of("Policy", "", "KmsMasterKeyId", "alias/ä"))),
-                new Command.UpdateQueue(
-                        new Command.UpdateGroup(2, 4, 4, none), new TreeMap<>(Map.of("SqsManagedSseEnabled", "true"))),
-                new Command.UpdateQueue(
-                        new Command.UpdateGroup(2, 4, 4, none), new TreeMap<>(Map.of("SqsManagedSseEnabled", "")))));
+                new GroupCommand.UpdateQueue(
+                        new GroupCommand.UpdateGroup(2, 4, 4, none), new TreeMap<>(Map.of("SqsManagedSseEnabled", "true"))),
+                new GroupCommand.UpdateQueue(
+                        new GroupCommand.UpdateGroup(2, 4, 4, none), new TreeMap<>(Map.of("SqsManagedSseEnabled", "")))));
         commands.addAll(GoldenCommands.ofQueues());
         return commands;
     }

@@ -6,6 +6,8 @@ import dev.penstock.storage.codec.BatchCodec;
 import dev.penstock.storage.codec.Batches;
 import dev.penstock.storage.codec.GoldenFile;
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.DeadLetterCommand;
+import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.kv.InMemoryStore;
 import dev.penstock.storage.kv.Transaction.Checks;
 import dev.penstock.storage.model.GroupConfig.Ordering;
@@ -50,11 +52,11 @@ class GoldenDeadLettersTest {
         f.retry("jobs", 5000, MachineFixture.redriven(1));
         f.redrive("by-key", 3);
         f.drop("jobs", 2);
-        f.apply(new Command.DeleteGroup(f.group("gone").id(), f.group("gone").generation()));
-        f.apply(new Command.DeadLetter(
+        f.apply(new GroupCommand.DeleteGroup(f.group("gone").id(), f.group("gone").generation()));
+        f.apply(new DeadLetterCommand.DeadLetter(
                 f.group("jobs").id(),
                 f.group("jobs").generation(),
-                List.of(new Command.Dead(0, "max_deliveries", payload("main")))));
+                List.of(new DeadLetterCommand.Dead(0, "max_deliveries", payload("main")))));
         f.apply(new Command.Mark());
         return f.log;
     }

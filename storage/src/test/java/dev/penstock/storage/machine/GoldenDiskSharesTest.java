@@ -3,6 +3,8 @@ package dev.penstock.storage.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.RetentionCommand;
+import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.GoldenCommands;
 import dev.penstock.storage.kv.KeyRange;
 import dev.penstock.storage.model.GroupConfig;
@@ -24,8 +26,8 @@ class GoldenDiskSharesTest {
                 new Command.SourceIntent("main", "shop", "slot", "pub"),
                 new Command.SourceReady(1, "7", 1, new Lsn(5)),
                 new Command.Append(1, new MachineFixture().batch(SourcePosition.ORIGIN, 100, 2)),
-                new Command.CreateGroup("idle", 1, new StartPosition.Earliest(), GroupConfig.defaults()),
-                new Command.SetDefaultDiskShare(70, true),
+                new GroupCommand.CreateGroup("idle", 1, new StartPosition.Earliest(), GroupConfig.defaults()),
+                new RetentionCommand.SetDefaultDiskShare(70, true),
                 new Command.SourceIntent("crm", "crm", "slot2", "pub")));
         commands.addAll(GoldenCommands.ofDiskShares());
         return commands;

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.storage.codec.BatchCodec;
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.BackfillCommand;
+import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.kv.KeyRange;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.ChangeEvent;
@@ -28,13 +30,13 @@ class GoldenExclusiveBackfillsTest {
             List.of(
                     new Command.SourceIntent("main", "shop", "slot", "pub"),
                     new Command.SourceReady(1, "7", 1, new Lsn(5)),
-                    new Command.CreateGroup("g", 1, new StartPosition.Latest(), GroupConfig.defaults()),
-                    new Command.BackfillForGroup(1, List.of("public.orders", "ä.日本"), "id > 5", 100, false),
-                    new Command.BackfillForGroup(1, ORDERS, "", 0, false),
-                    new Command.BackfillForGroup(1, ORDERS, "", 0, true),
-                    new Command.BackfillForGroup(2, ORDERS, "", 0, false),
-                    new Command.BackfillTables(1, ORDERS, Long.MAX_VALUE),
-                    new Command.BackfillChunk(1, 1, 0, new byte[] {1}, 1, 9, false, rowOfGroup())));
+                    new GroupCommand.CreateGroup("g", 1, new StartPosition.Latest(), GroupConfig.defaults()),
+                    new BackfillCommand.BackfillForGroup(1, List.of("public.orders", "ä.日本"), "id > 5", 100, false),
+                    new BackfillCommand.BackfillForGroup(1, ORDERS, "", 0, false),
+                    new BackfillCommand.BackfillForGroup(1, ORDERS, "", 0, true),
+                    new BackfillCommand.BackfillForGroup(2, ORDERS, "", 0, false),
+                    new BackfillCommand.BackfillTables(1, ORDERS, Long.MAX_VALUE),
+                    new BackfillCommand.BackfillChunk(1, 1, 0, new byte[] {1}, 1, 9, false, rowOfGroup())));
 
     private static byte[] rowOfGroup() {
         EventBatch.Builder batch = new EventBatch.Builder("main", "shop", SourcePosition.ORIGIN);

@@ -1,6 +1,7 @@
 package dev.penstock.storage.machine;
 
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.KeyCommand;
 import dev.penstock.storage.kv.KeyRange;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -13,14 +14,14 @@ class GoldenKeysTest {
 
     private static List<Command> commands() {
         return List.of(
-                new Command.PutKey("app", -1, new byte[] {1, 2, 3}, List.of("consume:orders-*", "monitor"), 0),
-                new Command.PutKey("Zeta_9", -1, new byte[] {(byte) 0xff}, List.of("admin"), 43_200_000),
-                new Command.PutKey("app", 1, new byte[] {4}, List.of("read:ä", "send:*"), 43_200_000),
-                new Command.PutKey("Zeta_9", 2, new byte[] {5}, List.of("admin"), 60_000),
-                new Command.RevokeKey("Zeta_9", true),
-                new Command.PutKey("gone", -1, new byte[] {6}, List.of("admin"), 0),
-                new Command.RevokeKey("gone", false),
-                new Command.PutKey("", Long.MIN_VALUE, new byte[0], List.of(), Long.MAX_VALUE));
+                new KeyCommand.PutKey("app", -1, new byte[] {1, 2, 3}, List.of("consume:orders-*", "monitor"), 0),
+                new KeyCommand.PutKey("Zeta_9", -1, new byte[] {(byte) 0xff}, List.of("admin"), 43_200_000),
+                new KeyCommand.PutKey("app", 1, new byte[] {4}, List.of("read:ä", "send:*"), 43_200_000),
+                new KeyCommand.PutKey("Zeta_9", 2, new byte[] {5}, List.of("admin"), 60_000),
+                new KeyCommand.RevokeKey("Zeta_9", true),
+                new KeyCommand.PutKey("gone", -1, new byte[] {6}, List.of("admin"), 0),
+                new KeyCommand.RevokeKey("gone", false),
+                new KeyCommand.PutKey("", Long.MIN_VALUE, new byte[0], List.of(), Long.MAX_VALUE));
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.penstock.storage.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.GoldenCommands;
 import dev.penstock.storage.kv.KeyRange;
 import dev.penstock.storage.model.GroupConfig;
@@ -26,7 +27,7 @@ class GoldenRetriesTest {
                 new Command.SourceIntent("main", "shop", "slot", "pub"),
                 new Command.SourceReady(1, "7", 1, new Lsn(5)),
                 new Command.Append(1, new MachineFixture().batch(SourcePosition.ORIGIN, 100, 2)),
-                new Command.CreateWebhook(create("hook"), GoldenCommands.webhook("")),
+                new GroupCommand.CreateWebhook(create("hook"), GoldenCommands.webhook("")),
                 create("workers"),
                 grant(1, 4),
                 grant(2, 5),
@@ -36,10 +37,10 @@ class GoldenRetriesTest {
         return commands;
     }
 
-    private static Command.CreateGroup create(String name) {
+    private static GroupCommand.CreateGroup create(String name) {
         GroupConfig config =
                 new GroupConfig.Builder().ordering(GroupConfig.Ordering.NONE).build();
-        return new Command.CreateGroup(name, 1, new StartPosition.Earliest(), config);
+        return new GroupCommand.CreateGroup(name, 1, new StartPosition.Earliest(), config);
     }
 
     private static Command grant(int groupId, long generation) {

@@ -3,6 +3,8 @@ package dev.penstock.storage.machine;
 import dev.penstock.storage.codec.BatchCodec;
 import dev.penstock.storage.codec.Batches;
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.RetentionCommand;
+import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupConfig.Ordering;
@@ -29,8 +31,8 @@ final class GoldenScenario {
         f.applyAll(1, List.of(f.grantOf("jobs", 1, 1000), new Command.Expire(5), new Command.Mark()));
         f.applyAll(2, List.of(new Command.RaiseFeatureLevel(1), new Command.Mark()));
         updates(f);
-        f.apply(new Command.SetRetention(2, new Retention(0, 1, 0)));
-        f.apply(new Command.Trim(2, 10));
+        f.apply(new RetentionCommand.SetRetention(2, new Retention(0, 1, 0)));
+        f.apply(new RetentionCommand.Trim(2, 10));
         return f.log;
     }
 
@@ -48,7 +50,7 @@ final class GoldenScenario {
                 "by-key", new GroupChange.Builder().removedTags(List.of("env")).build()));
         GroupState g = f.group("by-key");
         GroupChange stale = new GroupChange.Builder().paused(false).build();
-        f.apply(new Command.UpdateGroup(g.id(), g.generation(), g.planVersion() - 1, stale));
+        f.apply(new GroupCommand.UpdateGroup(g.id(), g.generation(), g.planVersion() - 1, stale));
         f.apply(f.update(
                 "by-key", new GroupChange.Builder().visibilityMillis(-1).build()));
         f.apply(new Command.Mark());
@@ -86,7 +88,7 @@ final class GoldenScenario {
         f.expire();
         f.retry("jobs", 400, 3, 5);
         GroupState jobs = f.group("jobs");
-        f.apply(new Command.SeekGroup(jobs.id(), jobs.generation(), new StartPosition.AtOffset(4)));
+        f.apply(new GroupCommand.SeekGroup(jobs.id(), jobs.generation(), new StartPosition.AtOffset(4)));
         f.apply(new Command.Sweep(1));
         f.grant("jobs", 3, 1000);
         f.ack("jobs", first);
@@ -101,10 +103,10 @@ final class GoldenScenario {
                 .actions(List.of("insert"))
                 .where("record.amount > 100")
                 .build();
-        f.apply(new Command.CreateGroup("by-key", 1, new StartPosition.Latest(), config));
-        f.apply(new Command.CreateGroup("by-key", 1, new StartPosition.Latest(), config));
+        f.apply(new GroupCommand.CreateGroup("by-key", 1, new StartPosition.Latest(), config));
+        f.apply(new GroupCommand.CreateGroup("by-key", 1, new StartPosition.Latest(), config));
         GroupState g = f.group("by-key");
-        f.apply(new Command.SeekGroup(g.id(), g.generation(), new StartPosition.Earliest()));
+        f.apply(new GroupCommand.SeekGroup(g.id(), g.generation(), new StartPosition.Earliest()));
         List<LeaseRef> leases = f.grant("by-key", 4, 2000, 1, 0, 2, 1, 0, 0, -3, 0);
         f.apply(f.grantOf("by-key", 1, 2000, 2, 0));
         f.block("by-key", 2, 2);
@@ -112,6 +114,6 @@ final class GoldenScenario {
         f.nack("by-key", leases.subList(2, 3), 60_000);
         f.create("gone", Ordering.NONE);
         GroupState gone = f.group("gone");
-        f.apply(new Command.DeleteGroup(gone.id(), gone.generation()));
+        f.apply(new GroupCommand.DeleteGroup(gone.id(), gone.generation()));
     }
 }

@@ -3,6 +3,7 @@ package dev.penstock.storage.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.kv.KeyRange;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.Lsn;
@@ -27,12 +28,12 @@ class GoldenTaggedGroupsTest {
                     tagged("mailer", Map.of("pulse", "again")),
                     tagged("malformed", Map.of("", ""))));
 
-    private static Command.CreateGroup group(String name) {
-        return new Command.CreateGroup(name, 1, new StartPosition.Latest(), GroupConfig.defaults());
+    private static GroupCommand.CreateGroup group(String name) {
+        return new GroupCommand.CreateGroup(name, 1, new StartPosition.Latest(), GroupConfig.defaults());
     }
 
     private static Command tagged(String name, Map<String, String> tags) {
-        return new Command.CreateTaggedGroup(group(name), new TreeMap<>(tags));
+        return new GroupCommand.CreateTaggedGroup(group(name), new TreeMap<>(tags));
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.penstock.storage.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.GoldenCommands;
 import dev.penstock.storage.kv.KeyRange;
 import dev.penstock.storage.model.GroupChange;
@@ -29,23 +30,23 @@ class GoldenWebhookTransportsTest {
                 create("second"),
                 create("third"),
                 update(1, 3),
-                new Command.UpdateWebhookWithTransport(update(2, 4), WebhookTransport.NONE),
-                new Command.DeleteGroup(3, 5)));
+                new GroupCommand.UpdateWebhookWithTransport(update(2, 4), WebhookTransport.NONE),
+                new GroupCommand.DeleteGroup(3, 5)));
         commands.addAll(GoldenCommands.ofWebhookTransports());
         return commands;
     }
 
     private static Command create(String name) {
-        return new Command.CreateWebhookWithTransport(
-                new Command.CreateWebhook(
-                        new Command.CreateGroup(name, 1, new StartPosition.Latest(), GroupConfig.defaults()),
+        return new GroupCommand.CreateWebhookWithTransport(
+                new GroupCommand.CreateWebhook(
+                        new GroupCommand.CreateGroup(name, 1, new StartPosition.Latest(), GroupConfig.defaults()),
                         GoldenCommands.webhook("")),
                 new WebhookTransport(300_000, new byte[] {1}, new byte[] {2, 3}));
     }
 
-    private static Command.UpdateWebhook update(int groupId, long createdAt) {
-        return new Command.UpdateWebhook(
-                new Command.UpdateGroup(groupId, createdAt, createdAt, new GroupChange.Builder().build()),
+    private static GroupCommand.UpdateWebhook update(int groupId, long createdAt) {
+        return new GroupCommand.UpdateWebhook(
+                new GroupCommand.UpdateGroup(groupId, createdAt, createdAt, new GroupChange.Builder().build()),
                 createdAt,
                 GoldenCommands.webhook("gone"));
     }

@@ -3,6 +3,7 @@ package dev.penstock.storage.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.GoldenCommands;
 import dev.penstock.storage.kv.KeyRange;
 import dev.penstock.storage.model.GroupChange;
@@ -25,19 +26,19 @@ class GoldenWebhooksTest {
                 new Command.SourceReady(1, "7", 1, new Lsn(5)),
                 create("first"),
                 create("second"),
-                new Command.UpdateWebhook(
-                        new Command.UpdateGroup(
+                new GroupCommand.UpdateWebhook(
+                        new GroupCommand.UpdateGroup(
                                 1, 3, 3, new GroupChange.Builder().paused(true).build()),
                         3,
                         GoldenCommands.webhook("the endpoint is gone (410)")),
-                new Command.DeleteGroup(2, 4)));
+                new GroupCommand.DeleteGroup(2, 4)));
         commands.addAll(GoldenCommands.ofWebhooks());
         return commands;
     }
 
     private static Command create(String name) {
-        return new Command.CreateWebhook(
-                new Command.CreateGroup(name, 1, new StartPosition.Latest(), GroupConfig.defaults()),
+        return new GroupCommand.CreateWebhook(
+                new GroupCommand.CreateGroup(name, 1, new StartPosition.Latest(), GroupConfig.defaults()),
                 GoldenCommands.webhook(""));
     }
 

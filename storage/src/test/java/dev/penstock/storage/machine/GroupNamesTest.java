@@ -3,6 +3,7 @@ package dev.penstock.storage.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.QueueFixture.Sent;
 import dev.penstock.storage.model.GroupConfig.Ordering;
@@ -69,7 +70,7 @@ class GroupNamesTest {
 
         assertThat(create(second, ordering)).isEqualTo("GROUP_EXISTS");
 
-        f.apply(new Command.DeleteGroup(f.group(first).id(), f.group(first).generation()));
+        f.apply(new GroupCommand.DeleteGroup(f.group(first).id(), f.group(first).generation()));
         assertThat(create(second, ordering)).isEqualTo("created");
     }
 

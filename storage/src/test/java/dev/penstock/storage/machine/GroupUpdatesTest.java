@@ -3,6 +3,7 @@ package dev.penstock.storage.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.GoldenCommands;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.command.Reply.Rejection;
@@ -130,7 +131,7 @@ class GroupUpdatesTest {
         assertThat(reason(replies.get(1))).isEqualTo(Rejection.STALE_PLAN);
         // A group created again in the same entry would have the same number.
         GroupState g = f.group("g");
-        Command again = new Command.UpdateGroup(
+        Command again = new GroupCommand.UpdateGroup(
                 g.id(),
                 g.generation(),
                 g.planVersion() + 1,
@@ -146,11 +147,11 @@ class GroupUpdatesTest {
         GroupState g = f.group("g");
         GroupChange pause = new GroupChange.Builder().paused(true).build();
 
-        assertThat(reason(f.apply(new Command.UpdateGroup(99, g.generation(), g.planVersion(), pause))))
+        assertThat(reason(f.apply(new GroupCommand.UpdateGroup(99, g.generation(), g.planVersion(), pause))))
                 .isEqualTo(Rejection.UNKNOWN_GROUP);
-        assertThat(reason(f.apply(new Command.UpdateGroup(g.id(), g.generation() - 1, g.planVersion(), pause))))
+        assertThat(reason(f.apply(new GroupCommand.UpdateGroup(g.id(), g.generation() - 1, g.planVersion(), pause))))
                 .isEqualTo(Rejection.STALE_GENERATION);
-        assertThat(reason(f.apply(new Command.UpdateGroup(g.id(), g.generation(), g.planVersion() - 1, pause))))
+        assertThat(reason(f.apply(new GroupCommand.UpdateGroup(g.id(), g.generation(), g.planVersion() - 1, pause))))
                 .isEqualTo(Rejection.STALE_PLAN);
         assertThat(f.group("g")).isEqualTo(g);
     }
@@ -174,7 +175,7 @@ class GroupUpdatesTest {
                 .isEqualTo(Rejection.MALFORMED);
 
         GroupState g = f.group("g");
-        f.apply(new Command.DeleteGroup(g.id(), g.generation()));
+        f.apply(new GroupCommand.DeleteGroup(g.id(), g.generation()));
         f.create("g", Ordering.NONE);
 
         assertThat(tags()).isEmpty();
@@ -188,21 +189,21 @@ class GroupUpdatesTest {
                 .paused(true));
         GroupState g = f.group("g");
 
-        assertThat(f.apply(new Command.CreateGroup("g", 1, new StartPosition.Earliest(), g.config())))
+        assertThat(f.apply(new GroupCommand.CreateGroup("g", 1, new StartPosition.Earliest(), g.config())))
                 .isEqualTo(new Reply.GroupCreated(g.id(), g.generation(), 0, true));
     }
 
     @Test
     void shouldOrderByColumnsInBothModes() {
-        Command.CreateGroup create = GoldenCommands.added().stream()
-                .filter(Command.CreateGroup.class::isInstance)
-                .map(Command.CreateGroup.class::cast)
+        GroupCommand.CreateGroup create = GoldenCommands.added().stream()
+                .filter(GroupCommand.CreateGroup.class::isInstance)
+                .map(GroupCommand.CreateGroup.class::cast)
                 .filter(group -> !group.config().keyColumns().isEmpty())
                 .findFirst()
                 .orElseThrow();
         GroupChange rows = new GroupChange.Builder().mode(Mode.ROWS).build();
 
-        assertThat(f.apply(new Command.CreateGroup("rows", 1, create.start(), rows.applyTo(create.config()))))
+        assertThat(f.apply(new GroupCommand.CreateGroup("rows", 1, create.start(), rows.applyTo(create.config()))))
                 .isInstanceOf(Reply.GroupCreated.class);
         assertThat(f.apply(create)).isInstanceOf(Reply.GroupCreated.class);
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.storage.codec.StoredFormatException;
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.command.CommandCodec;
 import dev.penstock.storage.command.CommandType;
 import dev.penstock.storage.command.Reply;
@@ -73,7 +74,7 @@ class InvalidCommandsTest {
                 QueueFixture.append(f.source().last(), 200, Sent.of("jobs", 1), new Sent("penstock:m:jobs", 3, 900)),
                 grant,
                 new Command.GrantAttempt(new ReceiveAttempt(1, 2), grant),
-                new Command.TrimQueue(g.id(), g.generation(), g.readPosition(), 3, 3));
+                new RetentionCommand.TrimQueue(g.id(), g.generation(), g.readPosition(), 3, 3));
         f.apply(new Command.Mark());
 
         Random random = new Random(1);
@@ -164,7 +165,7 @@ class InvalidCommandsTest {
         Invariants.checkAll(store);
         Machine restarted = new Machine(store, Checks.FULL);
         List<Command> next =
-                new ArrayList<>(List.of(new Command.Expire(100), new Command.Sweep(100), new Command.Trim(1, 100)));
+                new ArrayList<>(List.of(new Command.Expire(100), new Command.Sweep(100), new RetentionCommand.Trim(1, 100)));
         next.addAll(sound(generator, 15));
         next.addAll(sound(generator, 15));
         restarted.apply(1, applied + 1, entry(applied + 100, next));

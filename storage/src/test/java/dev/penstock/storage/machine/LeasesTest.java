@@ -6,6 +6,7 @@ import static dev.penstock.storage.command.Reply.ItemResult.SETTLED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.CommandCodec;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.command.Reply.Rejection;
@@ -205,7 +206,7 @@ class LeasesTest {
         f.grant("g", 2000, 1000, hashes);
         GroupState g = f.group("g");
 
-        int rows = rowsOf(new Command.SeekGroup(g.id(), g.generation(), new StartPosition.Earliest()));
+        int rows = rowsOf(new GroupCommand.SeekGroup(g.id(), g.generation(), new StartPosition.Earliest()));
 
         assertThat(rows).isLessThan(6);
         assertThat(f.group("g").leased()).isZero();
@@ -288,7 +289,7 @@ class LeasesTest {
         withEvents(10, Ordering.NONE);
         GroupState before = f.group("g");
         List<LeaseRef> old = f.grant("g", 2, 1000);
-        f.apply(new Command.DeleteGroup(before.id(), before.generation()));
+        f.apply(new GroupCommand.DeleteGroup(before.id(), before.generation()));
         GroupState after = f.create("g", Ordering.NONE);
         f.grant("g", 2, 1000);
 
@@ -306,7 +307,7 @@ class LeasesTest {
         withEvents(10, Ordering.NONE);
         GroupState before = f.group("g");
         List<LeaseRef> old = f.grant("g", 2, 1000);
-        Reply sought = f.apply(new Command.SeekGroup(before.id(), before.generation(), new StartPosition.AtOffset(1)));
+        Reply sought = f.apply(new GroupCommand.SeekGroup(before.id(), before.generation(), new StartPosition.AtOffset(1)));
 
         assertThat(sought).isEqualTo(new Reply.SeekDone(f.index, 2, 1));
         Reply stale = f.apply(new Command.Ack(before.id(), before.generation(), old));

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.penstock.storage.codec.BatchCodec;
 import dev.penstock.storage.codec.Batches;
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.DeadLetterCommand;
+import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.CommandCodec;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.command.Reply.ItemResult;
@@ -110,14 +112,14 @@ final class MachineFixture {
 
     GroupState create(String name, Ordering ordering) {
         GroupConfig config = new GroupConfig.Builder().ordering(ordering).build();
-        Reply reply = apply(new Command.CreateGroup(name, 1, new StartPosition.Earliest(), config));
+        Reply reply = apply(new GroupCommand.CreateGroup(name, 1, new StartPosition.Earliest(), config));
         assertThat(reply).isInstanceOf(Reply.GroupCreated.class);
         return group(name);
     }
 
-    Command.UpdateGroup update(String name, GroupChange change) {
+    GroupCommand.UpdateGroup update(String name, GroupChange change) {
         GroupState g = group(name);
-        return new Command.UpdateGroup(g.id(), g.generation(), g.planVersion(), change);
+        return new GroupCommand.UpdateGroup(g.id(), g.generation(), g.planVersion(), change);
     }
 
     /** Grants the next {@code count} events with these key hashes (two per offset; none = no keys). */
@@ -249,13 +251,13 @@ final class MachineFixture {
                 update(name, new GroupChange.Builder().maxDeliveries(deliveries).build()));
     }
 
-    Command.DeadLetter deadLetterOf(String name, long... offsets) {
+    DeadLetterCommand.DeadLetter deadLetterOf(String name, long... offsets) {
         GroupState g = group(name);
-        List<Command.Dead> dead = new ArrayList<>();
+        List<DeadLetterCommand.Dead> dead = new ArrayList<>();
         for (long offset : offsets) {
-            dead.add(new Command.Dead(offset, DeadLetter.MAX_DELIVERIES, batch(SourcePosition.ORIGIN, 100, 1)));
+            dead.add(new DeadLetterCommand.Dead(offset, DeadLetter.MAX_DELIVERIES, batch(SourcePosition.ORIGIN, 100, 1)));
         }
-        return new Command.DeadLetter(g.id(), g.generation(), dead);
+        return new DeadLetterCommand.DeadLetter(g.id(), g.generation(), dead);
     }
 
     /** Moves exhausted messages to the dead letters, and returns their number. */
@@ -265,18 +267,18 @@ final class MachineFixture {
 
     int redrive(String name, long... deadLetters) {
         return ((Reply.DeadLettersChanged)
-                        apply(new Command.Redrive(group(name).id(), group(name).id(), deadLetters)))
+                        apply(new DeadLetterCommand.Redrive(group(name).id(), group(name).id(), deadLetters)))
                 .count();
     }
 
     int move(String name, int destination, long... deadLetters) {
-        return ((Reply.DeadLettersChanged) apply(new Command.Redrive(group(name).id(), destination, deadLetters)))
+        return ((Reply.DeadLettersChanged) apply(new DeadLetterCommand.Redrive(group(name).id(), destination, deadLetters)))
                 .count();
     }
 
     int drop(String name, long... deadLetters) {
         return ((Reply.DeadLettersChanged)
-                        apply(new Command.DropDeadLetters(group(name).id(), deadLetters)))
+                        apply(new DeadLetterCommand.DropDeadLetters(group(name).id(), deadLetters)))
                 .count();
     }
 

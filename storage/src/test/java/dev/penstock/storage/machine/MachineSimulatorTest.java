@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.RetentionCommand;
+import dev.penstock.storage.command.BackfillCommand;
 import dev.penstock.storage.command.CommandBatch;
 import dev.penstock.storage.command.CommandCodec;
 import dev.penstock.storage.kv.BufferedStore;
@@ -203,8 +205,8 @@ class MachineSimulatorTest {
                 term,
                 index,
                 entry,
-                (m, command) -> command instanceof Command.Trim c && c.max() > 0
-                        ? new Command.Trim(c.streamId(), c.max() + 1)
+                (m, command) -> command instanceof RetentionCommand.Trim c && c.max() > 0
+                        ? new RetentionCommand.Trim(c.streamId(), c.max() + 1)
                         : command));
     }
 
@@ -215,8 +217,8 @@ class MachineSimulatorTest {
                 term,
                 index,
                 entry,
-                (m, command) -> command instanceof Command.BackfillChunk c
-                        ? new Command.BackfillChunk(
+                (m, command) -> command instanceof BackfillCommand.BackfillChunk c
+                        ? new BackfillCommand.BackfillChunk(
                                 c.streamId(),
                                 c.id(),
                                 c.chunk(),

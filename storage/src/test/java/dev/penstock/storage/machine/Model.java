@@ -1,6 +1,11 @@
 package dev.penstock.storage.machine;
 
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.KeyCommand;
+import dev.penstock.storage.command.RetentionCommand;
+import dev.penstock.storage.command.DeadLetterCommand;
+import dev.penstock.storage.command.BackfillCommand;
+import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.CommandBatch;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.command.Reply.Rejected;
@@ -146,9 +151,9 @@ final class Model {
             case SOURCE_TIMELINE -> sources.timeline((Command.SourceTimeline) command);
             case START_BACKFILL, BACKFILL_TABLES, CHANGE_BACKFILL -> sources.backfill(command, envelope.wallMillis());
             case BACKFILL_CHUNK ->
-                sources.chunk((Command.BackfillChunk) command, groups.keySet(), clock, envelope.wallMillis());
+                sources.chunk((BackfillCommand.BackfillChunk) command, groups.keySet(), clock, envelope.wallMillis());
             case BACKFILL_FOR_GROUP ->
-                sources.backfillForGroup((Command.BackfillForGroup) command, groups, envelope.wallMillis());
+                sources.backfillForGroup((BackfillCommand.BackfillForGroup) command, groups, envelope.wallMillis());
             case PUT_SOURCE -> sources.put((Command.PutSource) command, index);
             case PAUSE_SOURCE -> sources.pause((Command.PauseSource) command);
             case REMOVE_SOURCE -> sources.remove((Command.RemoveSource) command);
@@ -156,19 +161,19 @@ final class Model {
                 int stream = ((Command.DeleteStream) command).streamId();
                 yield sources.delete(stream, groups.values().stream().anyMatch(group -> group.stream == stream));
             }
-            case CREATE_GROUP -> groupModels.create((Command.CreateGroup) command);
-            case CREATE_QUEUE -> groupModels.create((Command.CreateQueue) command);
-            case CREATE_TAGGED_GROUP -> groupModels.create((Command.CreateTaggedGroup) command);
-            case DELETE_GROUP -> groupModels.delete((Command.DeleteGroup) command);
-            case SEEK_GROUP -> groupModels.seek((Command.SeekGroup) command);
-            case UPDATE_GROUP -> groupModels.update((Command.UpdateGroup) command);
-            case UPDATE_QUEUE -> groupModels.update((Command.UpdateQueue) command);
-            case CREATE_WEBHOOK -> groupModels.create((Command.CreateWebhook) command);
-            case UPDATE_WEBHOOK -> groupModels.update((Command.UpdateWebhook) command);
-            case CREATE_WEBHOOK_WITH_TRANSPORT -> groupModels.create((Command.CreateWebhookWithTransport) command);
-            case UPDATE_WEBHOOK_WITH_TRANSPORT -> groupModels.update((Command.UpdateWebhookWithTransport) command);
-            case PUT_KEY -> keys.put((Command.PutKey) command, index, clock);
-            case REVOKE_KEY -> keys.revoke((Command.RevokeKey) command, index);
+            case CREATE_GROUP -> groupModels.create((GroupCommand.CreateGroup) command);
+            case CREATE_QUEUE -> groupModels.create((GroupCommand.CreateQueue) command);
+            case CREATE_TAGGED_GROUP -> groupModels.create((GroupCommand.CreateTaggedGroup) command);
+            case DELETE_GROUP -> groupModels.delete((GroupCommand.DeleteGroup) command);
+            case SEEK_GROUP -> groupModels.seek((GroupCommand.SeekGroup) command);
+            case UPDATE_GROUP -> groupModels.update((GroupCommand.UpdateGroup) command);
+            case UPDATE_QUEUE -> groupModels.update((GroupCommand.UpdateQueue) command);
+            case CREATE_WEBHOOK -> groupModels.create((GroupCommand.CreateWebhook) command);
+            case UPDATE_WEBHOOK -> groupModels.update((GroupCommand.UpdateWebhook) command);
+            case CREATE_WEBHOOK_WITH_TRANSPORT -> groupModels.create((GroupCommand.CreateWebhookWithTransport) command);
+            case UPDATE_WEBHOOK_WITH_TRANSPORT -> groupModels.update((GroupCommand.UpdateWebhookWithTransport) command);
+            case PUT_KEY -> keys.put((KeyCommand.PutKey) command, index, clock);
+            case REVOKE_KEY -> keys.revoke((KeyCommand.RevokeKey) command, index);
             case GRANT -> leases.grant((Command.Grant) command);
             case GRANT_ATTEMPT -> leases.grantAttempt((Command.GrantAttempt) command);
             case REPEAT_ATTEMPT -> leases.repeatAttempt((Command.RepeatAttempt) command);
@@ -182,23 +187,23 @@ final class Model {
                 Command.ReleaseGrant grant = (Command.ReleaseGrant) command;
                 yield leases.release(grant.release(), m -> m.due == grant.deadlineMillis());
             }
-            case DEAD_LETTER -> deadLetters.deadLetter((Command.DeadLetter) command);
-            case REDRIVE -> deadLetters.redrive((Command.Redrive) command);
-            case DROP_DEAD_LETTERS -> deadLetters.drop((Command.DropDeadLetters) command);
-            case START_MOVE -> moves.start((Command.StartMove) command);
-            case MOVE_DEAD_LETTERS -> moves.step((Command.MoveDeadLetters) command, deadLetters);
-            case CANCEL_MOVE -> moves.cancel((Command.CancelMove) command);
+            case DEAD_LETTER -> deadLetters.deadLetter((DeadLetterCommand.DeadLetter) command);
+            case REDRIVE -> deadLetters.redrive((DeadLetterCommand.Redrive) command);
+            case DROP_DEAD_LETTERS -> deadLetters.drop((DeadLetterCommand.DropDeadLetters) command);
+            case START_MOVE -> moves.start((DeadLetterCommand.StartMove) command);
+            case MOVE_DEAD_LETTERS -> moves.step((DeadLetterCommand.MoveDeadLetters) command, deadLetters);
+            case CANCEL_MOVE -> moves.cancel((DeadLetterCommand.CancelMove) command);
             // The simulation has no queues.
             case TRIM_QUEUE -> no(Rejection.MALFORMED);
             case EXPIRE -> expire((Command.Expire) command, false);
             case EXPIRE_OR_RELEASE -> expire(new Command.Expire(((Command.ExpireOrRelease) command).max()), true);
             case RETRY_NOW -> leases.retryNow((Command.RetryNow) command);
             case SWEEP -> sweep((Command.Sweep) command);
-            case TRIM -> trim((Command.Trim) command);
-            case SET_RETENTION -> sources.setRetention((Command.SetRetention) command);
-            case SET_RETENTION_WITH_SHARE -> DiskShareModel.set(this, (Command.SetRetentionWithShare) command);
-            case SET_DEFAULT_DISK_SHARE -> DiskShareModel.setDefault(this, (Command.SetDefaultDiskShare) command);
-            case TRIM_ACKNOWLEDGED -> DiskShareModel.trim(this, (Command.TrimAcknowledged) command);
+            case TRIM -> trim((RetentionCommand.Trim) command);
+            case SET_RETENTION -> sources.setRetention((RetentionCommand.SetRetention) command);
+            case SET_RETENTION_WITH_SHARE -> DiskShareModel.set(this, (RetentionCommand.SetRetentionWithShare) command);
+            case SET_DEFAULT_DISK_SHARE -> DiskShareModel.setDefault(this, (RetentionCommand.SetDefaultDiskShare) command);
+            case TRIM_ACKNOWLEDGED -> DiskShareModel.trim(this, (RetentionCommand.TrimAcknowledged) command);
             case MARK -> new Reply.Marked(0);
             case RAISE_FEATURE_LEVEL ->
                 ((Command.RaiseFeatureLevel) command).level() < 1 ? no(Rejection.MALFORMED) : new Reply.Done();
@@ -211,7 +216,7 @@ final class Model {
 
     // ---- retention ----
 
-    private Reply trim(Command.Trim c) {
+    private Reply trim(RetentionCommand.Trim c) {
         if (envelope.planningTerm() != term) {
             return no(Rejection.STALE_TERM);
         }

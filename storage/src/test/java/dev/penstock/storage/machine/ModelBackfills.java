@@ -1,6 +1,6 @@
 package dev.penstock.storage.machine;
 
-import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.BackfillCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.command.Reply.Rejection;
 import dev.penstock.storage.machine.ModelSources.Source;
@@ -18,7 +18,7 @@ final class ModelBackfills {
 
     final TreeMap<Long, BackfillState> all = new TreeMap<>();
 
-    Reply start(Command.StartBackfill c, long wall) {
+    Reply start(BackfillCommand.StartBackfill c, long wall) {
         if (c.schema().isEmpty() || c.table().isEmpty() || c.rowsPerSecond() < 0) {
             return Model.no(Rejection.MALFORMED);
         }
@@ -53,7 +53,7 @@ final class ModelBackfills {
     }
 
     /** Table by table; the simulation stays below both limits. */
-    Reply startAll(Command.BackfillTables c, long wall) {
+    Reply startAll(BackfillCommand.BackfillTables c, long wall) {
         List<Long> ids = new ArrayList<>();
         for (String name : c.tables()) {
             List<BackfillState> ofTable = all.values().stream()
@@ -77,7 +77,7 @@ final class ModelBackfills {
     }
 
     /** The simulation names one table at a time, and stays below both limits. */
-    Reply startForGroup(int streamId, Command.BackfillForGroup c, long wall) {
+    Reply startForGroup(int streamId, BackfillCommand.BackfillForGroup c, long wall) {
         String table = c.tables().get(0).substring("public.".length());
         for (BackfillState one : all.values()) {
             if (one.groupId() != c.groupId() || !one.table().equals(table)) {
@@ -109,7 +109,7 @@ final class ModelBackfills {
                         : one.with(Phase.CANCELED, "", wall));
     }
 
-    Reply change(Command.ChangeBackfill c, long wall) {
+    Reply change(BackfillCommand.ChangeBackfill c, long wall) {
         BackfillState one = all.get(c.id());
         if (one == null) {
             return Model.no(Rejection.UNKNOWN_BACKFILL);
@@ -128,7 +128,7 @@ final class ModelBackfills {
     }
 
     /** Would show rows without the cursor, or the cursor without the rows, as a difference. */
-    Reply chunk(ModelSources sources, Source source, Command.BackfillChunk c, long clock, long wall) {
+    Reply chunk(ModelSources sources, Source source, BackfillCommand.BackfillChunk c, long clock, long wall) {
         if (source.phase != SourceState.Phase.READY) {
             return Model.no(
                     source.phase == SourceState.Phase.STOPPED ? Rejection.SOURCE_STOPPED : Rejection.SOURCE_CONFLICT);

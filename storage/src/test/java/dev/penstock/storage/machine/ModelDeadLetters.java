@@ -2,7 +2,7 @@ package dev.penstock.storage.machine;
 
 import dev.penstock.storage.codec.BatchCodec;
 import dev.penstock.storage.codec.StoredFormatException;
-import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.DeadLetterCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.command.Reply.Rejection;
 import dev.penstock.storage.machine.Model.Ended;
@@ -25,7 +25,7 @@ final class ModelDeadLetters {
         this.model = model;
     }
 
-    Reply deadLetter(Command.DeadLetter c) {
+    Reply deadLetter(DeadLetterCommand.DeadLetter c) {
         GroupModel g = model.groups.get(c.groupId());
         if (g == null) {
             return Model.no(Rejection.UNKNOWN_GROUP);
@@ -34,7 +34,7 @@ final class ModelDeadLetters {
             return Model.no(Rejection.STALE_GENERATION);
         }
         Source s = model.sources.all.getOrDefault(g.stream, new Source());
-        for (Command.Dead dead : c.messages()) {
+        for (DeadLetterCommand.Dead dead : c.messages()) {
             try {
                 BatchHeader header = BatchCodec.decode(dead.batch()).header();
                 if (header.eventCount() != 1
@@ -47,7 +47,7 @@ final class ModelDeadLetters {
             }
         }
         int count = 0;
-        for (Command.Dead dead : c.messages()) {
+        for (DeadLetterCommand.Dead dead : c.messages()) {
             Message m = g.messages.get(dead.offset());
             if (m != null && m.state == State.EXHAUSTED) {
                 g.messages.remove(m.offset);
@@ -64,7 +64,7 @@ final class ModelDeadLetters {
         return new Reply.DeadLettersChanged(count);
     }
 
-    Reply redrive(Command.Redrive c) {
+    Reply redrive(DeadLetterCommand.Redrive c) {
         GroupModel g = model.groups.get(c.groupId());
         if (g == null) {
             return Model.no(Rejection.UNKNOWN_GROUP);
@@ -101,7 +101,7 @@ final class ModelDeadLetters {
         return true;
     }
 
-    Reply drop(Command.DropDeadLetters c) {
+    Reply drop(DeadLetterCommand.DropDeadLetters c) {
         GroupModel g = model.groups.get(c.groupId());
         if (g == null) {
             return Model.no(Rejection.UNKNOWN_GROUP);

@@ -1,6 +1,6 @@
 package dev.penstock.storage.machine;
 
-import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.command.Reply.Rejection;
 import dev.penstock.storage.machine.Model.Ended;
@@ -23,7 +23,7 @@ final class ModelGroups {
         this.model = model;
     }
 
-    Reply create(Command.CreateGroup c) {
+    Reply create(GroupCommand.CreateGroup c) {
         if (!c.name().matches("[A-Za-z0-9_-]{1,75}")
                 || c.config().visibilityMillis() < 0
                 || c.config().maxDeliveries() < 0
@@ -65,7 +65,7 @@ final class ModelGroups {
         return new Reply.GroupCreated(g.id, model.index, start, false);
     }
 
-    Reply create(Command.CreateQueue c) {
+    Reply create(GroupCommand.CreateQueue c) {
         if (c.attributes().size() > 20 || c.attributes().containsKey("")) {
             return Model.no(Rejection.MALFORMED);
         }
@@ -82,7 +82,7 @@ final class ModelGroups {
         return reply;
     }
 
-    Reply create(Command.CreateTaggedGroup c) {
+    Reply create(GroupCommand.CreateTaggedGroup c) {
         if (c.tags().containsKey("")) {
             return Model.no(Rejection.MALFORMED);
         }
@@ -93,7 +93,7 @@ final class ModelGroups {
         return reply;
     }
 
-    Reply update(Command.UpdateQueue c) {
+    Reply update(GroupCommand.UpdateQueue c) {
         GroupModel g = model.groups.get(c.update().groupId());
         TreeMap<String, String> next = new TreeMap<>(g == null ? Map.of() : g.attributes);
         c.attributes().forEach((name, value) -> {
@@ -111,7 +111,7 @@ final class ModelGroups {
         return reply;
     }
 
-    Reply create(Command.CreateWebhook c) {
+    Reply create(GroupCommand.CreateWebhook c) {
         if (c.webhook().url().isEmpty()) {
             return Model.no(Rejection.MALFORMED);
         }
@@ -123,7 +123,7 @@ final class ModelGroups {
         return reply;
     }
 
-    Reply update(Command.UpdateWebhook c) {
+    Reply update(GroupCommand.UpdateWebhook c) {
         if (c.webhook().url().isEmpty()) {
             return Model.no(Rejection.MALFORMED);
         }
@@ -141,7 +141,7 @@ final class ModelGroups {
         return reply;
     }
 
-    Reply create(Command.CreateWebhookWithTransport c) {
+    Reply create(GroupCommand.CreateWebhookWithTransport c) {
         Reply reply = c.transport().longTimeoutMillis() < 0 ? Model.no(Rejection.MALFORMED) : create(c.create());
         if (reply instanceof Reply.GroupCreated created && !created.existed()) {
             Objects.requireNonNull(model.groups.get(created.groupId())).transport = c.transport();
@@ -149,7 +149,7 @@ final class ModelGroups {
         return reply;
     }
 
-    Reply update(Command.UpdateWebhookWithTransport c) {
+    Reply update(GroupCommand.UpdateWebhookWithTransport c) {
         Reply reply = c.transport().longTimeoutMillis() < 0 ? Model.no(Rejection.MALFORMED) : update(c.update());
         if (reply instanceof Reply.Done) {
             Objects.requireNonNull(model.groups.get(c.update().update().groupId())).transport = c.transport();
@@ -183,7 +183,7 @@ final class ModelGroups {
         return first.equals(second);
     }
 
-    Reply delete(Command.DeleteGroup c) {
+    Reply delete(GroupCommand.DeleteGroup c) {
         GroupModel g = model.groups.get(c.groupId());
         if (g == null) {
             return Model.no(Rejection.UNKNOWN_GROUP);
@@ -199,7 +199,7 @@ final class ModelGroups {
         return new Reply.Done();
     }
 
-    Reply seek(Command.SeekGroup c) {
+    Reply seek(GroupCommand.SeekGroup c) {
         GroupModel g = model.groups.get(c.groupId());
         if (g == null) {
             return Model.no(Rejection.UNKNOWN_GROUP);
@@ -221,11 +221,11 @@ final class ModelGroups {
         return new Reply.SeekDone(model.index, from, to);
     }
 
-    Reply update(Command.UpdateGroup c) {
+    Reply update(GroupCommand.UpdateGroup c) {
         return update(c, false);
     }
 
-    private Reply update(Command.UpdateGroup c, boolean wrongAttributes) {
+    private Reply update(GroupCommand.UpdateGroup c, boolean wrongAttributes) {
         GroupModel g = model.groups.get(c.groupId());
         if (g == null) {
             return Model.no(Rejection.UNKNOWN_GROUP);

@@ -1,6 +1,6 @@
 package dev.penstock.storage.machine;
 
-import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.KeyCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.command.Reply.Rejected;
 import dev.penstock.storage.command.Reply.Rejection;
@@ -27,7 +27,7 @@ final class ModelKeys {
         return new Rejected(reason, "");
     }
 
-    Reply put(Command.PutKey c, long index, long clock) {
+    Reply put(KeyCommand.PutKey c, long index, long clock) {
         boolean malformed = !c.id().matches("[A-Za-z0-9_-]{1,75}")
                 || c.secret().length == 0
                 || c.revision() < -1
@@ -64,7 +64,7 @@ final class ModelKeys {
         return new Reply.KeyChanged(c.id(), index, until);
     }
 
-    Reply revoke(Command.RevokeKey c, long index) {
+    Reply revoke(KeyCommand.RevokeKey c, long index) {
         Key key = keys.get(c.id());
         if (key == null) {
             return no(Rejection.UNKNOWN_KEY);

@@ -1,6 +1,6 @@
 package dev.penstock.storage.machine;
 
-import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.DeadLetterCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.command.Reply.Rejection;
 import dev.penstock.storage.machine.Model.GroupModel;
@@ -20,7 +20,7 @@ final class ModelMoves {
         this.model = model;
     }
 
-    Reply start(Command.StartMove c) {
+    Reply start(DeadLetterCommand.StartMove c) {
         GroupModel g = model.groups.get(c.groupId());
         if (g == null) {
             return Model.no(Rejection.UNKNOWN_GROUP);
@@ -52,7 +52,7 @@ final class ModelMoves {
         return new Reply.MoveChanged(task);
     }
 
-    Reply step(Command.MoveDeadLetters c, ModelDeadLetters deadLetters) {
+    Reply step(DeadLetterCommand.MoveDeadLetters c, ModelDeadLetters deadLetters) {
         GroupModel g = model.groups.get(c.groupId());
         MoveTask task = running(g, c.task());
         if (g == null || task == null) {
@@ -92,7 +92,7 @@ final class ModelMoves {
                         model.clock));
     }
 
-    Reply cancel(Command.CancelMove c) {
+    Reply cancel(DeadLetterCommand.CancelMove c) {
         GroupModel g = model.groups.get(c.groupId());
         MoveTask task = running(g, c.task());
         return g == null || task == null ? Model.no(Rejection.NOT_AVAILABLE) : put(g, task.cancelled());

@@ -3,6 +3,8 @@ package dev.penstock.storage.machine;
 import dev.penstock.storage.codec.BatchCodec;
 import dev.penstock.storage.codec.StoredFormatException;
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.RetentionCommand;
+import dev.penstock.storage.command.BackfillCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.command.Reply.Rejection;
 import dev.penstock.storage.model.BatchHeader;
@@ -202,20 +204,20 @@ final class ModelSources {
     }
 
     Reply backfill(Command command, long wall) {
-        if (command instanceof Command.ChangeBackfill c) {
+        if (command instanceof BackfillCommand.ChangeBackfill c) {
             Source s = all.get(c.streamId());
             return s == null ? Model.no(Rejection.UNKNOWN_BACKFILL) : s.backfills.change(c, wall);
         }
-        if (command instanceof Command.StartBackfill c) {
+        if (command instanceof BackfillCommand.StartBackfill c) {
             Source s = all.get(c.streamId());
             return s == null ? Model.no(Rejection.UNKNOWN_SOURCE) : s.backfills.start(c, wall);
         }
-        Command.BackfillTables c = (Command.BackfillTables) command;
+        BackfillCommand.BackfillTables c = (BackfillCommand.BackfillTables) command;
         Source s = all.get(c.streamId());
         return s == null ? Model.no(Rejection.UNKNOWN_SOURCE) : s.backfills.startAll(c, wall);
     }
 
-    Reply backfillForGroup(Command.BackfillForGroup c, Map<Integer, Model.GroupModel> groups, long wall) {
+    Reply backfillForGroup(BackfillCommand.BackfillForGroup c, Map<Integer, Model.GroupModel> groups, long wall) {
         Model.GroupModel group = groups.get(c.groupId());
         if (group == null) {
             return Model.no(Rejection.UNKNOWN_GROUP);
@@ -224,7 +226,7 @@ final class ModelSources {
         return s == null ? Model.no(Rejection.UNKNOWN_SOURCE) : s.backfills.startForGroup(group.stream, c, wall);
     }
 
-    Reply chunk(Command.BackfillChunk c, Set<Integer> groups, long clock, long wall) {
+    Reply chunk(BackfillCommand.BackfillChunk c, Set<Integer> groups, long clock, long wall) {
         Source s = all.get(c.streamId());
         if (s == null) {
             return Model.no(Rejection.UNKNOWN_SOURCE);
@@ -333,7 +335,7 @@ final class ModelSources {
         return new Reply.Done();
     }
 
-    Reply setRetention(Command.SetRetention c) {
+    Reply setRetention(RetentionCommand.SetRetention c) {
         Source s = all.get(c.streamId());
         if (s == null) {
             return Model.no(Rejection.UNKNOWN_STREAM);

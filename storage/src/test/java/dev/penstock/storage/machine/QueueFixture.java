@@ -2,6 +2,7 @@ package dev.penstock.storage.machine;
 
 import dev.penstock.storage.codec.BatchCodec;
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.EventBatch;
@@ -31,8 +32,8 @@ final class QueueFixture {
         }
     }
 
-    static Command.CreateGroup queue(String name, Ordering ordering) {
-        return new Command.CreateGroup(
+    static GroupCommand.CreateGroup queue(String name, Ordering ordering) {
+        return new GroupCommand.CreateGroup(
                 name,
                 1,
                 new StartPosition.Latest(),

@@ -3,6 +3,7 @@ package dev.penstock.storage.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.command.Reply.Granted;
 import dev.penstock.storage.command.Reply.Rejection;
@@ -93,7 +94,7 @@ class ReceiveAttemptsTest {
             assertThat(Replies.text(repeat(1))).contains(Rejection.NOT_AVAILABLE.name());
         }
         receive(1, 3);
-        f.apply(new Command.SeekGroup(g.id(), g.generation(), new StartPosition.Earliest()));
+        f.apply(new GroupCommand.SeekGroup(g.id(), g.generation(), new StartPosition.Earliest()));
         assertThat(Replies.text(repeat(1))).contains(Rejection.NOT_AVAILABLE.name());
     }
 

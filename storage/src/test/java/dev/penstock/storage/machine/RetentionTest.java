@@ -3,6 +3,8 @@ package dev.penstock.storage.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.RetentionCommand;
+import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.command.Reply.ItemResult;
 import dev.penstock.storage.command.Reply.Overtaken;
@@ -50,11 +52,11 @@ class RetentionTest {
     }
 
     private void keep(Retention retention) {
-        assertThat(f.apply(new Command.SetRetention(1, retention))).isEqualTo(new Reply.Done());
+        assertThat(f.apply(new RetentionCommand.SetRetention(1, retention))).isEqualTo(new Reply.Done());
     }
 
     private Reply.Trimmed trim() {
-        return (Reply.Trimmed) f.apply(new Command.Trim(1, 1000));
+        return (Reply.Trimmed) f.apply(new RetentionCommand.Trim(1, 1000));
     }
 
     /** Trims all but the newest batch. */
@@ -125,10 +127,10 @@ class RetentionTest {
         batches(5);
         keep(new Retention(0, 1, 0));
 
-        assertThat(f.apply(new Command.Trim(1, 2))).isEqualTo(new Reply.Trimmed(20, 2, List.of(), true));
-        assertThat(f.apply(new Command.Trim(1, 0))).isEqualTo(new Reply.Trimmed(20, 0, List.of(), false));
-        assertThat(((Reply.Rejected) f.apply(new Command.Trim(1, -1))).reason()).isEqualTo(Rejection.MALFORMED);
-        assertThat(((Reply.Rejected) f.apply(new Command.Trim(9, 1))).reason()).isEqualTo(Rejection.UNKNOWN_STREAM);
+        assertThat(f.apply(new RetentionCommand.Trim(1, 2))).isEqualTo(new Reply.Trimmed(20, 2, List.of(), true));
+        assertThat(f.apply(new RetentionCommand.Trim(1, 0))).isEqualTo(new Reply.Trimmed(20, 0, List.of(), false));
+        assertThat(((Reply.Rejected) f.apply(new RetentionCommand.Trim(1, -1))).reason()).isEqualTo(Rejection.MALFORMED);
+        assertThat(((Reply.Rejected) f.apply(new RetentionCommand.Trim(9, 1))).reason()).isEqualTo(Rejection.UNKNOWN_STREAM);
     }
 
     @Test
@@ -137,12 +139,12 @@ class RetentionTest {
         keep(new Retention(0, 1, 0));
         f.term = 2;
 
-        Reply late = f.applyAll(1, List.of(new Command.Trim(1, 10))).get(0);
+        Reply late = f.applyAll(1, List.of(new RetentionCommand.Trim(1, 10))).get(0);
 
         assertThat(((Reply.Rejected) late).reason()).isEqualTo(Rejection.STALE_TERM);
         for (Retention nonsense :
                 List.of(new Retention(-1, 0, 0), new Retention(0, -1, 0), new Retention(Long.MAX_VALUE, 0, 0))) {
-            Reply reply = f.apply(new Command.SetRetention(1, nonsense));
+            Reply reply = f.apply(new RetentionCommand.SetRetention(1, nonsense));
             assertThat(((Reply.Rejected) reply).reason()).isEqualTo(Rejection.MALFORMED);
         }
         assertThat(stream().earliest()).isZero();
@@ -287,8 +289,8 @@ class RetentionTest {
         List<Reply> replies = f.applyAll(
                 1,
                 List.of(
-                        new Command.SeekGroup(g.id(), g.generation(), new StartPosition.AtOffset(11)),
-                        new Command.Trim(1, 100)));
+                        new GroupCommand.SeekGroup(g.id(), g.generation(), new StartPosition.AtOffset(11)),
+                        new RetentionCommand.Trim(1, 100)));
 
         assertThat(((Reply.Trimmed) replies.get(1)).earliest()).isEqualTo(10);
         assertThat(f.group("g").losses()).isEqualTo(Losses.NONE);
@@ -301,7 +303,7 @@ class RetentionTest {
         f.create("g", Ordering.NONE);
         GroupState g = f.group("g");
 
-        Reply below = f.apply(new Command.SeekGroup(g.id(), g.generation(), new StartPosition.AtOffset(19)));
+        Reply below = f.apply(new GroupCommand.SeekGroup(g.id(), g.generation(), new StartPosition.AtOffset(19)));
 
         assertThat(g.readPosition()).as("earliest").isEqualTo(20);
         assertThat(((Reply.Rejected) below).reason()).isEqualTo(Rejection.OFFSET_OUT_OF_RANGE);
@@ -364,10 +366,10 @@ class RetentionTest {
         f.moveToDeadLetters("g", 0);
         int internal = f.deadLetters("g").get(0).streamId();
 
-        Reply retained = f.apply(new Command.SetRetention(internal, new Retention(0, 1, 0)));
+        Reply retained = f.apply(new RetentionCommand.SetRetention(internal, new Retention(0, 1, 0)));
 
         assertThat(((Reply.Rejected) retained).reason()).isEqualTo(Rejection.UNKNOWN_STREAM);
-        assertThat(((Reply.Rejected) f.apply(new Command.Trim(internal, 9))).reason())
+        assertThat(((Reply.Rejected) f.apply(new RetentionCommand.Trim(internal, 9))).reason())
                 .isEqualTo(Rejection.UNKNOWN_STREAM);
     }
 
@@ -375,7 +377,7 @@ class RetentionTest {
 
     private Reply trimQueue(String name, long to, long lost) {
         GroupState g = f.group(name);
-        return f.apply(new Command.TrimQueue(g.id(), g.generation(), g.readPosition(), to, lost));
+        return f.apply(new RetentionCommand.TrimQueue(g.id(), g.generation(), g.readPosition(), to, lost));
     }
 
     private static Rejection reason(Reply reply) {
@@ -423,12 +425,12 @@ class RetentionTest {
         GroupState g = f.group("jobs");
         f.grant("jobs", 1, 1000);
 
-        assertThat(reason(f.apply(new Command.TrimQueue(g.id(), g.generation(), g.readPosition(), 10, 10))))
+        assertThat(reason(f.apply(new RetentionCommand.TrimQueue(g.id(), g.generation(), g.readPosition(), 10, 10))))
                 .isEqualTo(Rejection.STALE_READ_POSITION);
-        assertThat(reason(f.apply(new Command.TrimQueue(g.id(), g.generation() - 1, 1, 10, 10))))
+        assertThat(reason(f.apply(new RetentionCommand.TrimQueue(g.id(), g.generation() - 1, 1, 10, 10))))
                 .isEqualTo(Rejection.STALE_GENERATION);
         f.term = 2;
-        assertThat(reason(f.applyAll(1, List.of(new Command.TrimQueue(g.id(), g.generation(), 1, 10, 9)))
+        assertThat(reason(f.applyAll(1, List.of(new RetentionCommand.TrimQueue(g.id(), g.generation(), 1, 10, 9)))
                         .get(0)))
                 .isEqualTo(Rejection.STALE_TERM);
     }

@@ -3,6 +3,7 @@ package dev.penstock.storage.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.GoldenCommands;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.command.Reply.ItemResult;
@@ -35,9 +36,9 @@ class RetriesTest {
                 .ordering(Ordering.NONE)
                 .maxDeliveries(1)
                 .build();
-        f.apply(new Command.CreateGroup("g", 1, new StartPosition.Earliest(), once));
-        f.apply(new Command.CreateWebhook(
-                new Command.CreateGroup("hook", 1, new StartPosition.Earliest(), once), GoldenCommands.webhook("")));
+        f.apply(new GroupCommand.CreateGroup("g", 1, new StartPosition.Earliest(), once));
+        f.apply(new GroupCommand.CreateWebhook(
+                new GroupCommand.CreateGroup("hook", 1, new StartPosition.Earliest(), once), GoldenCommands.webhook("")));
         f.grant("g", 1, 500);
         List<LeaseRef> over = f.grant("hook", 1, 500);
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.penstock.storage.codec.UnknownFormatException;
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.CommandCodec;
 import dev.penstock.storage.kv.ColumnFamily;
 import dev.penstock.storage.kv.InMemoryStore;
@@ -24,7 +25,7 @@ class SkippedEntriesTest {
     /** Entry that creates a group and then makes apply throw. */
     private static byte[] poison() {
         Stream<Command> commands = Stream.of(
-                new Command.CreateGroup("half", 1, new StartPosition.Latest(), GroupConfig.defaults()),
+                new GroupCommand.CreateGroup("half", 1, new StartPosition.Latest(), GroupConfig.defaults()),
                 new Command.RaiseFeatureLevel(999));
         return CommandCodec.envelope(
                 1, 2_000, 3_000, commands.map(CommandCodec::encodeCommand).toList());

@@ -3,6 +3,7 @@ package dev.penstock.storage.machine;
 import dev.penstock.storage.codec.BatchCodec;
 import dev.penstock.storage.codec.Batches;
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.machine.ModelSources.Source;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.ChangeEvent;
@@ -39,7 +40,7 @@ final class SourceCommands {
         long age = random.nextBoolean() ? 0 : 200 + random.nextInt(3_000);
         long bytes = random.nextBoolean() ? 0 : 2_000 + random.nextInt(20_000);
         long hold = random.nextBoolean() ? 0 : random.nextInt(40_000);
-        return new Command.SetRetention(
+        return new RetentionCommand.SetRetention(
                 rarely() ? 9 : 1 + random.nextInt(2), new Retention(age, rarely() ? -1 : bytes, hold));
     }
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.penstock.storage.codec.Mutation;
 import dev.penstock.storage.codec.StoredFormatException;
-import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.kv.Changes;
 import dev.penstock.storage.kv.ColumnFamily;
 import dev.penstock.storage.kv.InMemoryStore;
@@ -150,8 +150,8 @@ class StateCopyTest {
     }
 
     private static InMemoryStore trimmed(MachineFixture f, long keptBytes) {
-        f.apply(new Command.SetRetention(1, new Retention(0, keptBytes, 0)));
-        f.apply(new Command.Trim(1, 1_000));
+        f.apply(new RetentionCommand.SetRetention(1, new Retention(0, keptBytes, 0)));
+        f.apply(new RetentionCommand.Trim(1, 1_000));
         return f.store.copy();
     }
 

@@ -16,7 +16,7 @@ import dev.penstock.broker.ports.ErrorCode;
 import dev.penstock.broker.ports.Refused;
 import dev.penstock.broker.sources.BackfillService;
 import dev.penstock.replicator.feed.CatalogTable;
-import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.EventFilter;
@@ -243,7 +243,7 @@ public final class Cursors {
                         request.path("stream").asText(),
                         start,
                         config,
-                        create -> atOnce ? new Command.CreateTaggedGroup(create, new TreeMap<>(mark)) : create)
+                        create -> atOnce ? new GroupCommand.CreateTaggedGroup(create, new TreeMap<>(mark)) : create)
                 .thenCompose(created -> {
                     if (created.existed()) {
                         return CompletableFuture.completedFuture(null);

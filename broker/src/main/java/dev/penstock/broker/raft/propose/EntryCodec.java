@@ -1,6 +1,7 @@
 package dev.penstock.broker.raft.propose;
 
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.model.GroupName;
 import java.util.List;
 
@@ -10,7 +11,7 @@ public interface EntryCodec {
 
     /** The feature level that all members must know before the command may go into the log. */
     default int level(Command command) {
-        boolean newName = command instanceof Command.CreateGroup create && !GroupName.isOld(create.name());
+        boolean newName = command instanceof GroupCommand.CreateGroup create && !GroupName.isOld(create.name());
         return Math.max(command.type().level(), newName ? GroupName.FEATURE_LEVEL : 1);
     }
 

@@ -6,6 +6,8 @@ import dev.penstock.broker.raft.disk.DiskGuard;
 import dev.penstock.broker.raft.disk.FailStop;
 import dev.penstock.broker.raft.propose.ProposedEntry.Lane;
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.DeadLetterCommand;
+import dev.penstock.storage.command.BackfillCommand;
 import dev.penstock.storage.machine.ApplyResult;
 import java.util.ArrayList;
 import java.util.List;
@@ -140,9 +142,9 @@ public final class Proposer implements CommandSubmitter, AutoCloseable {
 
     private static boolean bringsEvents(Command command) {
         return command instanceof Command.Append
-                || command instanceof Command.BackfillChunk
+                || command instanceof BackfillCommand.BackfillChunk
                 || command instanceof Command.StopSource
-                || command instanceof Command.DeadLetter;
+                || command instanceof DeadLetterCommand.DeadLetter;
     }
 
     private CompletableFuture<SubmitResult> enqueue(Lane lane, List<Command> commands, int source, long plannedTerm) {

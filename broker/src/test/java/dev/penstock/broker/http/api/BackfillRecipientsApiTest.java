@@ -6,7 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.OnTestNode;
 import dev.penstock.broker.http.TestNode;
-import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.BackfillCommand;
+import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.StartPosition;
@@ -45,8 +46,8 @@ class BackfillRecipientsApiTest extends OnTestNode {
                 .secret(new byte[] {1})
                 .build();
         node.stored
-                .append(new Command.CreateWebhook(
-                        new Command.CreateGroup(name, 1, new StartPosition.Latest(), config), webhook))
+                .append(new GroupCommand.CreateWebhook(
+                        new GroupCommand.CreateGroup(name, 1, new StartPosition.Latest(), config), webhook))
                 .join();
     }
 
@@ -104,7 +105,7 @@ class BackfillRecipientsApiTest extends OnTestNode {
     void shouldStartEachTableOfAPatternAndLetARunningOneGoOn() throws IOException {
         post(201, BACKFILLS, "{'table':'items'}");
         node.stored
-                .append(new Command.BackfillChunk(1, 1, 0, new byte[] {1}, 200, 1_000, false, new byte[0]))
+                .append(new BackfillCommand.BackfillChunk(1, 1, 0, new byte[] {1}, 200, 1_000, false, new byte[0]))
                 .join();
 
         JsonNode started = post(201, BACKFILLS, "{'table':'*.*'}");

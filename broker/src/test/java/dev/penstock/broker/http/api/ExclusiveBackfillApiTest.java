@@ -10,6 +10,7 @@ import dev.penstock.broker.http.OnTestNode;
 import dev.penstock.broker.http.TestNode;
 import dev.penstock.storage.codec.BatchCodec;
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.BackfillCommand;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.BackfillState;
@@ -70,7 +71,7 @@ class ExclusiveBackfillApiTest extends OnTestNode {
         }
         byte[] rows = row(Action.READ, "copied", backfill.groupId());
         node.stored
-                .append(new Command.BackfillChunk(1, id, backfill.chunks(), new byte[] {1}, 1, 2, isLast, rows))
+                .append(new BackfillCommand.BackfillChunk(1, id, backfill.chunks(), new byte[] {1}, 1, 2, isLast, rows))
                 .join();
     }
 

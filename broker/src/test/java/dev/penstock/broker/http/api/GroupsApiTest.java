@@ -7,7 +7,7 @@ import dev.penstock.broker.groups.ServedGroups;
 import dev.penstock.broker.http.OnTestNode;
 import dev.penstock.broker.http.RawClient;
 import dev.penstock.broker.http.TestNode;
-import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.Retention;
 import java.io.IOException;
@@ -252,7 +252,7 @@ class GroupsApiTest extends OnTestNode {
         node.groups.insert(1);
         assertThat(post("/v1/groups", begin).status()).isEqualTo(201);
         node.stored
-                .submit(List.of(new Command.SetRetention(1, new Retention(0, 1, 0)), new Command.Trim(1, 1)))
+                .submit(List.of(new RetentionCommand.SetRetention(1, new Retention(0, 1, 0)), new RetentionCommand.Trim(1, 1)))
                 .join();
 
         for (RawClient.RawResponse refused : List.of(

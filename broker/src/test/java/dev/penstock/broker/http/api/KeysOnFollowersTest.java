@@ -7,7 +7,7 @@ import dev.penstock.broker.http.InMemoryGroups;
 import dev.penstock.broker.http.RawClient;
 import dev.penstock.broker.http.TestNode;
 import dev.penstock.broker.keys.KeyService.Issued;
-import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.KeyCommand;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.ApiKeyState;
 import java.io.IOException;
@@ -56,7 +56,7 @@ class KeysOnFollowersTest {
                     .findFirst()
                     .orElseThrow();
             CompletableFuture<?> applied = follower.keyLog.submit(
-                    List.of(new Command.PutKey(id, Command.PutKey.NEW, key.secret(), key.scopes(), 0)));
+                    List.of(new KeyCommand.PutKey(id, KeyCommand.PutKey.NEW, key.secret(), key.scopes(), 0)));
             assertThat(applied).isNotDone();
         }
     }

@@ -13,7 +13,7 @@ import dev.penstock.broker.http.OnTestNode;
 import dev.penstock.broker.http.RawClient;
 import dev.penstock.broker.http.TestNode;
 import dev.penstock.replicator.pgoutput.Relation;
-import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.Retention;
 import dev.penstock.storage.model.StartPosition;
@@ -189,7 +189,7 @@ class SearchEventsApiTest extends OnTestNode {
     @Test
     void shouldSayThatATransactionIsNotWhole() throws IOException {
         node.stored
-                .submit(List.of(new Command.SetRetention(1, new Retention(0, 1, 0)), new Command.Trim(1, 2)))
+                .submit(List.of(new RetentionCommand.SetRetention(1, new Retention(0, 1, 0)), new RetentionCommand.Trim(1, 2)))
                 .join();
         orders.insert(4, "new", "");
         changes.endBatch();

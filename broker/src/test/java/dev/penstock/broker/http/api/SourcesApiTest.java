@@ -10,6 +10,7 @@ import dev.penstock.broker.http.TestNode;
 import dev.penstock.replicator.flow.AcceptedGap;
 import dev.penstock.replicator.setup.SetupProblem;
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.BackfillCommand;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.BackfillState;
 import dev.penstock.storage.model.Lsn;
@@ -101,7 +102,7 @@ class SourcesApiTest extends OnTestNode {
         // given
         call("POST", BACKFILLS, "{\"table\":\"public.orders\",\"where\":\"id > 5\",\"rows_per_second\":100}");
         node.stored
-                .append(new Command.BackfillChunk(1, 1, 0, new byte[] {1}, 200, 1_000, false, new byte[0]))
+                .append(new BackfillCommand.BackfillChunk(1, 1, 0, new byte[] {1}, 200, 1_000, false, new byte[0]))
                 .join();
 
         // then
@@ -137,7 +138,7 @@ class SourcesApiTest extends OnTestNode {
     void shouldSayWhyOneFailed() throws IOException {
         call("POST", BACKFILLS, "{\"table\":\"public.orders\"}");
         node.stored
-                .append(new Command.ChangeBackfill(1, 1, BackfillState.Phase.FAILED, "table public.orders is gone"))
+                .append(new BackfillCommand.ChangeBackfill(1, 1, BackfillState.Phase.FAILED, "table public.orders is gone"))
                 .join();
 
         JsonNode shown = json(call("GET", BACKFILLS + "/1", ""));
@@ -313,7 +314,7 @@ class SourcesApiTest extends OnTestNode {
         call("POST", BACKFILLS, "{\"table\":\"public.items\"}");
         call("POST", BACKFILLS, "{\"table\":\"audit.log\"}");
         node.stored
-                .append(new Command.BackfillChunk(1, 1, 0, new byte[] {1}, 200, 1_000, false, new byte[0]))
+                .append(new BackfillCommand.BackfillChunk(1, 1, 0, new byte[] {1}, 200, 1_000, false, new byte[0]))
                 .join();
         String some = "{\"name\":\"some\",\"backfill\":true,\"filter\":{\"tables\":[\"sales.a\",\"public.*\"]}}";
 

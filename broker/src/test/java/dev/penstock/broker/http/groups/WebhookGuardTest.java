@@ -16,7 +16,7 @@ import dev.penstock.broker.http.RequestHead;
 import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.TestNode;
 import dev.penstock.broker.http.route.Exchange;
-import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.StartPosition;
@@ -59,7 +59,7 @@ class WebhookGuardTest extends OnTestNode {
                         "main",
                         new StartPosition.Earliest(),
                         GroupConfig.defaults(),
-                        create -> new Command.CreateWebhook(create, endpoint))
+                        create -> new GroupCommand.CreateWebhook(create, endpoint))
                 .join();
     }
 

@@ -1,0 +1,67 @@
+package dev.penstock.storage.command;
+
+import dev.penstock.storage.model.GroupChange;
+import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.StartPosition;
+import dev.penstock.storage.model.Webhook;
+import dev.penstock.storage.model.WebhookTransport;
+import java.util.SortedMap;
+
+/** Commands that create, change, seek and delete groups. */
+public sealed interface GroupCommand extends Command {
+
+    /**
+     * Creates a group. Returns an existing group with the same configuration and start; refused if they differ.
+     * Repeated: returns the existing group.
+     */
+    record CreateGroup(String name, int streamId, StartPosition start, GroupConfig config) implements GroupCommand {}
+
+    /** Creates a group with attributes of a queue. Repeated: returns the existing group. */
+    record CreateQueue(CreateGroup create, SortedMap<String, String> attributes) implements GroupCommand {}
+
+    /**
+     * Creates a group with an endpoint to which its messages are sent. An existing group stays as it is.
+     * Repeated: returns the existing group.
+     */
+    record CreateWebhook(CreateGroup create, Webhook webhook) implements GroupCommand {}
+
+    /**
+     * Creates a group with tags. An existing group stays as it is, and does not get them.
+     * Repeated: returns the existing group.
+     */
+    record CreateTaggedGroup(CreateGroup create, SortedMap<String, String> tags) implements GroupCommand {}
+
+    /** Deletes a group with its dead letters. Repeated: refused as an unknown group, which means done. */
+    record DeleteGroup(int groupId, long generation) implements GroupCommand {}
+
+    /**
+     * Seeks the group, which begins a new generation: old receipts and old rows are void.
+     * Repeated: refused, because the generation has changed. Only the client repeats it, after a look at the group.
+     */
+    record SeekGroup(int groupId, long generation, StartPosition to) implements GroupCommand {}
+
+    /**
+     * Changes a group's configuration, pause or tags, each independently of the others. A change that plans depend on
+     * changes the plan version, and applies from the read position on. Refused for another generation or plan version.
+     * Repeated: sets the same values, or is refused for a changed version and proposed with the new one.
+     */
+    record UpdateGroup(int groupId, long generation, long planVersion, GroupChange change) implements GroupCommand {}
+
+    /**
+     * Updates a group and the named attributes of its queue; an empty value removes an attribute.
+     * Repeated: sets the same values, or is refused for a changed version and proposed with the new one.
+     */
+    record UpdateQueue(UpdateGroup update, SortedMap<String, String> attributes) implements GroupCommand {}
+
+    /**
+     * Updates a group and replaces its endpoint. Refused for another revision, or for a group without an endpoint.
+     * Repeated: refused, because the revision has changed.
+     */
+    record UpdateWebhook(UpdateGroup update, long revision, Webhook webhook) implements GroupCommand {}
+
+    /** Creates a webhook with its transport. Repeated: returns the existing group. */
+    record CreateWebhookWithTransport(CreateWebhook create, WebhookTransport transport) implements GroupCommand {}
+
+    /** Updates a webhook and replaces its transport. Repeated: refused, because the revision has changed. */
+    record UpdateWebhookWithTransport(UpdateWebhook update, WebhookTransport transport) implements GroupCommand {}
+}
