@@ -237,11 +237,12 @@ final class Acknowledgements {
             }
             long[] deadLetters =
                     kept.values().stream().mapToLong(Long::longValue).distinct().toArray();
-            return commands.execute(new DeadLetterCommand.DropDeadLetters(group.id(), deadLetters), (dropped, reply) -> {
-                        int count = CommandExecutor.expect(Reply.DeadLettersChanged.class, reply)
-                                .count();
-                        return new Dropped(dropped, count == deadLetters.length);
-                    })
+            return commands.execute(
+                            new DeadLetterCommand.DropDeadLetters(group.id(), deadLetters), (dropped, reply) -> {
+                                int count = CommandExecutor.expect(Reply.DeadLettersChanged.class, reply)
+                                        .count();
+                                return new Dropped(dropped, count == deadLetters.length);
+                            })
                     // One was redriven or dropped meanwhile.
                     .thenCompose(dropped -> dropped.all
                             ? CompletableFuture.completedFuture(dropped.index)

@@ -1,8 +1,7 @@
 package dev.penstock.broker.groups;
 
-import dev.penstock.storage.command.Command;
-import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.GroupParts;
 import dev.penstock.storage.model.GroupState;
 import java.util.Map;
 import java.util.SortedMap;
@@ -24,12 +23,10 @@ public final class AcceptedLoss {
         return lost == 0 ? 0 : lost - Long.parseLong(view.attributes(group).getOrDefault(ATTRIBUTE, "0"));
     }
 
-    /** Adds to an update of the group that all of its present loss is accepted. */
-    static Command accepting(MachineView view, GroupCommand.UpdateGroup update) {
-        long lost = view.group(update.groupId())
-                .map(group -> group.losses().atMost())
-                .orElse(0L);
-        return new GroupCommand.UpdateQueue(update, new TreeMap<>(Map.of(ATTRIBUTE, lost == 0 ? "" : Long.toString(lost))));
+    /** Returns the change by which all of the group's present loss is accepted. */
+    static GroupParts accepting(GroupState group) {
+        long lost = group.losses().atMost();
+        return GroupParts.ofAttributes(Map.of(ATTRIBUTE, lost == 0 ? "" : Long.toString(lost)));
     }
 
     /** The attributes that clients have set. */

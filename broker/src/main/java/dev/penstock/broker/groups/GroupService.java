@@ -8,13 +8,11 @@ import dev.penstock.broker.deliver.ReceiptHandles;
 import dev.penstock.broker.deliver.ReceiptResults;
 import dev.penstock.broker.deliver.ReceiveRequest;
 import dev.penstock.broker.deliver.ReceiveResult;
-import dev.penstock.broker.events.Offsets;
 import dev.penstock.broker.events.ResponseMemory;
 import dev.penstock.broker.events.StartLookup;
 import dev.penstock.broker.inspect.EventTrace;
 import dev.penstock.broker.inspect.GroupInspection;
 import dev.penstock.broker.plan.BatchCache;
-import dev.penstock.broker.plan.GroupFilter;
 import dev.penstock.broker.ports.AppliedState;
 import dev.penstock.broker.ports.CommandExecutor;
 import dev.penstock.broker.ports.CommandSubmitter;
@@ -23,16 +21,14 @@ import dev.penstock.broker.ports.GroupCommandExecutor;
 import dev.penstock.broker.ports.LeaderView;
 import dev.penstock.broker.ports.Readers;
 import dev.penstock.broker.ports.Refused;
-import dev.penstock.broker.ports.Streams;
-import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.GroupParts;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.StartPosition;
-import dev.penstock.storage.model.StreamState;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
@@ -51,26 +47,15 @@ import java.util.function.Predicate;
  */
 public final class GroupService implements AutoCloseable {
 
-    /** @param existed true if the same group was there already */
-    public record Created(long logIndex, GroupState group, boolean existed) {}
-
-    /** @param events number of events from {@code to} on, before the filter */
-    public record SeekResult(long logIndex, long from, long to, long events) {}
-
-    /** A group after a change. */
-    public record Updated(long logIndex, GroupState group, String stream) {}
-
     /** Tags in order of their names. */
     public record Tags(long logIndex, SortedMap<String, String> tags) {}
 
-    private final LeaderView leader;
     private final AppliedState state;
     private final LongSupplier nanoTime;
     private final GroupCommandExecutor commands;
-    private final StartLookup lookup;
+    private final GroupWriter writer;
+    private final GroupSeeks seeks;
     private final MessageDelivery delivery;
-    private final GroupLimits.Count groupCount;
-    private final GroupLimits.Count webhookCount;
     private final GroupDescriptions descriptions;
     private final GroupCatalog catalog;
     private final GroupInspection inspection;
@@ -115,11 +100,9 @@ public final class GroupService implements AutoCloseable {
             Clock wallClock,
             GroupLimits limits,
             LongSupplier nanoTime) {
-        this.leader = leader;
         this.state = state;
         this.nanoTime = nanoTime;
         this.commands = new GroupCommandExecutor(submitter, leader, state);
-        this.lookup = new StartLookup(batches);
         this.delivery = new MessageDelivery(
                 submitter,
                 leader,
@@ -131,14 +114,15 @@ public final class GroupService implements AutoCloseable {
                 wallClock,
                 limits.inFlightPerGroup(),
                 nanoTime);
-        this.groupCount = limits.ofGroups(state);
-        this.webhookCount = limits.ofWebhooks(state);
         this.descriptions = new GroupDescriptions(state, batches, delivery.filterFailures(), wallClock, nanoTime);
         this.catalog = new GroupCatalog(state, leader, descriptions, nanoTime);
         this.inspection = new GroupInspection(leader, state, batches, wallClock, nanoTime);
         this.trace = new EventTrace(leader, state, batches, wallClock, nanoTime);
         this.deadLetters = new DeadLetterService(commands, leader, state, new Readers(readers), nanoTime);
         this.retries = new RetryService(commands, state, new Readers(readers));
+        StartLookup lookup = new StartLookup(batches);
+        this.writer = new GroupWriter(commands, leader, state, lookup, limits, retries);
+        this.seeks = new GroupSeeks(commands, state, lookup);
         this.discards = new DiscardService(commands, state, new Readers(readers));
     }
 
@@ -152,69 +136,20 @@ public final class GroupService implements AutoCloseable {
         delivery.round();
     }
 
-    public CompletableFuture<Created> create(String name, String stream, StartPosition start, GroupConfig config) {
-        return create(name, stream, start, config, new TreeMap<>());
+    public CompletableFuture<GroupWriter.Created> create(
+            String name, String stream, StartPosition start, GroupConfig config) {
+        return writer.create(name, stream, start, config, new TreeMap<>(), GroupParts.NONE);
     }
 
-    /** @param attributes of its queue, stored as they are */
-    public CompletableFuture<Created> create(
-            String name, String stream, StartPosition start, GroupConfig config, SortedMap<String, String> attributes) {
-        return create(
-                name,
-                stream,
-                start,
-                config,
-                create -> attributes.isEmpty() ? create : new GroupCommand.CreateQueue(create, attributes));
-    }
-
-    /** @param command that creates the group with what belongs to it */
-    public CompletableFuture<Created> create(
+    /** See {@link GroupWriter#create}. */
+    public CompletableFuture<GroupWriter.Created> create(
             String name,
             String stream,
             StartPosition start,
             GroupConfig config,
-            Function<GroupCommand.CreateGroup, Command> command) {
-        int streamId;
-        StartPosition from;
-        try (MachineView view = state.openView()) {
-            GroupFilter.compile(config);
-            StreamState of = Streams.named(stream, state, view);
-            streamId = of.id();
-            if (view.group(name).isEmpty()) {
-                PatternLevel.require(state, config);
-                StartLookup.requireStored(view, of, start);
-            }
-            from = lookup.resolved(view, of, start);
-        } catch (IllegalArgumentException e) {
-            return CompletableFuture.failedFuture(
-                    new Refused(ErrorCode.INVALID_REQUEST, String.valueOf(e.getMessage())));
-        } catch (Refused e) {
-            return CompletableFuture.failedFuture(leader.leadership().leads() ? e : Refused.notLeading());
-        }
-        Command create = command.apply(new GroupCommand.CreateGroup(name, streamId, from, config));
-        return groupCount.within(name, () -> execute(name, create));
-    }
-
-    /** Creates a group that also counts against the limit of webhooks. */
-    public CompletableFuture<Created> createWebhook(
-            String name,
-            String stream,
-            StartPosition start,
-            GroupConfig config,
-            Function<GroupCommand.CreateGroup, Command> command) {
-        return webhookCount.within(name, () -> create(name, stream, start, config, command));
-    }
-
-    private CompletableFuture<Created> execute(String name, Command create) {
-        return commands.execute(create, (index, reply) -> {
-            Reply.GroupCreated created = CommandExecutor.expect(Reply.GroupCreated.class, reply);
-            try (MachineView view = state.openView()) {
-                GroupState group = view.group(created.groupId())
-                        .orElseThrow(() ->
-                                new Refused(ErrorCode.UNKNOWN_GROUP, "group '" + name + "' was deleted meanwhile"));
-                return new Created(index, group, created.existed());
-            }
-        });
+            SortedMap<String, String> tags,
+            GroupParts parts) {
+        return writer.create(name, stream, start, config, tags, parts);
     }
 
     /** Completes with the command's Raft index. */
@@ -229,84 +164,14 @@ public final class GroupService implements AutoCloseable {
     }
 
     /** Applies a change as a whole, or refuses it. */
-    public CompletableFuture<Updated> update(String name, GroupChange change) {
-        return update(name, change, new TreeMap<>());
+    public CompletableFuture<GroupWriter.Updated> update(String name, GroupChange change) {
+        return writer.update(name, change, group -> GroupParts.NONE);
     }
 
-    /** @param attributes of its queue that change; an empty value removes one */
-    public CompletableFuture<Updated> update(String name, GroupChange change, SortedMap<String, String> attributes) {
-        return update(
-                name,
-                change,
-                update -> attributes.isEmpty() ? withEndpoint(update) : new GroupCommand.UpdateQueue(update, attributes));
-    }
-
-    /** A webhook that is resumed is not disabled any more, and its endpoint has all the time again to recover. */
-    private Command withEndpoint(GroupCommand.UpdateGroup update) {
-        if (!update.change().paused().equals(Optional.of(false))) {
-            return update;
-        }
-        try (MachineView view = state.openView()) {
-            return view.group(update.groupId())
-                    .flatMap(view::webhook)
-                    .<Command>map(found -> new GroupCommand.UpdateWebhook(
-                            update,
-                            found.revision(),
-                            found.webhook()
-                                    .change()
-                                    .disabled("")
-                                    .failingSinceWallMillis(0)
-                                    .build()))
-                    .orElse(update);
-        }
-    }
-
-    /**
-     * @param command that changes the group with what belongs to it; made again if it was overtaken by another change
-     */
-    public CompletableFuture<Updated> update(
-            String name, GroupChange change, Function<GroupCommand.UpdateGroup, Command> command) {
-        try {
-            GroupFilter.compile(change.applyTo(GroupConfig.defaults()));
-        } catch (IllegalArgumentException e) {
-            return CompletableFuture.failedFuture(
-                    new Refused(ErrorCode.INVALID_REQUEST, String.valueOf(e.getMessage())));
-        }
-        CompletableFuture<Updated> updated = commands.onGroup(
-                name,
-                group -> {
-                    requireReadable(change.applyTo(group.config()));
-                    change.filter()
-                            .filter(filter -> !filter.tables()
-                                    .equals(group.config().filter().tables()))
-                            .ifPresent(filter -> PatternLevel.require(state, filter));
-                    return command.apply(
-                            new GroupCommand.UpdateGroup(group.id(), group.generation(), group.planVersion(), change));
-                },
-                (group, index, reply) -> {
-                    CommandExecutor.expect(Reply.Done.class, reply);
-                    try (MachineView view = state.openView()) {
-                        GroupState now = view.group(group.id())
-                                .orElseThrow(() -> new Refused(
-                                        ErrorCode.UNKNOWN_GROUP, "group '" + name + "' was deleted meanwhile"));
-                        return new Updated(
-                                index,
-                                now,
-                                view.stream(now.streamId()).orElseThrow().name());
-                    }
-                });
-        return updated.thenCompose(done -> change.paused().equals(Optional.of(false)) && isWebhook(name)
-                ? retries.afterRepair(name).thenApply(retried -> done)
-                : updated);
-    }
-
-    /** A valid change may still be invalid together with the group's other settings. */
-    private static void requireReadable(GroupConfig config) {
-        try {
-            GroupFilter.compile(config);
-        } catch (IllegalArgumentException e) {
-            throw new Refused(ErrorCode.INVALID_REQUEST, String.valueOf(e.getMessage()));
-        }
+    /** See {@link GroupWriter#update}. */
+    public CompletableFuture<GroupWriter.Updated> update(
+            String name, GroupChange change, Function<GroupState, GroupParts> parts) {
+        return writer.update(name, change, parts);
     }
 
     /** Empty if there is no such group. */
@@ -438,66 +303,17 @@ public final class GroupService implements AutoCloseable {
         return delivery.extend(group, receipts, visibilityMillis, rule);
     }
 
-    public CompletableFuture<SeekResult> seek(String group, StartPosition to, boolean dryRun) {
-        if (!dryRun) {
-            return commands.onGroup(
-                    group,
-                    found -> new GroupCommand.SeekGroup(found.id(), found.generation(), resolved(found, to)),
-                    (found, index, reply) -> {
-                        Reply.SeekDone done = CommandExecutor.expect(Reply.SeekDone.class, reply);
-                        return new SeekResult(index, done.from(), done.to(), endOf(found) - done.to());
-                    });
-        }
-        return commands.withGroup(group, (view, found) -> {
-            StreamState stream = view.stream(found.streamId()).orElseThrow();
-            StartLookup.requireStored(view, stream, to);
-            long target = lookup.resolved(view, stream, to).resolve(stream.earliest(), stream.end());
-            if (target < stream.earliest() || target > stream.end()) {
-                return CompletableFuture.failedFuture(new Refused(
-                                ErrorCode.OFFSET_OUT_OF_RANGE,
-                                "expected an offset from " + Offsets.format(stream.earliest()) + " to "
-                                        + Offsets.format(stream.end()) + ", but got " + Offsets.format(target),
-                                stream.earliest(),
-                                stream.end())
-                        .withLogIndex(view.appliedIndex()));
-            }
-            // From where a real seek would start.
-            return CompletableFuture.completedFuture(
-                    new SeekResult(view.appliedIndex(), found.readPosition(), target, stream.end() - target));
-        });
+    public CompletableFuture<GroupSeeks.SeekResult> seek(String group, StartPosition to, boolean dryRun) {
+        return seeks.seek(group, to, dryRun);
     }
 
-    /**
-     * Moves the read position for the one who did so last: refused with {@link ErrorCode#GROUP_CHANGED} if another seek
-     * came after it. Completes with the new generation.
-     */
+    /** See {@link GroupSeeks#seekInGeneration}. */
     public CompletableFuture<Long> seekInGeneration(String group, long generation, long offset) {
-        return commands.withGroup(
-                group,
-                (view, found) -> commands.execute(
-                        new GroupCommand.SeekGroup(found.id(), generation, new StartPosition.AtOffset(offset)),
-                        (index, reply) -> {
-                            CommandExecutor.expect(Reply.SeekDone.class, reply);
-                            return index;
-                        }));
-    }
-
-    private StartPosition resolved(GroupState group, StartPosition position) {
-        try (MachineView view = state.openView()) {
-            StreamState stream = view.stream(group.streamId()).orElseThrow();
-            StartLookup.requireStored(view, stream, position);
-            return lookup.resolved(view, stream, position);
-        }
+        return seeks.seekInGeneration(group, generation, offset);
     }
 
     @Override
     public void close() {
         delivery.close();
-    }
-
-    private long endOf(GroupState group) {
-        try (MachineView view = state.openView()) {
-            return view.stream(group.streamId()).map(StreamState::end).orElse(0L);
-        }
     }
 }

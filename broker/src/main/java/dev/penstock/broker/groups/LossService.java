@@ -3,7 +3,6 @@ package dev.penstock.broker.groups;
 import dev.penstock.broker.ports.AppliedState;
 import dev.penstock.broker.ports.ErrorCode;
 import dev.penstock.broker.ports.Refused;
-import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.GroupChange;
 import java.util.concurrent.CompletableFuture;
 
@@ -22,17 +21,13 @@ public final class LossService {
     }
 
     /** Accepts all that the group has lost until now. On a ready leader only. */
-    public CompletableFuture<GroupService.Updated> accept(String name) {
+    public CompletableFuture<GroupWriter.Updated> accept(String name) {
         if (!state.hasFeatureLevel(FEATURE_LEVEL)) {
             return CompletableFuture.failedFuture(
                     new Refused(
                             ErrorCode.UPGRADE_UNFINISHED,
                             "a loss can be accepted only after the upgrade: finish it with `penstock cluster finalize-upgrade`"));
         }
-        return groups.update(name, new GroupChange.Builder().build(), update -> {
-            try (MachineView view = state.openView()) {
-                return AcceptedLoss.accepting(view, update);
-            }
-        });
+        return groups.update(name, new GroupChange.Builder().build(), AcceptedLoss::accepting);
     }
 }

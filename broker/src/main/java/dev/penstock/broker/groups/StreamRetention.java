@@ -8,9 +8,9 @@ import dev.penstock.broker.ports.LeaderView;
 import dev.penstock.broker.ports.Refused;
 import dev.penstock.broker.ports.Streams;
 import dev.penstock.storage.command.Command;
-import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.command.CommandType;
 import dev.penstock.storage.command.Reply;
+import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.DiskShare;
 import dev.penstock.storage.model.Retention;
@@ -55,8 +55,9 @@ public final class StreamRetention {
         }
         return onStream(stream, id -> {
             RetentionCommand.SetRetention limits = new RetentionCommand.SetRetention(id, retention);
-            Command command =
-                    diskShare == DiskShare.NONE ? limits : new RetentionCommand.SetRetentionWithShare(limits, diskShare);
+            Command command = diskShare == DiskShare.NONE
+                    ? limits
+                    : new RetentionCommand.SetRetentionWithShare(limits, diskShare);
             return commands.execute(command, (index, reply) -> {
                 CommandExecutor.expect(Reply.Done.class, reply);
                 try (MachineView view = state.openView()) {

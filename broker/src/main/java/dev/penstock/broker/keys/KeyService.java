@@ -143,10 +143,11 @@ public final class KeyService {
         random.nextBytes(drawn);
         String secret = Base64.getUrlEncoder().withoutPadding().encodeToString(drawn);
         byte[] encrypted = master.encrypt(id, secret, random);
-        return commands.execute(new KeyCommand.PutKey(id, revision, encrypted, scopes, overlapMillis), (index, reply) -> {
-            CommandExecutor.expect(Reply.KeyChanged.class, reply);
-            return new Issued(index, id, secret, scopes, revision == KeyCommand.PutKey.NEW ? 0 : overlapMillis);
-        });
+        return commands.execute(
+                new KeyCommand.PutKey(id, revision, encrypted, scopes, overlapMillis), (index, reply) -> {
+                    CommandExecutor.expect(Reply.KeyChanged.class, reply);
+                    return new Issued(index, id, secret, scopes, revision == KeyCommand.PutKey.NEW ? 0 : overlapMillis);
+                });
     }
 
     /** Refuses a master key that cannot decrypt the existing keys: with two master keys, no node could use all keys. */

@@ -4,7 +4,6 @@ import dev.penstock.broker.plan.LogBatch;
 import dev.penstock.broker.ports.AppliedState;
 import dev.penstock.broker.ports.CommandSubmitter;
 import dev.penstock.storage.codec.BatchCodec;
-import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.DeadLetterCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.MachineView;

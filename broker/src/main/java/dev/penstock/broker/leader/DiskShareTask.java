@@ -2,9 +2,9 @@ package dev.penstock.broker.leader;
 
 import dev.penstock.broker.groups.AcknowledgedTrims;
 import dev.penstock.storage.command.Command;
-import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.command.CommandType;
 import dev.penstock.storage.command.Reply;
+import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.DiskShare;
 import java.util.List;
@@ -54,7 +54,8 @@ final class DiskShareTask implements RepeatedProposal.Task {
         }
         // Also a default of 0 is recorded: a cluster is new only until then.
         if (!view.defaultDiskShare().equals(OptionalInt.of(inputs.defaultPercent()))) {
-            return List.of(new RetentionCommand.SetDefaultDiskShare(inputs.defaultPercent(), inputs.formedAtLevel() >= LEVEL));
+            return List.of(
+                    new RetentionCommand.SetDefaultDiskShare(inputs.defaultPercent(), inputs.formedAtLevel() >= LEVEL));
         }
         if (view.streams().stream().allMatch(stream -> view.diskShare(stream.id()) == DiskShare.NONE)) {
             return List.of();

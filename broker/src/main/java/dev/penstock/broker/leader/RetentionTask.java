@@ -1,8 +1,8 @@
 package dev.penstock.broker.leader;
 
 import dev.penstock.storage.command.Command;
-import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.command.Reply;
+import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.machine.MachineView;
 import java.util.ArrayList;
 import java.util.List;

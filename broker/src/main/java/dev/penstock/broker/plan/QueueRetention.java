@@ -62,7 +62,8 @@ public final class QueueRetention {
         boolean isWorth =
                 lost > 0 || to - from >= EMPTY_TRIM_OFFSETS || (to > from && isAnyReadyBelow(view, group, to));
         return isWorth
-                ? Optional.of(new RetentionCommand.TrimQueue(group.id(), group.generation(), group.readPosition(), to, lost))
+                ? Optional.of(
+                        new RetentionCommand.TrimQueue(group.id(), group.generation(), group.readPosition(), to, lost))
                 : Optional.empty();
     }
 

@@ -230,8 +230,8 @@ public final class BackfillService {
     public CompletableFuture<Changed> change(String sourceName, long id, Phase to) {
         return ofSource(
                 sourceName,
-                source ->
-                        commands.execute(new BackfillCommand.ChangeBackfill(source.streamId(), id, to, ""), (index, reply) -> {
+                source -> commands.execute(
+                        new BackfillCommand.ChangeBackfill(source.streamId(), id, to, ""), (index, reply) -> {
                             if (reply instanceof Reply.Rejected rejected
                                     && rejected.reason() == Reply.Rejection.UNKNOWN_BACKFILL) {
                                 // The log knows the source by a number, which means nothing to its users.

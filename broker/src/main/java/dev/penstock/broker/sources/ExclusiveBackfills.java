@@ -86,7 +86,8 @@ public final class ExclusiveBackfills {
         Set<Long> existed = known.stream().map(BackfillState::id).collect(Collectors.toSet());
         GroupState group = target.group();
         return commands.execute(
-                new BackfillCommand.BackfillForGroup(group.id(), target.tables(), where, rate, false), (index, reply) -> {
+                new BackfillCommand.BackfillForGroup(group.id(), target.tables(), where, rate, false),
+                (index, reply) -> {
                     try (MachineView view = state.openView()) {
                         return ids(reply).stream()
                                 .flatMap(id -> view.backfill(group.streamId(), id).stream())

@@ -29,7 +29,8 @@ public final class DeadLetterCounter implements CommandSubmitter {
     /** For dead letters it reads the name of their group, on the thread that has just read their events. */
     @Override
     public CompletableFuture<SubmitResult> append(Command command, long plannedTerm) {
-        Optional<String> group = command instanceof DeadLetterCommand.DeadLetter dead ? nameOf(dead.groupId()) : Optional.empty();
+        Optional<String> group =
+                command instanceof DeadLetterCommand.DeadLetter dead ? nameOf(dead.groupId()) : Optional.empty();
         CompletableFuture<SubmitResult> result = submitter.append(command, plannedTerm);
         CompletableFuture<?> unused = result.thenAccept(applied -> {
             if (group.isPresent() && applied.replies().get(0) instanceof Reply.DeadLettersChanged changed) {

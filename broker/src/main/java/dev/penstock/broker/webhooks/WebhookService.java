@@ -10,13 +10,12 @@ import dev.penstock.broker.ports.ErrorCode;
 import dev.penstock.broker.ports.GroupCommandExecutor;
 import dev.penstock.broker.ports.ReadWhenApplied;
 import dev.penstock.broker.ports.Refused;
-import dev.penstock.storage.command.Command;
-import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.DeadLetter;
 import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.GroupParts;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.StreamState;
@@ -33,11 +32,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -146,8 +145,8 @@ public final class WebhookService {
                     .build();
             Optional<WebhookTransport> transport =
                     settings.applyTo(WebhookTransport.NONE, text -> secrets.encrypt(name, text));
-            return groups.createWebhook(
-                            name, stream, start, config, create -> WebhookWrites.create(create, webhook, transport))
+            return groups.create(
+                            name, stream, start, config, new TreeMap<>(), GroupParts.ofWebhook(0, webhook, transport))
                     .thenApply(created -> {
                         if (created.existed()) {
                             throw new Refused(
@@ -166,11 +165,11 @@ public final class WebhookService {
     /** A new URL gets the messages that wait for a retry at once. */
     public CompletableFuture<Long> update(String name, WebhookChange settings) {
         AtomicBoolean moved = new AtomicBoolean();
-        CompletableFuture<Long> updated = submit(name, NO_CHANGE, (update, before) -> {
+        CompletableFuture<Long> updated = submit(name, NO_CHANGE, before -> {
             moved.set(settings.url()
                     .filter(url -> !url.equals(URI.create(before.webhook().url())))
                     .isPresent());
-            return WebhookWrites.update(name, update, before, settings, secrets);
+            return WebhookWrites.update(name, before, settings, secrets);
         });
         return updated.thenCompose(
                 index -> moved.get() ? groups.retries().afterRepair(name).thenApply(retried -> index) : updated);
@@ -293,19 +292,18 @@ public final class WebhookService {
     /** @param revision that the webhook must have, if any */
     private CompletableFuture<Long> change(
             String name, OptionalLong revision, GroupChange change, Function<Webhook, Webhook> webhook) {
-        return submit(name, change, (update, before) -> {
+        return submit(name, change, before -> {
             if (revision.orElse(before.revision()) != before.revision()) {
                 throw new Refused(ErrorCode.GROUP_CHANGED, "webhook '" + name + "' was changed meanwhile");
             }
-            return new GroupCommand.UpdateWebhook(update, before.revision(), webhook.apply(before.webhook()));
+            return GroupParts.ofWebhook(before.revision(), webhook.apply(before.webhook()), Optional.empty());
         });
     }
 
-    private CompletableFuture<Long> submit(
-            String name, GroupChange change, BiFunction<GroupCommand.UpdateGroup, WebhookState, Command> command) {
-        return groups.update(name, change, update -> {
+    private CompletableFuture<Long> submit(String name, GroupChange change, Function<WebhookState, GroupParts> parts) {
+        return groups.update(name, change, group -> {
                     try (MachineView view = state.openView()) {
-                        return command.apply(update, named(view, name));
+                        return parts.apply(named(view, name));
                     }
                 })
                 .thenApply(updated -> {

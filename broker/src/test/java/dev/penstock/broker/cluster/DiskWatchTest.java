@@ -34,7 +34,8 @@ class DiskWatchTest {
 
     /** On a disk with room for twice the stream more. */
     private long bounded(Retention retention, int share) {
-        log.submit(List.of(new RetentionCommand.SetRetentionWithShare(new RetentionCommand.SetRetention(1, retention), share)))
+        log.submit(List.of(new RetentionCommand.SetRetentionWithShare(
+                        new RetentionCommand.SetRetention(1, retention), share)))
                 .join();
         try (MachineView view = log.openView()) {
             return DiskWatch.boundedBytes(view, new DiskReport(0, 2 * bytes, bytes, 0, false, OptionalLong.empty()));

@@ -88,8 +88,8 @@ class FilteredGroupsTest {
         // given: a group that a newer version made
         create("g", GroupConfig.defaults());
         int stream = groups.describe("g").group().streamId();
-        log.submit(List.of(
-                        new GroupCommand.CreateGroup("newer", stream, new StartPosition.Earliest(), where("record.a =~ 1"))))
+        log.submit(List.of(new GroupCommand.CreateGroup(
+                        "newer", stream, new StartPosition.Earliest(), where("record.a =~ 1"))))
                 .get();
         events.insert(Events.ORDERS, 1);
 

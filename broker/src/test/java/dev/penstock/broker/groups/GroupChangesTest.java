@@ -53,7 +53,7 @@ class GroupChangesTest {
         return waiting(0).get(40, TimeUnit.SECONDS);
     }
 
-    private GroupService.Updated change(GroupChange.Builder change) throws Exception {
+    private GroupWriter.Updated change(GroupChange.Builder change) throws Exception {
         return groups.update("g", change.build()).get(40, TimeUnit.SECONDS);
     }
 

@@ -38,7 +38,7 @@ class GroupLimitsTest {
         groups.close();
     }
 
-    private static CompletableFuture<GroupService.Created> create(GroupService in, String name) {
+    private static CompletableFuture<GroupWriter.Created> create(GroupService in, String name) {
         return in.create(name, "main", new StartPosition.Earliest(), GroupConfig.defaults());
     }
 

@@ -238,7 +238,7 @@ class GroupServiceTest {
         groups.ack("g", ServedGroups.receipts(first)).get();
 
         // when
-        GroupService.SeekResult sought =
+        GroupSeeks.SeekResult sought =
                 groups.seek("g", new StartPosition.AtOffset(1), false).get();
 
         // then
@@ -387,7 +387,7 @@ class GroupServiceTest {
         events.insert(Events.ORDERS, 3);
         log.hold();
         CompletableFuture<?> first = groups.seek("g", new StartPosition.Earliest(), false);
-        CompletableFuture<GroupService.SeekResult> second = groups.seek("g", new StartPosition.AtOffset(2), false);
+        CompletableFuture<GroupSeeks.SeekResult> second = groups.seek("g", new StartPosition.AtOffset(2), false);
 
         // when
         log.stopHolding();
@@ -405,9 +405,9 @@ class GroupServiceTest {
         receive("g", 3);
 
         // when
-        GroupService.SeekResult rehearsed =
+        GroupSeeks.SeekResult rehearsed =
                 groups.seek("g", new StartPosition.AtOffset(4), true).get();
-        GroupService.SeekResult done =
+        GroupSeeks.SeekResult done =
                 groups.seek("g", new StartPosition.AtOffset(4), false).get();
 
         // then

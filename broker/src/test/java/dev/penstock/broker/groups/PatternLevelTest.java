@@ -46,7 +46,7 @@ class PatternLevelTest {
         return new GroupConfig.Builder().tables(List.of(table)).build();
     }
 
-    private CompletableFuture<GroupService.Created> create(String name, GroupConfig config) {
+    private CompletableFuture<GroupWriter.Created> create(String name, GroupConfig config) {
         return groups.create(name, "main", new StartPosition.Latest(), config);
     }
 

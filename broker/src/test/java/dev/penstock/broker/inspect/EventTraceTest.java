@@ -255,7 +255,8 @@ class EventTraceTest {
             command = new DeadLetterCommand.DeadLetter(
                     state.id(),
                     state.generation(),
-                    List.of(new DeadLetterCommand.Dead(offset, DeadLetter.MAX_DELIVERIES, BatchCodec.encode(alone.build()))));
+                    List.of(new DeadLetterCommand.Dead(
+                            offset, DeadLetter.MAX_DELIVERIES, BatchCodec.encode(alone.build()))));
         }
         log.submit(List.of(command)).join();
     }

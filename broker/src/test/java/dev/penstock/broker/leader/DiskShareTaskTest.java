@@ -13,6 +13,7 @@ import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.GroupParts;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.Losses;
 import dev.penstock.storage.model.QueueConfig;
@@ -154,8 +155,10 @@ class DiskShareTaskTest {
     @Test
     void shouldNotPassTheCursorOfPrismaPulse() {
         settle();
-        apply(new GroupCommand.CreateTaggedGroup(
-                create("named", ofCustomers()), new TreeMap<>(Map.of(PulseMark.TAG, PulseMark.VALUE))));
+        apply(new GroupCommand.CreateGroupWithParts(
+                create("named", ofCustomers()),
+                new TreeMap<>(Map.of(PulseMark.TAG, PulseMark.VALUE)),
+                GroupParts.NONE));
         insert(main, 5);
         diskBytes = 0;
 

@@ -7,9 +7,9 @@ import dev.penstock.broker.events.Events;
 import dev.penstock.broker.ports.CommandSubmitter.SubmitFailed;
 import dev.penstock.broker.ports.LocalLog;
 import dev.penstock.broker.ports.ScriptedSubmitter;
-import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.Reply;
+import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.kv.InMemoryStore;
 import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.machine.MachineView;
@@ -117,7 +117,8 @@ class RetentionTaskTest {
     @Test
     void shouldSayOnceAMinuteWhatAGroupLost() {
         // given
-        log.submit(List.of(new GroupCommand.CreateGroup("workers", 1, new StartPosition.Earliest(), GroupConfig.defaults())))
+        log.submit(List.of(new GroupCommand.CreateGroup(
+                        "workers", 1, new StartPosition.Earliest(), GroupConfig.defaults())))
                 .join();
         RetentionTask task = new RetentionTask();
 

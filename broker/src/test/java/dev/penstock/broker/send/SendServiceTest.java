@@ -150,7 +150,8 @@ class SendServiceTest {
         CompletableFuture<Sent> sent =
                 late.send("jobs", List.of(new byte[0]), System.nanoTime() + TimeUnit.SECONDS.toNanos(60));
         events.message("penstock:m:jobs", "another's", 41, 77, SendOptions.NONE);
-        log.submit(List.of(new RetentionCommand.SetRetention(1, new Retention(0, 1, 0)), new RetentionCommand.Trim(1, 10)))
+        log.submit(List.of(
+                        new RetentionCommand.SetRetention(1, new Retention(0, 1, 0)), new RetentionCommand.Trim(1, 10)))
                 .join();
 
         // when

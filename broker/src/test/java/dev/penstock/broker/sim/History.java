@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.penstock.broker.raft.SimulatedRaft.Handed;
 import dev.penstock.replicator.flow.SimulatedSource;
 import dev.penstock.storage.codec.Batches;
-import dev.penstock.storage.command.Command;
-import dev.penstock.storage.command.RetentionCommand;
-import dev.penstock.storage.command.DeadLetterCommand;
 import dev.penstock.storage.command.BackfillCommand;
-import dev.penstock.storage.command.GroupCommand;
+import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.CommandBatch;
 import dev.penstock.storage.command.CommandCodec;
+import dev.penstock.storage.command.DeadLetterCommand;
+import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.Reply;
+import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.kv.InMemoryStore;
 import dev.penstock.storage.machine.ApplyResult;
 import dev.penstock.storage.machine.Machine;
@@ -183,9 +183,11 @@ final class History {
         } else if (command instanceof GroupCommand.UpdateGroup update && reply instanceof Reply.Done) {
             known(update.groupId()).changed(update.change(), moment);
             world.totals.changes++;
-        } else if (command instanceof DeadLetterCommand.Redrive redrive && reply instanceof Reply.DeadLettersChanged changed) {
+        } else if (command instanceof DeadLetterCommand.Redrive redrive
+                && reply instanceof Reply.DeadLettersChanged changed) {
             known(redrive.groupId()).putBack(redrive, changed, moment.index());
-        } else if (command instanceof DeadLetterCommand.DropDeadLetters drop && reply instanceof Reply.DeadLettersChanged) {
+        } else if (command instanceof DeadLetterCommand.DropDeadLetters drop
+                && reply instanceof Reply.DeadLettersChanged) {
             known(drop.groupId()).dropped(drop);
         } else if (command instanceof RetentionCommand.TrimQueue trim && reply instanceof Reply.Done) {
             known(trim.groupId()).retired(trim.to(), moment);

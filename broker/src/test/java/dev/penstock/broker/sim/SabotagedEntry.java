@@ -3,10 +3,10 @@ package dev.penstock.broker.sim;
 import dev.penstock.storage.codec.BatchCodec;
 import dev.penstock.storage.codec.Batches;
 import dev.penstock.storage.command.Command;
-import dev.penstock.storage.command.DeadLetterCommand;
-import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.CommandBatch;
 import dev.penstock.storage.command.CommandCodec;
+import dev.penstock.storage.command.DeadLetterCommand;
+import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.BatchHeader;
@@ -80,7 +80,8 @@ final class SabotagedEntry {
                 command instanceof GroupCommand.CreateGroup create
                         ? SabotagedRules.create(create, new GroupChange.Builder().maxDeliveries(0))
                         : command;
-            case DEAD_IS_DROPPED -> command instanceof DeadLetterCommand.DeadLetter dead ? dropped(machine, dead) : command;
+            case DEAD_IS_DROPPED ->
+                command instanceof DeadLetterCommand.DeadLetter dead ? dropped(machine, dead) : command;
             case APPLY_STALE_PLANS -> command instanceof Command.Grant grant ? anyTime(machine, grant) : command;
             case APPLY_OLD_PLAN_VERSIONS ->
                 command instanceof Command.Grant grant ? underThisPlanVersion(machine, grant) : command;

@@ -2,8 +2,8 @@ package dev.penstock.broker.sim;
 
 import dev.penstock.storage.codec.BatchCodec;
 import dev.penstock.storage.command.Command;
-import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.command.GroupCommand;
+import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.DelayPlan;

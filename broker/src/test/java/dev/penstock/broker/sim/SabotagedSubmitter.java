@@ -35,7 +35,8 @@ final class SabotagedSubmitter implements CommandSubmitter {
 
     @Override
     public CompletableFuture<SubmitResult> submit(List<Command> commands) {
-        if (sabotaged(Sabotage.KEEP_WHAT_IS_DONE) && commands.get(0) instanceof DeadLetterCommand.DropDeadLetters drop) {
+        if (sabotaged(Sabotage.KEEP_WHAT_IS_DONE)
+                && commands.get(0) instanceof DeadLetterCommand.DropDeadLetters drop) {
             return CompletableFuture.completedFuture(new SubmitResult(
                     history.length(), List.of(new Reply.DeadLettersChanged(drop.deadLetters().length))));
         }

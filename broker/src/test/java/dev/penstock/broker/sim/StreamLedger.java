@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.replicator.flow.SimulatedSource;
 import dev.penstock.storage.codec.BatchCodec;
-import dev.penstock.storage.command.Command;
-import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.command.BackfillCommand;
+import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.Reply;
+import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.EventBatch;
 import dev.penstock.storage.model.Lsn;

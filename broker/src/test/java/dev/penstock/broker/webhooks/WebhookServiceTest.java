@@ -138,7 +138,9 @@ class WebhookServiceTest {
                 new EndpointSecrets(Optional.of(new MasterKey("a master key of 32 characters or more")));
 
         assertThat(List.of(change(60_000, ""), change(60_001, ""), change(1_000, "none")))
-                .map(change -> WebhookWrites.update("hook", group, before, change, secrets)
+                .map(change -> new GroupCommand.UpdateGroupWithParts(
+                                group, WebhookWrites.update("hook", before, change, secrets))
+                        .simplest()
                         .type()
                         .level())
                 .containsExactly(4, 5, 5);

@@ -9,6 +9,7 @@ import dev.penstock.storage.model.Retention;
 import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.SourceSetup;
 import dev.penstock.storage.model.StartPosition;
+import dev.penstock.storage.model.TaggedFields;
 import dev.penstock.storage.model.Webhook;
 import dev.penstock.storage.model.WebhookTransport;
 import java.util.List;
@@ -201,6 +202,24 @@ public final class ModelCodec {
             tags.put(key, in.text());
         }
         return tags;
+    }
+
+    public static void writeFields(ByteWriter out, TaggedFields fields) {
+        List<Integer> tags = fields.tags();
+        out.varint(tags.size());
+        tags.forEach(tag -> out.varint(tag).sized(fields.get(tag)));
+    }
+
+    public static TaggedFields readFields(ByteReader in) {
+        TreeMap<Integer, byte[]> values = new TreeMap<>();
+        for (int i = in.count("tagged fields", 2); i > 0; i--) {
+            int tag = in.bounded("the tag of a field", Integer.MAX_VALUE);
+            if (!values.isEmpty() && values.lastKey() >= tag) {
+                throw in.failure("expected fields in order of their tags");
+            }
+            values.put(tag, in.sized());
+        }
+        return TaggedFields.of(values);
     }
 
     public static void writeRetention(ByteWriter out, Retention retention) {

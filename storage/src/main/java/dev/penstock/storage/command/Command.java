@@ -7,6 +7,7 @@ import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.ReceiveAttempt;
 import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.SourceSetup;
+import dev.penstock.storage.model.TaggedFields;
 import java.util.List;
 
 /**
@@ -21,7 +22,37 @@ import java.util.List;
  * <p>This file has the commands on the path of an event, from its source to its acknowledgement, and those of the
  * cluster. The other commands have a file for each subject, such as {@link GroupCommand}.
  */
-public sealed interface Command permits BackfillCommand, DeadLetterCommand, GroupCommand, KeyCommand, RetentionCommand, Command.InStreamOrder, Command.SourceIntent, Command.SourceReady, Command.SourceTables, Command.PutSource, Command.PauseSource, Command.RemoveSource, Command.DeleteStream, Command.Grant, Command.GrantAttempt, Command.RepeatAttempt, Command.Ack, Command.Nack, Command.NackWithError, Command.Discard, Command.Extend, Command.Release, Command.ReleaseGrant, Command.Expire, Command.ExpireOrRelease, Command.RetryNow, Command.Sweep, Command.Mark, Command.RaiseFeatureLevel {
+public sealed interface Command
+        permits BackfillCommand,
+                DeadLetterCommand,
+                GroupCommand,
+                KeyCommand,
+                RetentionCommand,
+                Command.InStreamOrder,
+                Command.SourceIntent,
+                Command.SourceReady,
+                Command.SourceTables,
+                Command.PutSource,
+                Command.PutSourceWithSettings,
+                Command.PauseSource,
+                Command.RemoveSource,
+                Command.DeleteStream,
+                Command.Grant,
+                Command.GrantAttempt,
+                Command.RepeatAttempt,
+                Command.Ack,
+                Command.Nack,
+                Command.NackWithError,
+                Command.Discard,
+                Command.Extend,
+                Command.Release,
+                Command.ReleaseGrant,
+                Command.Expire,
+                Command.ExpireOrRelease,
+                Command.RetryNow,
+                Command.Sweep,
+                Command.Mark,
+                Command.RaiseFeatureLevel {
 
     /** Tag in the log; every switch over it must handle a new command. */
     default CommandType type() {
@@ -31,7 +62,8 @@ public sealed interface Command permits BackfillCommand, DeadLetterCommand, Grou
     /**
      * Command that is compared with the stored position of its source, and keeps its place among the source's appends.
      */
-    sealed interface InStreamOrder extends Command permits Append, SourceBound, StopSource, ResumeSource, SourceTimeline, BackfillCommand.BackfillChunk {
+    sealed interface InStreamOrder extends Command
+            permits Append, SourceBound, StopSource, ResumeSource, SourceTimeline, BackfillCommand.BackfillChunk {
         int streamId();
     }
 
@@ -110,6 +142,12 @@ public sealed interface Command permits BackfillCommand, DeadLetterCommand, Grou
      * Repeated: sets the same values.
      */
     record PutSource(String source, SourceSetup setup) implements Command {}
+
+    /**
+     * Like {@link PutSource}, and changes the named further settings of the source. An empty value removes one.
+     * Repeated: sets the same values.
+     */
+    record PutSourceWithSettings(PutSource put, TaggedFields settings) implements Command {}
 
     /**
      * Pauses or resumes a source. Nobody reads a paused source; its slot retains the WAL.

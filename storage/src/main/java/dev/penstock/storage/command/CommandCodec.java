@@ -118,12 +118,13 @@ public final class CommandCodec {
     }
 
     private static Command command(ByteReader in, byte[] entry) {
-        CommandType type = CommandType.ofTag(in.u16());
+        int tag = in.u16();
+        CommandType type = CommandType.ofTag(tag);
         int length = in.i32();
         int from = in.position();
         in.skip(length);
         ByteReader body = new ByteReader("command " + type, entry, from, from + length);
-        Command command = type.read(body);
+        Command command = tag == type.tag() ? type.read(body) : GroupCodec.readRetired(tag, body);
         body.finish();
         return command;
     }

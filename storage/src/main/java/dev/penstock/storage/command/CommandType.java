@@ -133,7 +133,7 @@ public enum CommandType {
             Command.SourceTables.class,
             (out, c) -> ModelCodec.writeTexts(out.zigzag(c.streamId()), c.tables()),
             in -> new Command.SourceTables(in.integer(), ModelCodec.readTexts(in))),
-    CREATE_GROUP(16, GroupCommand.CreateGroup.class, CommandType::writeCreateGroup, CommandType::readCreateGroup),
+    CREATE_GROUP(16, GroupCommand.CreateGroup.class, GroupCodec::writeCreate, GroupCodec::readCreate),
     DELETE_GROUP(
             17,
             GroupCommand.DeleteGroup.class,
@@ -144,7 +144,7 @@ public enum CommandType {
             GroupCommand.SeekGroup.class,
             (out, c) -> ModelCodec.writeStart(out.zigzag(c.groupId()).zigzag(c.generation()), c.to()),
             in -> new GroupCommand.SeekGroup(in.integer(), in.zigzag(), ModelCodec.readStart(in))),
-    UPDATE_GROUP(19, GroupCommand.UpdateGroup.class, CommandType::writeUpdateGroup, CommandType::readUpdateGroup),
+    UPDATE_GROUP(19, GroupCommand.UpdateGroup.class, GroupCodec::writeUpdate, GroupCodec::readUpdate),
     PUT_KEY(
             20,
             KeyCommand.PutKey.class,
@@ -177,46 +177,59 @@ public enum CommandType {
             3,
             GroupCommand.CreateQueue.class,
             (out, c) -> {
-                writeCreateGroup(out, c.create());
+                GroupCodec.writeCreate(out, c.create());
                 ModelCodec.writeTags(out, c.attributes());
             },
-            in -> new GroupCommand.CreateQueue(readCreateGroup(in), ModelCodec.readTags(in))),
+            in -> new GroupCommand.CreateQueue(GroupCodec.readCreate(in), ModelCodec.readTags(in))),
     UPDATE_QUEUE(
             24,
             3,
             GroupCommand.UpdateQueue.class,
             (out, c) -> {
-                writeUpdateGroup(out, c.update());
+                GroupCodec.writeUpdate(out, c.update());
                 ModelCodec.writeTags(out, c.attributes());
             },
-            in -> new GroupCommand.UpdateQueue(readUpdateGroup(in), ModelCodec.readTags(in))),
+            in -> new GroupCommand.UpdateQueue(GroupCodec.readUpdate(in), ModelCodec.readTags(in))),
     CREATE_WEBHOOK(
             25,
             4,
             GroupCommand.CreateWebhook.class,
             (out, c) -> {
-                writeCreateGroup(out, c.create());
+                GroupCodec.writeCreate(out, c.create());
                 ModelCodec.writeWebhook(out, c.webhook());
             },
-            in -> new GroupCommand.CreateWebhook(readCreateGroup(in), ModelCodec.readWebhook(in))),
+            in -> new GroupCommand.CreateWebhook(GroupCodec.readCreate(in), ModelCodec.readWebhook(in))),
     UPDATE_WEBHOOK(
             26,
             4,
             GroupCommand.UpdateWebhook.class,
             (out, c) -> {
-                writeUpdateGroup(out, c.update());
+                GroupCodec.writeUpdate(out, c.update());
                 ModelCodec.writeWebhook(out.zigzag(c.revision()), c.webhook());
             },
-            in -> new GroupCommand.UpdateWebhook(readUpdateGroup(in), in.zigzag(), ModelCodec.readWebhook(in))),
-    CREATE_TAGGED_GROUP(
-            61,
+            in -> new GroupCommand.UpdateWebhook(GroupCodec.readUpdate(in), in.zigzag(), ModelCodec.readWebhook(in))),
+    CREATE_GROUP_WITH_PARTS(
+            71,
             5,
-            GroupCommand.CreateTaggedGroup.class,
+            GroupCommand.CreateGroupWithParts.class,
+            GroupCodec::writeCreateWithParts,
+            GroupCodec::readCreateWithParts),
+    UPDATE_GROUP_WITH_PARTS(
+            72,
+            5,
+            GroupCommand.UpdateGroupWithParts.class,
+            GroupCodec::writeUpdateWithParts,
+            GroupCodec::readUpdateWithParts),
+    PUT_SOURCE_WITH_SETTINGS(
+            73,
+            5,
+            Command.PutSourceWithSettings.class,
             (out, c) -> {
-                writeCreateGroup(out, c.create());
-                ModelCodec.writeTags(out, c.tags());
+                PUT_SOURCE.write(out, c.put());
+                ModelCodec.writeFields(out, c.settings());
             },
-            in -> new GroupCommand.CreateTaggedGroup(readCreateGroup(in), ModelCodec.readTags(in))),
+            in -> new Command.PutSourceWithSettings(
+                    (Command.PutSource) PUT_SOURCE.read(in), ModelCodec.readFields(in))),
     GRANT(32, Command.Grant.class, GrantCodec::write, GrantCodec::read),
     ACK(
             33,
@@ -334,10 +347,19 @@ public enum CommandType {
             (out, c) -> ModelCodec.writeRetention(out.zigzag(c.streamId()), c.retention()),
             in -> new RetentionCommand.SetRetention(in.integer(), ModelCodec.readRetention(in))),
     SET_RETENTION_WITH_SHARE(
-            62, 5, RetentionCommand.SetRetentionWithShare.class, RetentionCodec::writeWithShare, RetentionCodec::readWithShare),
+            62,
+            5,
+            RetentionCommand.SetRetentionWithShare.class,
+            RetentionCodec::writeWithShare,
+            RetentionCodec::readWithShare),
     SET_DEFAULT_DISK_SHARE(
-            63, 5, RetentionCommand.SetDefaultDiskShare.class, RetentionCodec::writeDefault, RetentionCodec::readDefault),
-    TRIM_ACKNOWLEDGED(64, 5, RetentionCommand.TrimAcknowledged.class, RetentionCodec::writeTrim, RetentionCodec::readTrim),
+            63,
+            5,
+            RetentionCommand.SetDefaultDiskShare.class,
+            RetentionCodec::writeDefault,
+            RetentionCodec::readDefault),
+    TRIM_ACKNOWLEDGED(
+            64, 5, RetentionCommand.TrimAcknowledged.class, RetentionCodec::writeTrim, RetentionCodec::readTrim),
     GRANT_ATTEMPT(
             54,
             Command.GrantAttempt.class,
@@ -363,27 +385,7 @@ public enum CommandType {
                             c.release().generation(),
                             c.release().leases())
                     .zigzag(c.deadlineMillis()),
-            in -> new Command.ReleaseGrant(LeaseCodec.read(in, Command.Release::new), in.zigzag())),
-    CREATE_WEBHOOK_WITH_TRANSPORT(
-            57,
-            5,
-            GroupCommand.CreateWebhookWithTransport.class,
-            (out, c) -> {
-                CREATE_WEBHOOK.write(out, c.create());
-                ModelCodec.writeTransport(out, c.transport());
-            },
-            in -> new GroupCommand.CreateWebhookWithTransport(
-                    (GroupCommand.CreateWebhook) CREATE_WEBHOOK.read(in), ModelCodec.readTransport(in))),
-    UPDATE_WEBHOOK_WITH_TRANSPORT(
-            58,
-            5,
-            GroupCommand.UpdateWebhookWithTransport.class,
-            (out, c) -> {
-                UPDATE_WEBHOOK.write(out, c.update());
-                ModelCodec.writeTransport(out, c.transport());
-            },
-            in -> new GroupCommand.UpdateWebhookWithTransport(
-                    (GroupCommand.UpdateWebhook) UPDATE_WEBHOOK.read(in), ModelCodec.readTransport(in)));
+            in -> new Command.ReleaseGrant(LeaseCodec.read(in, Command.Release::new), in.zigzag()));
 
     private static final int LARGEST = 128;
     private static final @Nullable CommandType[] BY_TAG = new CommandType[LARGEST];
@@ -401,6 +403,9 @@ public enum CommandType {
         for (CommandType type : values()) {
             BY_TAG[type.tag] = type;
         }
+        BY_TAG[GroupCodec.RETIRED_CREATE_WITH_TRANSPORT] = CREATE_GROUP_WITH_PARTS;
+        BY_TAG[GroupCodec.RETIRED_CREATE_WITH_TAGS] = CREATE_GROUP_WITH_PARTS;
+        BY_TAG[GroupCodec.RETIRED_UPDATE_WITH_TRANSPORT] = UPDATE_GROUP_WITH_PARTS;
     }
 
     private final int tag;
@@ -459,23 +464,6 @@ public enum CommandType {
 
     Command read(ByteReader in) {
         return reader.apply(in);
-    }
-
-    private static void writeCreateGroup(ByteWriter out, GroupCommand.CreateGroup c) {
-        ModelCodec.writeStart(out.text(c.name()).zigzag(c.streamId()), c.start());
-        ModelCodec.writeConfig(out, c.config());
-    }
-
-    private static GroupCommand.CreateGroup readCreateGroup(ByteReader in) {
-        return new GroupCommand.CreateGroup(in.text(), in.integer(), ModelCodec.readStart(in), ModelCodec.readConfig(in));
-    }
-
-    private static void writeUpdateGroup(ByteWriter out, GroupCommand.UpdateGroup c) {
-        ModelCodec.writeChange(out.zigzag(c.groupId()).zigzag(c.generation()).zigzag(c.planVersion()), c.change());
-    }
-
-    private static GroupCommand.UpdateGroup readUpdateGroup(ByteReader in) {
-        return new GroupCommand.UpdateGroup(in.integer(), in.zigzag(), in.zigzag(), ModelCodec.readChange(in));
     }
 
     private static KeyCommand.PutKey readPutKey(ByteReader in) {

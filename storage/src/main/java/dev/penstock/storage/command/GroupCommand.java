@@ -2,9 +2,10 @@ package dev.penstock.storage.command;
 
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.GroupParts;
 import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.Webhook;
-import dev.penstock.storage.model.WebhookTransport;
+import dev.penstock.storage.model.WebhookPart;
 import java.util.SortedMap;
 
 /** Commands that create, change, seek and delete groups. */
@@ -26,10 +27,24 @@ public sealed interface GroupCommand extends Command {
     record CreateWebhook(CreateGroup create, Webhook webhook) implements GroupCommand {}
 
     /**
-     * Creates a group with tags. An existing group stays as it is, and does not get them.
+     * Creates a group with any combination of further settings, tags and parts. Returns an existing group with the same
+     * configuration and start, and with the same attributes if any are given; that group gets no tags and no endpoint.
      * Repeated: returns the existing group.
      */
-    record CreateTaggedGroup(CreateGroup create, SortedMap<String, String> tags) implements GroupCommand {}
+    record CreateGroupWithParts(CreateGroup create, SortedMap<String, String> tags, GroupParts parts)
+            implements GroupCommand {
+
+        /** Returns the command of the lowest feature level that has this effect, so that it works during an upgrade. */
+        public GroupCommand simplest() {
+            if (!create.config().settings().isEmpty() || !tags.isEmpty() || needsLevelFive(parts)) {
+                return this;
+            }
+            if (parts.webhook().isPresent()) {
+                return new CreateWebhook(create, parts.webhook().get().webhook());
+            }
+            return parts.attributes().isEmpty() ? create : new CreateQueue(create, parts.attributes());
+        }
+    }
 
     /** Deletes a group with its dead letters. Repeated: refused as an unknown group, which means done. */
     record DeleteGroup(int groupId, long generation) implements GroupCommand {}
@@ -59,9 +74,30 @@ public sealed interface GroupCommand extends Command {
      */
     record UpdateWebhook(UpdateGroup update, long revision, Webhook webhook) implements GroupCommand {}
 
-    /** Creates a webhook with its transport. Repeated: returns the existing group. */
-    record CreateWebhookWithTransport(CreateWebhook create, WebhookTransport transport) implements GroupCommand {}
+    /**
+     * Updates a group with any combination of further settings and parts, as a whole or not at all. Refused like
+     * {@link UpdateGroup}, and with an endpoint like {@link UpdateWebhook}. Changed settings change the plan version.
+     * Repeated: sets the same values, or is refused for a changed version or revision.
+     */
+    record UpdateGroupWithParts(UpdateGroup update, GroupParts parts) implements GroupCommand {
 
-    /** Updates a webhook and replaces its transport. Repeated: refused, because the revision has changed. */
-    record UpdateWebhookWithTransport(UpdateWebhook update, WebhookTransport transport) implements GroupCommand {}
+        /** Returns the command of the lowest feature level that has this effect, so that it works during an upgrade. */
+        public GroupCommand simplest() {
+            if (!update.change().settings().isEmpty() || needsLevelFive(parts)) {
+                return this;
+            }
+            if (parts.webhook().isPresent()) {
+                WebhookPart endpoint = parts.webhook().get();
+                return new UpdateWebhook(update, endpoint.revision(), endpoint.webhook());
+            }
+            return parts.attributes().isEmpty() ? update : new UpdateQueue(update, parts.attributes());
+        }
+    }
+
+    private static boolean needsLevelFive(GroupParts parts) {
+        return parts.webhook()
+                .filter(endpoint ->
+                        endpoint.transport().isPresent() || !parts.attributes().isEmpty())
+                .isPresent();
+    }
 }

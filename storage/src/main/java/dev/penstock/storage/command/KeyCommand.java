@@ -14,7 +14,8 @@ public sealed interface KeyCommand extends Command {
      * @param secret encrypted by the proposing node
      * @param overlapMillis how long the previous secret stays valid; 0 = void at once
      */
-    record PutKey(String id, long revision, byte[] secret, List<String> scopes, long overlapMillis) implements KeyCommand {
+    record PutKey(String id, long revision, byte[] secret, List<String> scopes, long overlapMillis)
+            implements KeyCommand {
         public static final long NEW = -1;
 
         public PutKey {

@@ -41,5 +41,6 @@ public sealed interface RetentionCommand extends Command {
      *
      * @param lost number of messages below the offset that were never delivered, as the leader counted them
      */
-    record TrimQueue(int groupId, long generation, long previousReadPosition, long to, long lost) implements RetentionCommand {}
+    record TrimQueue(int groupId, long generation, long previousReadPosition, long to, long lost)
+            implements RetentionCommand {}
 }

@@ -7,6 +7,7 @@ import dev.penstock.storage.command.Reply.Rejection;
 import dev.penstock.storage.model.AddedSource;
 import dev.penstock.storage.model.SourceSetup;
 import dev.penstock.storage.model.SourceState;
+import dev.penstock.storage.model.TaggedFields;
 import dev.penstock.storage.table.AddedSourceTable;
 import dev.penstock.storage.table.PausedSourceTable;
 import java.util.List;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Adds, pauses, resumes and removes sources for operators; leaders follow the result. Reads the whole table for an
- * added source, which {@link #MAX_SOURCES} bounds; touches at most two rows.
+ * added source, which {@link #MAX_SOURCES} bounds; touches at most three rows.
  */
 final class AddedSourceHandler {
 
@@ -32,6 +33,14 @@ final class AddedSourceHandler {
     }
 
     Reply put(ApplyContext entry, Command.PutSource c) {
+        return put(entry, c, TaggedFields.NONE);
+    }
+
+    Reply put(ApplyContext entry, Command.PutSourceWithSettings c) {
+        return put(entry, c.put(), c.settings());
+    }
+
+    private Reply put(ApplyContext entry, Command.PutSource c, TaggedFields change) {
         String fault = faultOf(c);
         if (fault != null) {
             return Refusal.malformed(fault);
@@ -53,7 +62,13 @@ final class AddedSourceHandler {
                     Rejection.SOURCE_CONFLICT,
                     "expected fewer than " + MAX_SOURCES + " added sources; remove one first");
         }
-        AddedSourceTable.put(entry.tx, before, new AddedSource(c.source(), entry.index, setup));
+        TaggedFields settings =
+                before.map(AddedSource::settings).orElse(TaggedFields.NONE).changedBy(change);
+        fault = settings.fault();
+        if (fault != null) {
+            return Refusal.malformed(fault);
+        }
+        AddedSourceTable.put(entry.tx, before, new AddedSource(c.source(), entry.index, setup, settings));
         return new Reply.SourcesChanged(before.isPresent());
     }
 

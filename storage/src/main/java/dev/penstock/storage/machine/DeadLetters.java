@@ -33,7 +33,12 @@ final class DeadLetters {
     }
 
     /** Stores the payload of an exhausted message; the caller decides where the dead letter goes. */
-    DeadLetter store(ApplyContext entry, Group group, UnsettledMessage message, DeadLetterCommand.Dead dead, BatchHeader header) {
+    DeadLetter store(
+            ApplyContext entry,
+            Group group,
+            UnsettledMessage message,
+            DeadLetterCommand.Dead dead,
+            BatchHeader header) {
         StreamState stream = streamFor(group);
         state.put(AppendHandler.storeAtEnd(entry, stream, header, dead.batch(), List.of()));
         return new DeadLetter(

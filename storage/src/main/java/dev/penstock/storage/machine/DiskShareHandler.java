@@ -1,7 +1,7 @@
 package dev.penstock.storage.machine;
 
-import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.command.Reply;
+import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.model.DiskShare;
 import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.table.BatchMetadata;

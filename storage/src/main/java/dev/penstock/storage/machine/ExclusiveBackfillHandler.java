@@ -44,7 +44,8 @@ final class ExclusiveBackfillHandler {
         return start(entry, c, group.streamId, tables);
     }
 
-    private static Reply start(ApplyContext entry, BackfillCommand.BackfillForGroup c, int streamId, List<TableName> tables) {
+    private static Reply start(
+            ApplyContext entry, BackfillCommand.BackfillForGroup c, int streamId, List<TableName> tables) {
         List<BackfillState> all = BackfillTable.all(entry.tx, streamId);
         Set<TableName> fresh = new LinkedHashSet<>(tables);
         List<BackfillState> known = all.stream()

@@ -12,10 +12,12 @@ import dev.penstock.storage.model.QueueConfig;
 import dev.penstock.storage.model.SqsAttributes;
 import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.StreamState;
+import dev.penstock.storage.model.TaggedFields;
 import dev.penstock.storage.table.AttributeTable;
 import dev.penstock.storage.table.GroupTable;
 import dev.penstock.storage.table.MetaTable;
 import dev.penstock.storage.table.MoveTable;
+import dev.penstock.storage.table.SettingsTable;
 import dev.penstock.storage.table.SweepTable;
 import dev.penstock.storage.table.TagTable;
 import dev.penstock.storage.table.WebhookTable;
@@ -26,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Creates, deletes and seeks groups. A seek or delete only changes numbers; sweeps remove the rows of the ended
- * generation. A seek keeps the dead letters, sweeps remove those of a deleted group. Touches at most seven rows.
+ * generation. A seek keeps the dead letters, sweeps remove those of a deleted group. Touches at most eight rows.
  */
 final class GroupHandler {
 
@@ -37,12 +39,22 @@ final class GroupHandler {
     }
 
     Reply create(ApplyContext entry, GroupCommand.CreateGroup c) {
-        return create(entry, c, new TreeMap<>());
+        return create(entry, c, new TreeMap<>(), new TreeMap<>());
     }
 
-    /** @param attributes attributes of the queue, which an existing group must have too; may be empty */
-    Reply create(ApplyContext entry, GroupCommand.CreateGroup c, SortedMap<String, String> attributes) {
-        String fault = faultOf(c);
+    /**
+     * @param tags tags of a new group; an existing one does not get them
+     * @param attributes attributes of the queue, which an existing group must have too; may be empty
+     */
+    Reply create(
+            ApplyContext entry,
+            GroupCommand.CreateGroup c,
+            SortedMap<String, String> tags,
+            SortedMap<String, String> attributes) {
+        String fault = UpdateHandler.faultOf(tags);
+        if (fault == null) {
+            fault = faultOf(c);
+        }
         if (fault == null) {
             fault = UpdateHandler.faultOfAttributes(attributes);
         }
@@ -76,34 +88,35 @@ final class GroupHandler {
         if (start.isEmpty()) {
             return outOfRange(stream);
         }
+        return add(entry, c, start.getAsLong(), tags, attributes);
+    }
+
+    private Reply add(
+            ApplyContext entry,
+            GroupCommand.CreateGroup c,
+            long start,
+            SortedMap<String, String> tags,
+            SortedMap<String, String> attributes) {
         MetaTable.Counters counters = state.counters();
         int id = counters.nextGroupId();
         state.counters(new MetaTable.Counters(
                 counters.clockMillis(), counters.featureLevel(), counters.nextStreamId(), id + 1));
         GroupState created = GroupState.created(
-                id, c.name(), c.streamId(), entry.index, start.getAsLong(), c.config(), c.start(), entry.wallMillis);
-        Group group = new Group(new GroupTable.Row(created, start.getAsLong()));
+                id, c.name(), c.streamId(), entry.index, start, c.config(), c.start(), entry.wallMillis);
+        Group group = new Group(new GroupTable.Row(created, start));
         SortedMap<String, String> kept = SqsAttributes.changed(group.attributes, attributes);
         AttributeTable.change(entry.tx, id, group.attributes, kept);
         group.attributes = kept;
+        TagTable.change(entry.tx, id, group.tags, tags);
+        group.tags = new TreeMap<>(tags);
+        SettingsTable.change(
+                entry.tx,
+                SettingsTable.ofGroup(id),
+                TaggedFields.NONE,
+                c.config().settings());
         state.add(entry.tx, group);
         entry.freedGroups.add(id);
-        return new Reply.GroupCreated(id, entry.index, start.getAsLong(), false);
-    }
-
-    /** Leaves an existing group as it is, with or without the tags. */
-    Reply create(ApplyContext entry, GroupCommand.CreateTaggedGroup c) {
-        String fault = UpdateHandler.faultOf(c.tags());
-        if (fault != null) {
-            return Refusal.malformed(fault);
-        }
-        Reply reply = create(entry, c.create());
-        Group group = state.group(c.create().name());
-        if (group != null && reply instanceof Reply.GroupCreated created && !created.existed()) {
-            TagTable.change(entry.tx, group.id, group.tags, c.tags());
-            group.tags = new TreeMap<>(c.tags());
-        }
-        return reply;
+        return new Reply.GroupCreated(id, entry.index, start, false);
     }
 
     Reply delete(ApplyContext entry, GroupCommand.DeleteGroup c) {
@@ -120,6 +133,7 @@ final class GroupHandler {
         }
         TagTable.change(entry.tx, group.id, group.tags, new TreeMap<>());
         AttributeTable.change(entry.tx, group.id, group.attributes, new TreeMap<>());
+        SettingsTable.change(entry.tx, SettingsTable.ofGroup(group.id), group.config.settings(), TaggedFields.NONE);
         MoveTable.delete(entry.tx, group.id);
         WebhookTable.delete(entry.tx, group.id);
         state.remove(entry.tx, group);
@@ -221,7 +235,9 @@ final class GroupHandler {
         if (!config.keyColumns().isEmpty() && !mayHaveColumns) {
             return "expected columns to order by only of a group that is ordered by key, and not of a queue for messages";
         }
-        return config.queue().isPresent() ? faultOf(config, config.queue().get()) : null;
+        String fault =
+                config.queue().isPresent() ? faultOf(config, config.queue().get()) : null;
+        return fault != null ? fault : config.settings().fault();
     }
 
     private static @Nullable String faultOf(GroupConfig config, QueueConfig queue) {

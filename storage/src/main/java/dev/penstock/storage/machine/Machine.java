@@ -1,15 +1,15 @@
 package dev.penstock.storage.machine;
 
 import dev.penstock.storage.codec.UnknownFormatException;
-import dev.penstock.storage.command.Command;
-import dev.penstock.storage.command.KeyCommand;
-import dev.penstock.storage.command.RetentionCommand;
-import dev.penstock.storage.command.DeadLetterCommand;
 import dev.penstock.storage.command.BackfillCommand;
-import dev.penstock.storage.command.GroupCommand;
+import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.CommandBatch;
 import dev.penstock.storage.command.CommandCodec;
+import dev.penstock.storage.command.DeadLetterCommand;
+import dev.penstock.storage.command.GroupCommand;
+import dev.penstock.storage.command.KeyCommand;
 import dev.penstock.storage.command.Reply;
+import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.kv.Changes;
 import dev.penstock.storage.kv.ColumnFamily;
 import dev.penstock.storage.kv.KeyRange;
@@ -21,6 +21,7 @@ import dev.penstock.storage.table.SkippedEntryTable;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeMap;
 
 /**
  * Replicated state machine: applies entries, returns replies, and changes the state in one write per entry, which
@@ -45,7 +46,7 @@ public final class Machine {
     private final ExclusiveBackfillHandler exclusiveBackfills;
     private final GroupHandler groups;
     private final UpdateHandler updates;
-    private final WebhookHandler webhooks;
+    private final PartsHandler parts;
     private final GrantHandler grants;
     private final AttemptHandler attempts;
     private final AcknowledgeHandler acknowledges;
@@ -89,7 +90,7 @@ public final class Machine {
         exclusiveBackfills = new ExclusiveBackfillHandler(state);
         groups = new GroupHandler(state);
         updates = new UpdateHandler(state);
-        webhooks = new WebhookHandler(groups, updates);
+        parts = new PartsHandler(groups, updates);
         grants = new GrantHandler(state, messages);
         attempts = new AttemptHandler(state, messages, grants, recent);
         acknowledges = new AcknowledgeHandler(state, messages);
@@ -215,6 +216,7 @@ public final class Machine {
             case CHANGE_BACKFILL -> backfills.change(entry, (BackfillCommand.ChangeBackfill) command);
             case BACKFILL_CHUNK -> backfills.chunk(entry, (BackfillCommand.BackfillChunk) command);
             case PUT_SOURCE -> addedSources.put(entry, (Command.PutSource) command);
+            case PUT_SOURCE_WITH_SETTINGS -> addedSources.put(entry, (Command.PutSourceWithSettings) command);
             case PAUSE_SOURCE -> addedSources.pause(entry, (Command.PauseSource) command);
             case REMOVE_SOURCE -> addedSources.remove(entry, (Command.RemoveSource) command);
             case DELETE_STREAM -> streams.delete(entry, (Command.DeleteStream) command);
@@ -224,9 +226,9 @@ public final class Machine {
             case CREATE_GROUP -> groups.create(entry, (GroupCommand.CreateGroup) command);
             case CREATE_QUEUE -> {
                 GroupCommand.CreateQueue queue = (GroupCommand.CreateQueue) command;
-                yield groups.create(entry, queue.create(), queue.attributes());
+                yield groups.create(entry, queue.create(), new TreeMap<>(), queue.attributes());
             }
-            case CREATE_TAGGED_GROUP -> groups.create(entry, (GroupCommand.CreateTaggedGroup) command);
+
             case DELETE_GROUP -> groups.delete(entry, (GroupCommand.DeleteGroup) command);
             case SEEK_GROUP -> groups.seek(entry, (GroupCommand.SeekGroup) command);
             case UPDATE_GROUP -> updates.update(entry, (GroupCommand.UpdateGroup) command);
@@ -234,10 +236,10 @@ public final class Machine {
                 GroupCommand.UpdateQueue queue = (GroupCommand.UpdateQueue) command;
                 yield updates.update(entry, queue.update(), queue.attributes());
             }
-            case CREATE_WEBHOOK -> webhooks.create(entry, (GroupCommand.CreateWebhook) command);
-            case UPDATE_WEBHOOK -> webhooks.update(entry, (GroupCommand.UpdateWebhook) command);
-            case CREATE_WEBHOOK_WITH_TRANSPORT -> webhooks.create(entry, (GroupCommand.CreateWebhookWithTransport) command);
-            case UPDATE_WEBHOOK_WITH_TRANSPORT -> webhooks.update(entry, (GroupCommand.UpdateWebhookWithTransport) command);
+            case CREATE_WEBHOOK -> parts.create(entry, (GroupCommand.CreateWebhook) command);
+            case UPDATE_WEBHOOK -> parts.update(entry, (GroupCommand.UpdateWebhook) command);
+            case CREATE_GROUP_WITH_PARTS -> parts.create(entry, (GroupCommand.CreateGroupWithParts) command);
+            case UPDATE_GROUP_WITH_PARTS -> parts.update(entry, (GroupCommand.UpdateGroupWithParts) command);
             case PUT_KEY -> keys.put(entry, (KeyCommand.PutKey) command);
             case REVOKE_KEY -> keys.revoke(entry, (KeyCommand.RevokeKey) command);
             case GRANT -> grants.grant(entry, (Command.Grant) command);

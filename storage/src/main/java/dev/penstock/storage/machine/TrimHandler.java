@@ -1,8 +1,8 @@
 package dev.penstock.storage.machine;
 
-import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.command.Reply.Overtaken;
+import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.model.DiskShare;
 import dev.penstock.storage.model.Retention;
 import dev.penstock.storage.model.StreamState;

@@ -122,7 +122,8 @@ final class UnsettledMessages {
     }
 
     /** Stores an exhausted message as a dead letter, and removes it from the group. */
-    void moveToDeadLetters(ApplyContext entry, Group group, Stored exhausted, DeadLetterCommand.Dead dead, BatchHeader header) {
+    void moveToDeadLetters(
+            ApplyContext entry, Group group, Stored exhausted, DeadLetterCommand.Dead dead, BatchHeader header) {
         Optional<String> error = exhausted.hasError()
                 ? ErrorTable.get(entry.tx, ErrorTable.key(group.id, group.generation, dead.offset()))
                 : Optional.empty();

@@ -8,6 +8,7 @@ import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.SqsAttributes;
 import dev.penstock.storage.table.AttributeTable;
+import dev.penstock.storage.table.SettingsTable;
 import dev.penstock.storage.table.TagTable;
 import java.util.Map;
 import java.util.SortedMap;
@@ -15,8 +16,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes a group's configuration. A change of filter, mode or pause changes the plan version, so that earlier plans
- * are refused; it applies from the read position on, and evaluated offsets stay evaluated. Touches three rows.
+ * Changes a group's configuration. A change of filter, mode, further settings or pause changes the plan version, so
+ * that earlier plans are refused; it applies from the read position on, and evaluated offsets stay evaluated. Touches
+ * four rows.
  */
 final class UpdateHandler {
 
@@ -81,6 +83,7 @@ final class UpdateHandler {
             group.tags = tags;
             AttributeTable.change(entry.tx, group.id, group.attributes, attributes);
             group.attributes = attributes;
+            SettingsTable.change(entry.tx, SettingsTable.ofGroup(group.id), group.config.settings(), config.settings());
             group.config = config;
             group.paused = paused;
             group.changedWallMillis = entry.wallMillis;
@@ -95,8 +98,11 @@ final class UpdateHandler {
         return new Reply.Done();
     }
 
+    /** The machine does not know what a further setting means, so each of them may change what is delivered. */
     private static boolean samePlans(GroupConfig a, GroupConfig b) {
-        return a.mode() == b.mode() && a.filter().equals(b.filter());
+        return a.mode() == b.mode()
+                && a.filter().equals(b.filter())
+                && a.settings().equals(b.settings());
     }
 
     static @Nullable String faultOf(SortedMap<String, String> tags) {

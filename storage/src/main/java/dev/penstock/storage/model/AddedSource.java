@@ -4,5 +4,11 @@ package dev.penstock.storage.model;
  * Source that an operator added while the cluster ran, beside the one in the nodes' configuration.
  *
  * @param revision Raft index of the entry that changed it last
+ * @param settings further settings, which the machine does not interpret
  */
-public record AddedSource(String name, long revision, SourceSetup setup) {}
+public record AddedSource(String name, long revision, SourceSetup setup, TaggedFields settings) {
+
+    public AddedSource(String name, long revision, SourceSetup setup) {
+        this(name, revision, setup, TaggedFields.NONE);
+    }
+}

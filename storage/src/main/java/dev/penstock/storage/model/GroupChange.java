@@ -17,6 +17,7 @@ import java.util.TreeMap;
  * @param queue replaces the settings of a message queue; other groups have none
  * @param tags added tags, or new values
  * @param removedTags removed before {@code tags} are added
+ * @param settings further settings that change; an empty value removes one
  */
 public record GroupChange(
         OptionalLong visibilityMillis,
@@ -30,7 +31,8 @@ public record GroupChange(
         Optional<String> deadLetterGroup,
         SortedMap<String, String> tags,
         List<String> removedTags,
-        Optional<QueueConfig> queue) {
+        Optional<QueueConfig> queue,
+        TaggedFields settings) {
 
     /** Limit of SQS, per group. */
     public static final int MAX_TAGS = 50;
@@ -52,7 +54,25 @@ public record GroupChange(
                 hold.orElse(config.hold()),
                 queue.or(config::queue),
                 deadLetterGroup.orElse(config.deadLetterGroup()),
-                config.keyColumns());
+                config.keyColumns(),
+                config.settings().changedBy(settings));
+    }
+
+    public GroupChange withSettings(TaggedFields replaced) {
+        return new GroupChange(
+                visibilityMillis,
+                maxDeliveries,
+                mode,
+                filter,
+                delayMillis,
+                receiveWaitMillis,
+                paused,
+                hold,
+                deadLetterGroup,
+                tags,
+                removedTags,
+                queue,
+                replaced);
     }
 
     public SortedMap<String, String> applyTo(Map<String, String> before) {
@@ -150,7 +170,8 @@ public record GroupChange(
                     deadLetterGroup,
                     new TreeMap<>(tags),
                     removedTags,
-                    queue);
+                    queue,
+                    TaggedFields.NONE);
         }
     }
 }

@@ -21,6 +21,7 @@ import java.util.TreeMap;
  * @param keyColumns columns that replace the row's key for the order, by {@linkplain KeyColumns table}; ordered groups only
  * @param deadLetterGroup name of the dead-letter target: its messages come from this group's dead letters while it
  *     exists with the same stream and ordering; empty = dead letters are kept
+ * @param settings further settings, which the machine does not interpret
  */
 public record GroupConfig(
         long visibilityMillis,
@@ -33,7 +34,8 @@ public record GroupConfig(
         boolean hold,
         Optional<QueueConfig> queue,
         String deadLetterGroup,
-        SortedMap<String, List<String>> keyColumns) {
+        SortedMap<String, List<String>> keyColumns,
+        TaggedFields settings) {
 
     public static final long DEFAULT_VISIBILITY_MILLIS = 30_000;
 
@@ -73,6 +75,50 @@ public record GroupConfig(
         TreeMap<String, List<String>> columns = new TreeMap<>();
         keyColumns.forEach((table, names) -> columns.put(table, List.copyOf(names)));
         keyColumns = Collections.unmodifiableSortedMap(columns);
+    }
+
+    /** A configuration without further settings, as the released commands have it. */
+    public GroupConfig(
+            long visibilityMillis,
+            int maxDeliveries,
+            Ordering ordering,
+            Mode mode,
+            EventFilter filter,
+            long delayMillis,
+            long receiveWaitMillis,
+            boolean hold,
+            Optional<QueueConfig> queue,
+            String deadLetterGroup,
+            SortedMap<String, List<String>> keyColumns) {
+        this(
+                visibilityMillis,
+                maxDeliveries,
+                ordering,
+                mode,
+                filter,
+                delayMillis,
+                receiveWaitMillis,
+                hold,
+                queue,
+                deadLetterGroup,
+                keyColumns,
+                TaggedFields.NONE);
+    }
+
+    public GroupConfig withSettings(TaggedFields replaced) {
+        return new GroupConfig(
+                visibilityMillis,
+                maxDeliveries,
+                ordering,
+                mode,
+                filter,
+                delayMillis,
+                receiveWaitMillis,
+                hold,
+                queue,
+                deadLetterGroup,
+                keyColumns,
+                replaced);
     }
 
     /** Every change, unordered, default visibility timeout, unlimited deliveries. */

@@ -4,7 +4,7 @@ package dev.penstock.storage.model;
  * Consumer group as applied.
  *
  * @param generation Raft index of the group's creation or last seek; fences receipts
- * @param planVersion Raft index of the last change of filter, mode or pause; fences plans
+ * @param planVersion Raft index of the last change of filter, mode, further settings or pause; fences plans
  * @param readPosition every offset below it was evaluated: granted, settled or filtered out; offsets in [low watermark,
  *     read position) are settled unless an unsettled row or a blocked key covers them
  * @param leased messages under a lease

@@ -8,7 +8,7 @@ import java.util.List;
  *
  * @param url address and role, never with a password
  * @param tables {@code schema.table} each, to create a missing publication from
- * @param numeric form of numeric values, and of bigint values if that was chosen
+ * @param numeric form of numeric values; below feature level 5 also that of bigint values, if it was chosen
  * @param passwordFile name of a file that each node has; may be empty
  * @param password encrypted by the proposing node; may be empty
  */

@@ -9,6 +9,7 @@ import dev.penstock.storage.kv.KeyRange;
 import dev.penstock.storage.kv.KeyReader;
 import dev.penstock.storage.kv.Transaction;
 import dev.penstock.storage.model.AddedSource;
+import dev.penstock.storage.model.TaggedFields;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +27,7 @@ public final class AddedSourceTable {
     }
 
     public static Optional<AddedSource> get(KeyReader reader, String name) {
-        return Optional.ofNullable(reader.get(ColumnFamily.STATE, key(name))).map(value -> decode(name, value));
+        return Optional.ofNullable(reader.get(ColumnFamily.STATE, key(name))).map(value -> decode(reader, name, value));
     }
 
     /** All rows, by name. */
@@ -34,13 +35,15 @@ public final class AddedSourceTable {
         List<AddedSource> sources = new ArrayList<>();
         try (Cursor cursor = reader.cursor(ColumnFamily.STATE, KeyRange.prefix(RowKey.of(RowKey.ADDED_SOURCE)))) {
             for (; cursor.isValid(); cursor.next()) {
-                sources.add(decode(RowKey.nameAt(cursor.key(), 1), cursor.value()));
+                sources.add(decode(reader, RowKey.nameAt(cursor.key(), 1), cursor.value()));
             }
         }
         return sources;
     }
 
     public static void put(Transaction tx, Optional<AddedSource> before, AddedSource source) {
+        TaggedFields stored = before.map(AddedSource::settings).orElse(TaggedFields.NONE);
+        SettingsTable.change(tx, SettingsTable.ofSource(source.name()), stored, source.settings());
         if (before.isPresent()) {
             tx.update(ColumnFamily.STATE, key(source.name()), encode(source));
         } else {
@@ -50,6 +53,8 @@ public final class AddedSourceTable {
 
     public static void delete(Transaction tx, String name) {
         tx.deleteExisting(ColumnFamily.STATE, key(name));
+        byte[] settings = SettingsTable.ofSource(name);
+        SettingsTable.change(tx, settings, SettingsTable.get(tx, settings), TaggedFields.NONE);
     }
 
     static byte[] encode(AddedSource source) {
@@ -58,9 +63,10 @@ public final class AddedSourceTable {
         return out.toBytes();
     }
 
-    private static AddedSource decode(String name, byte[] value) {
+    private static AddedSource decode(KeyReader reader, String name, byte[] value) {
         ByteReader in = RowValue.read("row of an added source", value);
-        AddedSource source = new AddedSource(name, in.varint(), ModelCodec.readSetup(in));
+        AddedSource source = new AddedSource(
+                name, in.varint(), ModelCodec.readSetup(in), SettingsTable.get(reader, SettingsTable.ofSource(name)));
         in.finish();
         return source;
     }

@@ -12,6 +12,7 @@ import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.Losses;
 import dev.penstock.storage.model.StartPosition;
+import dev.penstock.storage.model.TaggedFields;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,6 +23,9 @@ public final class GroupTable {
 
     /** @param lowWatermark lowest unsettled offset, or the read position; stored, since finding it takes a walk */
     public record Row(GroupState state, long lowWatermark) {}
+
+    /** The version of a row whose group has a row in {@link SettingsTable}. Other groups are spared that read. */
+    private static final int WITH_SETTINGS = 2;
 
     private GroupTable() {}
 
@@ -34,7 +38,8 @@ public final class GroupTable {
     }
 
     public static Optional<Row> get(KeyReader reader, int groupId) {
-        return Optional.ofNullable(reader.get(ColumnFamily.STATE, key(groupId))).map(value -> decode(groupId, value));
+        return Optional.ofNullable(reader.get(ColumnFamily.STATE, key(groupId)))
+                .map(value -> decode(reader, groupId, value));
     }
 
     public static OptionalInt idOf(KeyReader reader, String name) {
@@ -53,7 +58,7 @@ public final class GroupTable {
         List<Row> groups = new ArrayList<>();
         try (Cursor cursor = reader.cursor(ColumnFamily.STATE, KeyRange.prefix(RowKey.of(RowKey.GROUP)))) {
             for (; cursor.isValid(); cursor.next()) {
-                groups.add(decode(RowKey.intAt(cursor.key(), 1), cursor.value()));
+                groups.add(decode(reader, RowKey.intAt(cursor.key(), 1), cursor.value()));
             }
         }
         return groups;
@@ -72,7 +77,8 @@ public final class GroupTable {
 
     public static byte[] encode(Row row) {
         GroupState group = row.state();
-        ByteWriter out = RowValue.write(128)
+        ByteWriter out = new ByteWriter(128)
+                .u8(group.config().settings().isEmpty() ? RowValue.VERSION : WITH_SETTINGS)
                 .text(group.name())
                 .varint(group.streamId())
                 .varint(group.generation())
@@ -97,8 +103,10 @@ public final class GroupTable {
                 .toBytes();
     }
 
-    private static Row decode(int groupId, byte[] value) {
-        ByteReader in = RowValue.read("group row", value);
+    private static Row decode(KeyReader reader, int groupId, byte[] value) {
+        boolean hasSettings = value.length > 0 && value[0] == WITH_SETTINGS;
+        ByteReader in =
+                hasSettings ? new ByteReader("group row", value, 1, value.length) : RowValue.read("group row", value);
         String name = in.text();
         int streamId = in.bounded("a stream id", Integer.MAX_VALUE);
         long generation = in.varint();
@@ -133,7 +141,7 @@ public final class GroupTable {
                 ready,
                 blocked,
                 createdWallMillis,
-                config,
+                hasSettings ? config.withSettings(settings(reader, groupId, in)) : config,
                 start,
                 paused,
                 changedWallMillis,
@@ -142,5 +150,13 @@ public final class GroupTable {
                 redriven,
                 deadLetters);
         return new Row(state, lowWatermark);
+    }
+
+    private static TaggedFields settings(KeyReader reader, int groupId, ByteReader row) {
+        TaggedFields settings = SettingsTable.get(reader, SettingsTable.ofGroup(groupId));
+        if (settings.isEmpty()) {
+            throw row.failure("expected a row with the settings of group " + groupId);
+        }
+        return settings;
     }
 }

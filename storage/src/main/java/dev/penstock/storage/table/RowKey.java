@@ -40,6 +40,8 @@ final class RowKey {
     static final int DISK_SHARE = 0x1e;
     static final int MESSAGE_ERROR = 0x21;
     static final int DEAD_LETTER_ERROR = 0x22;
+    static final int GROUP_SETTINGS = 0x23;
+    static final int SOURCE_SETTINGS = 0x24;
 
     /** Value of a row whose key says everything. */
     static final byte[] NOTHING = new byte[0];

@@ -8,6 +8,10 @@ import dev.penstock.storage.codec.CorruptDataException;
 import dev.penstock.storage.codec.Mutation;
 import dev.penstock.storage.codec.StoredFormatException;
 import dev.penstock.storage.codec.UnknownFormatException;
+import dev.penstock.storage.model.GroupChange;
+import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.StartPosition;
+import dev.penstock.storage.model.TaggedFields;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -28,8 +32,7 @@ class CommandCodecTest {
                     GoldenCommands.ofFailedMessages(),
                     GoldenCommands.ofExclusiveBackfills(),
                     GoldenCommands.ofQueues(),
-                    GoldenCommands.ofTaggedGroups(),
-                    GoldenCommands.ofWebhookTransports(),
+                    GoldenCommands.ofSettings(),
                     GoldenCommands.ofWebhooks())
             .flatMap(List::stream)
             .toList();
@@ -61,8 +64,19 @@ class CommandCodecTest {
 
     @Test
     void shouldHaveATypeForEveryCommand() {
-        assertThat(RepeatedCommandsTest.commandsOf(Command.class).distinct())
-                .hasSameSizeAs(CommandType.values());
+        assertThat(RepeatedCommandsTest.commandsOf(Command.class).distinct()).hasSameSizeAs(CommandType.values());
+    }
+
+    @Test
+    void shouldRefuseToDropSettingsFromAReleasedCommand() {
+        TaggedFields settings = TaggedFields.NONE.with(1, new byte[1]);
+        Command create = new GroupCommand.CreateGroup(
+                "g", 1, new StartPosition.Latest(), GroupConfig.defaults().withSettings(settings));
+        Command update = new GroupCommand.UpdateGroup(
+                1, 1, 1, new GroupChange.Builder().build().withSettings(settings));
+
+        assertThatThrownBy(() -> CommandCodec.encodeCommand(create)).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> CommandCodec.encodeCommand(update)).isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test

@@ -6,6 +6,7 @@ import dev.penstock.storage.model.DelayPlan;
 import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.GroupParts;
 import dev.penstock.storage.model.KeyOrder;
 import dev.penstock.storage.model.KeyPlan;
 import dev.penstock.storage.model.LeaseRef;
@@ -16,11 +17,14 @@ import dev.penstock.storage.model.Retention;
 import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.SourceSetup;
 import dev.penstock.storage.model.StartPosition;
+import dev.penstock.storage.model.TaggedFields;
 import dev.penstock.storage.model.Webhook;
+import dev.penstock.storage.model.WebhookPart;
 import dev.penstock.storage.model.WebhookTransport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** Examples of each command, all fields set. The golden file has their bytes: append only. */
@@ -118,7 +122,8 @@ public final class GoldenCommands {
                 new DeadLetterCommand.DropDeadLetters(4, new long[] {5}),
                 new BackfillCommand.StartBackfill(1, "public", "orders", "amount > 100", 5_000),
                 new BackfillCommand.ChangeBackfill(1, 7, BackfillState.Phase.FAILED, "the table is gone"),
-                new BackfillCommand.BackfillChunk(1, 7, 12, new byte[] {4, 2}, 1_000, 50_000, true, new byte[] {1, 2, 3}),
+                new BackfillCommand.BackfillChunk(
+                        1, 7, 12, new byte[] {4, 2}, 1_000, 50_000, true, new byte[] {1, 2, 3}),
                 new Command.PutSource(
                         "crm",
                         new SourceSetup(
@@ -213,8 +218,9 @@ public final class GoldenCommands {
                 new Command.RaiseFeatureLevel(65_535),
                 new DeadLetterCommand.DeadLetter(-1, Long.MIN_VALUE, List.of()),
                 new DeadLetterCommand.DeadLetter(
-                        Integer.MAX_VALUE, Long.MAX_VALUE, List.of(new DeadLetterCommand.Dead(Long.MIN_VALUE, "日本", new byte[] {0
-                        }))),
+                        Integer.MAX_VALUE,
+                        Long.MAX_VALUE,
+                        List.of(new DeadLetterCommand.Dead(Long.MIN_VALUE, "日本", new byte[] {0}))),
                 new DeadLetterCommand.Redrive(-1, Integer.MIN_VALUE, new long[] {Long.MAX_VALUE, -1, Long.MIN_VALUE}),
                 new DeadLetterCommand.DropDeadLetters(Integer.MIN_VALUE, new long[0]),
                 new GroupCommand.UpdateGroup(-1, Long.MIN_VALUE, Long.MAX_VALUE, new GroupChange.Builder().build()),
@@ -258,7 +264,8 @@ public final class GoldenCommands {
                 new DeadLetterCommand.MoveDeadLetters(4, 2, new long[] {3, 4, 700}, 701),
                 new DeadLetterCommand.CancelMove(4, 2),
                 new DeadLetterCommand.StartMove(Integer.MIN_VALUE, "", -1),
-                new DeadLetterCommand.MoveDeadLetters(-1, Long.MIN_VALUE, new long[] {Long.MAX_VALUE, -1}, Long.MIN_VALUE),
+                new DeadLetterCommand.MoveDeadLetters(
+                        -1, Long.MIN_VALUE, new long[] {Long.MAX_VALUE, -1}, Long.MIN_VALUE),
                 new DeadLetterCommand.CancelMove(Integer.MAX_VALUE, -1),
                 new RetentionCommand.TrimQueue(4, 1234, 90, 120, 7),
                 new RetentionCommand.TrimQueue(Integer.MIN_VALUE, -1, Long.MAX_VALUE, Long.MIN_VALUE, -1),
@@ -294,7 +301,8 @@ public final class GoldenCommands {
                         new GroupCommand.UpdateGroup(4, 1234, 1200, everything()),
                         new TreeMap<>(Map.of("Policy", "", "ä", "日本"))),
                 new GroupCommand.UpdateQueue(
-                        new GroupCommand.UpdateGroup(-1, Long.MIN_VALUE, Long.MAX_VALUE, new GroupChange.Builder().build()),
+                        new GroupCommand.UpdateGroup(
+                                -1, Long.MIN_VALUE, Long.MAX_VALUE, new GroupChange.Builder().build()),
                         new TreeMap<>()));
     }
 
@@ -310,8 +318,10 @@ public final class GoldenCommands {
     /** Commands of feature level 5 for disk shares. */
     public static List<Command> ofDiskShares() {
         return List.of(
-                new RetentionCommand.SetRetentionWithShare(new RetentionCommand.SetRetention(2, new Retention(7, 8, 9)), 90),
-                new RetentionCommand.SetRetentionWithShare(new RetentionCommand.SetRetention(-1, new Retention(-1, 0, 0)), -1),
+                new RetentionCommand.SetRetentionWithShare(
+                        new RetentionCommand.SetRetention(2, new Retention(7, 8, 9)), 90),
+                new RetentionCommand.SetRetentionWithShare(
+                        new RetentionCommand.SetRetention(-1, new Retention(-1, 0, 0)), -1),
                 new RetentionCommand.SetDefaultDiskShare(Integer.MAX_VALUE, false),
                 new RetentionCommand.TrimAcknowledged(1, 4711, List.of(new RetentionCommand.Unmatched(1, 4, 4, 0))),
                 new RetentionCommand.TrimAcknowledged(-1, Long.MIN_VALUE, List.of()));
@@ -339,9 +349,12 @@ public final class GoldenCommands {
                 new GroupCommand.CreateWebhook(
                         new GroupCommand.CreateGroup("hook", 1, new StartPosition.Latest(), byColumns()), webhook("")),
                 new GroupCommand.UpdateWebhook(
-                        new GroupCommand.UpdateGroup(4, 1234, 1200, everything()), 1199, webhook("no answer since \u00e4")),
+                        new GroupCommand.UpdateGroup(4, 1234, 1200, everything()),
+                        1199,
+                        webhook("no answer since \u00e4")),
                 new GroupCommand.UpdateWebhook(
-                        new GroupCommand.UpdateGroup(-1, Long.MIN_VALUE, Long.MAX_VALUE, new GroupChange.Builder().build()),
+                        new GroupCommand.UpdateGroup(
+                                -1, Long.MIN_VALUE, Long.MAX_VALUE, new GroupChange.Builder().build()),
                         -1,
                         new Webhook(
                                 "",
@@ -358,16 +371,35 @@ public final class GoldenCommands {
                                 "")));
     }
 
-    /** Commands of feature level 5 for webhooks. */
-    public static List<Command> ofWebhookTransports() {
-        List<Command> plain = ofWebhooks();
+    /** Commands of feature level 5 with further settings, and with all parts at once. */
+    public static List<Command> ofSettings() {
+        TaggedFields settings = TaggedFields.NONE.with(1, new byte[] {'1'}).with(300, new byte[] {0, -1});
+        WebhookTransport transport = new WebhookTransport(600_000, new byte[] {5, 6}, new byte[] {7, -1});
+        GroupParts queue = GroupParts.ofAttributes(Map.of("Policy", "{}"));
         return List.of(
-                new GroupCommand.CreateWebhookWithTransport(
-                        (GroupCommand.CreateWebhook) plain.get(0),
-                        new WebhookTransport(600_000, new byte[] {5, 6}, new byte[] {7, (byte) 0xff})),
-                new GroupCommand.UpdateWebhookWithTransport((GroupCommand.UpdateWebhook) plain.get(1), WebhookTransport.NONE),
-                new GroupCommand.UpdateWebhookWithTransport(
-                        (GroupCommand.UpdateWebhook) plain.get(1), new WebhookTransport(-1, new byte[0], new byte[0])));
+                new GroupCommand.CreateGroupWithParts(
+                        new GroupCommand.CreateGroup(
+                                "all",
+                                1,
+                                new StartPosition.Latest(),
+                                GroupConfig.defaults().withSettings(settings)),
+                        new TreeMap<>(Map.of("ä", "日本")),
+                        queue.with(new WebhookPart(0, webhook(""), Optional.of(transport)))),
+                new GroupCommand.UpdateGroupWithParts(
+                        new GroupCommand.UpdateGroup(
+                                1,
+                                3,
+                                3,
+                                new GroupChange.Builder()
+                                        .build()
+                                        .withSettings(
+                                                TaggedFields.NONE.removing(1).with(2, new byte[] {'2'}))),
+                        GroupParts.ofWebhook(3, webhook("gone"), Optional.empty())),
+                new Command.PutSourceWithSettings(
+                        new Command.PutSource(
+                                "crm",
+                                new SourceSetup("url", "crm", "slot", "pub", List.of(), "string", "", new byte[0])),
+                        settings.removing(2)));
     }
 
     public static Webhook webhook(String disabled) {
@@ -384,12 +416,6 @@ public final class GoldenCommands {
                 1_795_255_200_123L,
                 1_795_255_100_000L,
                 disabled);
-    }
-
-    static List<Command> ofTaggedGroups() {
-        return List.of(new GroupCommand.CreateTaggedGroup(
-                new GroupCommand.CreateGroup("mailer", 1, new StartPosition.Latest(), GroupConfig.defaults()),
-                new TreeMap<>(Map.of("pulse", "named stream", "ä", "日本"))));
     }
 
     private static GroupConfig byColumns() {

@@ -22,9 +22,12 @@ class RepeatedCommandsTest {
     @Test
     void shouldSayOfEachCommandWhatHappensWhenItIsRepeated() throws IOException {
         StringBuilder files = new StringBuilder();
-try (DirectoryStream<Path> all = Files.newDirectoryStream(SOURCES, "*Command.java")) {
-for (Path file : all) { files.append(Files.readString(file)); } }
-String source = files.toString();
+        try (DirectoryStream<Path> all = Files.newDirectoryStream(SOURCES, "*Command.java")) {
+            for (Path file : all) {
+                files.append(Files.readString(file));
+            }
+        }
+        String source = files.toString();
         Set<String> commented = new TreeSet<>();
         RECORD.matcher(source).results().forEach(record -> {
             String comment = source.substring(source.lastIndexOf("/**", record.start()), record.start());

@@ -1,7 +1,7 @@
 package dev.penstock.storage.machine;
 
-import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.BackfillCommand;
+import dev.penstock.storage.command.Command;
 import dev.penstock.storage.model.BackfillState;
 import dev.penstock.storage.model.BackfillState.Phase;
 import java.util.List;

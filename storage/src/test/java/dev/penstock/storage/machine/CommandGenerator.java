@@ -3,11 +3,11 @@ package dev.penstock.storage.machine;
 import dev.penstock.storage.codec.BatchCodec;
 import dev.penstock.storage.codec.Batches;
 import dev.penstock.storage.command.Command;
-import dev.penstock.storage.command.KeyCommand;
-import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.command.DeadLetterCommand;
 import dev.penstock.storage.command.GroupCommand;
+import dev.penstock.storage.command.KeyCommand;
 import dev.penstock.storage.command.Reply;
+import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.machine.Model.GroupModel;
 import dev.penstock.storage.machine.Model.Message;
 import dev.penstock.storage.machine.ModelSources.Source;
@@ -15,18 +15,22 @@ import dev.penstock.storage.model.EventBatch;
 import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.GroupParts;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.MoveTask;
 import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.StartPosition;
+import dev.penstock.storage.model.TaggedFields;
 import dev.penstock.storage.model.UnsettledMessage.State;
 import dev.penstock.storage.model.Webhook;
+import dev.penstock.storage.model.WebhookPart;
 import dev.penstock.storage.model.WebhookTransport;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -73,7 +77,8 @@ final class CommandGenerator {
         } else if (dice < 115) {
             return sources.setRetention();
         } else if (dice < 130) {
-            return new RetentionCommand.Trim(rarely() ? 9 : 1 + random.nextInt(2), random.nextInt(8) - (rarely() ? 8 : 0));
+            return new RetentionCommand.Trim(
+                    rarely() ? 9 : 1 + random.nextInt(2), random.nextInt(8) - (rarely() ? 8 : 0));
         } else if (dice < 154) {
             return deadLetters(random.nextInt(6));
         } else if (dice < 166) {
@@ -142,12 +147,20 @@ final class CommandGenerator {
                 .deadLetterGroup(random.nextInt(4) > 0 ? "" : "g" + random.nextInt(MAX_GROUPS))
                 .build();
         String name = rarely() ? "not a name" : "g" + random.nextInt(MAX_GROUPS);
-        GroupCommand.CreateGroup create = new GroupCommand.CreateGroup(name, rarely() ? 9 : 1 + random.nextInt(2), start, config);
+        GroupCommand.CreateGroup create =
+                new GroupCommand.CreateGroup(name, rarely() ? 9 : 1 + random.nextInt(2), start, config);
         return switch (random.nextInt(8)) {
             case 0, 1 -> new GroupCommand.CreateQueue(create, attributes(1));
             case 2 -> new GroupCommand.CreateWebhook(create, webhook());
-            case 3 -> new GroupCommand.CreateWebhookWithTransport(new GroupCommand.CreateWebhook(create, webhook()), transport());
-            case 4 -> new GroupCommand.CreateTaggedGroup(create, attributes(1));
+            case 3, 4 ->
+                new GroupCommand.CreateGroupWithParts(
+                        new GroupCommand.CreateGroup(
+                                name,
+                                create.streamId(),
+                                start,
+                                config.withSettings(TaggedFields.NONE.changedBy(settings(random)))),
+                        random.nextBoolean() ? attributes(1) : new TreeMap<>(),
+                        parts(1, random.nextBoolean(), 0));
             default -> create;
         };
     }
@@ -161,6 +174,21 @@ final class CommandGenerator {
             attributes.put("", "x");
         }
         return attributes;
+    }
+
+    /** A change of some of the tags 0 to 3. */
+    static TaggedFields settings(Random random) {
+        TaggedFields change = TaggedFields.NONE;
+        for (int i = random.nextInt(3); i > 0; i--) {
+            change = change.with(random.nextInt(4), new byte[random.nextInt(3)]);
+        }
+        return change;
+    }
+
+    private GroupParts parts(int shortest, boolean hasWebhook, long revision) {
+        GroupParts parts = random.nextBoolean() ? GroupParts.ofAttributes(attributes(shortest)) : GroupParts.NONE;
+        Optional<WebhookTransport> transport = random.nextBoolean() ? Optional.of(transport()) : Optional.empty();
+        return hasWebhook ? parts.with(new WebhookPart(revision, webhook(), transport)) : parts;
     }
 
     private WebhookTransport transport() {
@@ -237,16 +265,23 @@ final class CommandGenerator {
                 change.tags(tags).removedTags(removed);
             }
         }
+        return update(g, change.build());
+    }
+
+    private Command update(GroupModel g, GroupChange change) {
+        boolean withParts = random.nextInt(3) == 0;
         GroupCommand.UpdateGroup update = new GroupCommand.UpdateGroup(
                 g.id,
                 rarely() ? g.generation - 1 : g.generation,
                 rarely() ? g.planVersion - 1 : g.planVersion,
-                change.build());
-        if (!g.webhook.isEmpty() || rarely()) {
-            long revision = g.webhook.keySet().stream().findFirst().orElse(0L);
-            GroupCommand.UpdateWebhook plain =
-                    new GroupCommand.UpdateWebhook(update, rarely() ? revision - 1 : revision, webhook());
-            return random.nextBoolean() ? plain : new GroupCommand.UpdateWebhookWithTransport(plain, transport());
+                withParts ? change.withSettings(settings(random)) : change);
+        boolean hasWebhook = !g.webhook.isEmpty() || rarely();
+        long revision = g.webhook.keySet().stream().findFirst().orElse(0L) - (rarely() ? 1 : 0);
+        if (withParts) {
+            return new GroupCommand.UpdateGroupWithParts(update, parts(0, hasWebhook, revision));
+        }
+        if (hasWebhook) {
+            return new GroupCommand.UpdateWebhook(update, revision, webhook());
         }
         return random.nextInt(4) > 0 ? update : new GroupCommand.UpdateQueue(update, attributes(0));
     }
@@ -261,7 +296,8 @@ final class CommandGenerator {
                 }
             }
             if (rarely()) {
-                dead.add(new DeadLetterCommand.Dead(random.nextInt(60) - 2, "x".repeat(60 + random.nextInt(6)), payload(g)));
+                dead.add(new DeadLetterCommand.Dead(
+                        random.nextInt(60) - 2, "x".repeat(60 + random.nextInt(6)), payload(g)));
             }
             return new DeadLetterCommand.DeadLetter(g.id, rarely() ? g.generation - 1 : g.generation, dead);
         }
@@ -292,7 +328,8 @@ final class CommandGenerator {
         int dice = random.nextInt(8);
         if (task == null || !task.isRunning() || dice == 0) {
             String destination = random.nextBoolean() ? "" : anyGroup().name;
-            return new DeadLetterCommand.StartMove(rarely() ? 99 : g.id, destination, rarely() ? -1 : random.nextInt(3));
+            return new DeadLetterCommand.StartMove(
+                    rarely() ? 99 : g.id, destination, rarely() ? -1 : random.nextInt(3));
         }
         long id = rarely() ? task.id() - 1 : task.id();
         if (dice == 1) {

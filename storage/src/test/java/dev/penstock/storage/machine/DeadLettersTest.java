@@ -406,19 +406,22 @@ class DeadLettersTest {
 
         MoveTask begun = moved(new DeadLetterCommand.StartMove(deadLetterTarget, "", 0));
         assertThat(begun.toMove()).isEqualTo(4);
-        assertThat(refusal(new DeadLetterCommand.StartMove(deadLetterTarget, "", 0))).isEqualTo(Rejection.NOT_AVAILABLE);
+        assertThat(refusal(new DeadLetterCommand.StartMove(deadLetterTarget, "", 0)))
+                .isEqualTo(Rejection.NOT_AVAILABLE);
         Command first = new DeadLetterCommand.MoveDeadLetters(deadLetterTarget, begun.id(), new long[] {0, 1}, 2);
         assertThat(moved(first).moved()).isEqualTo(2);
         f.restart();
         assertThat(refusal(first)).isEqualTo(Rejection.NOT_AVAILABLE);
-        MoveTask over = moved(new DeadLetterCommand.MoveDeadLetters(deadLetterTarget, begun.id(), new long[] {2, 3}, -1));
+        MoveTask over =
+                moved(new DeadLetterCommand.MoveDeadLetters(deadLetterTarget, begun.id(), new long[] {2, 3}, -1));
 
         assertThat(over.phase()).isEqualTo(MoveTask.Phase.COMPLETED);
         assertThat(over.moved()).isEqualTo(4);
         assertThat(f.group("g").ready()).isEqualTo(4);
         assertThat(refusal(new DeadLetterCommand.CancelMove(deadLetterTarget, begun.id())))
                 .isEqualTo(Rejection.NOT_AVAILABLE);
-        assertThat(moved(new DeadLetterCommand.StartMove(deadLetterTarget, "gone", 0)).id())
+        assertThat(moved(new DeadLetterCommand.StartMove(deadLetterTarget, "gone", 0))
+                        .id())
                 .isEqualTo(2);
     }
 

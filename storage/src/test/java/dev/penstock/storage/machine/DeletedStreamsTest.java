@@ -2,13 +2,13 @@ package dev.penstock.storage.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.penstock.storage.command.Command;
-import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.command.BackfillCommand;
+import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.command.Reply.Rejected;
 import dev.penstock.storage.command.Reply.Rejection;
+import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.kv.ColumnFamily;
 import dev.penstock.storage.kv.Cursor;
 import dev.penstock.storage.kv.KeyRange;

@@ -1,9 +1,9 @@
 package dev.penstock.storage.machine;
 
 import dev.penstock.storage.command.Command;
-import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.command.Reply.Rejection;
+import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.machine.Model.GroupModel;
 import dev.penstock.storage.machine.ModelSources.Source;
 import dev.penstock.storage.machine.ModelSources.Stored;
@@ -87,7 +87,8 @@ final class DiskShareModel {
             return new RetentionCommand.SetDefaultDiskShare(percent, random.nextBoolean());
         } else if (dice < 3) {
             Retention retention = model.sources.all.getOrDefault(streamId, new Source()).retention;
-            return new RetentionCommand.SetRetentionWithShare(new RetentionCommand.SetRetention(streamId, retention), percent);
+            return new RetentionCommand.SetRetentionWithShare(
+                    new RetentionCommand.SetRetention(streamId, retention), percent);
         }
         List<RetentionCommand.Unmatched> claims = readers(model, streamId).stream()
                 .filter(g -> random.nextInt(5) > 0)

@@ -3,8 +3,8 @@ package dev.penstock.storage.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.storage.command.Command;
-import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.command.Reply;
+import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig.Ordering;
 import dev.penstock.storage.model.GroupState;
@@ -28,7 +28,8 @@ class DiskShareTest {
     }
 
     private void share() {
-        f.apply(new RetentionCommand.SetRetentionWithShare(new RetentionCommand.SetRetention(1, Retention.UNLIMITED), 70));
+        f.apply(new RetentionCommand.SetRetentionWithShare(
+                new RetentionCommand.SetRetention(1, Retention.UNLIMITED), 70));
     }
 
     private long trimAll(RetentionCommand.Unmatched... unmatched) {

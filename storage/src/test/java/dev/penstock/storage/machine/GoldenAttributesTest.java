@@ -3,8 +3,8 @@ package dev.penstock.storage.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.storage.command.Command;
-import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.GoldenCommands;
+import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.kv.KeyRange;
 import dev.penstock.storage.machine.QueueFixture.Sent;
 import dev.penstock.storage.model.GroupChange;
@@ -42,9 +42,11 @@ class GoldenAttributesTest {
                         new GroupCommand.UpdateGroup(1, 3, 3, none),
                         new TreeMap<>(Map.of("Policy", "", "KmsMasterKeyId", "alias/ä"))),
                 new GroupCommand.UpdateQueue(
-                        new GroupCommand.UpdateGroup(2, 4, 4, none), new TreeMap<>(Map.of("SqsManagedSseEnabled", "true"))),
+                        new GroupCommand.UpdateGroup(2, 4, 4, none),
+                        new TreeMap<>(Map.of("SqsManagedSseEnabled", "true"))),
                 new GroupCommand.UpdateQueue(
-                        new GroupCommand.UpdateGroup(2, 4, 4, none), new TreeMap<>(Map.of("SqsManagedSseEnabled", "")))));
+                        new GroupCommand.UpdateGroup(2, 4, 4, none),
+                        new TreeMap<>(Map.of("SqsManagedSseEnabled", "")))));
         commands.addAll(GoldenCommands.ofQueues());
         return commands;
     }

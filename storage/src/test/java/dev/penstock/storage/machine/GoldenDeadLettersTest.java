@@ -52,7 +52,8 @@ class GoldenDeadLettersTest {
         f.retry("jobs", 5000, MachineFixture.redriven(1));
         f.redrive("by-key", 3);
         f.drop("jobs", 2);
-        f.apply(new GroupCommand.DeleteGroup(f.group("gone").id(), f.group("gone").generation()));
+        f.apply(new GroupCommand.DeleteGroup(
+                f.group("gone").id(), f.group("gone").generation()));
         f.apply(new DeadLetterCommand.DeadLetter(
                 f.group("jobs").id(),
                 f.group("jobs").generation(),

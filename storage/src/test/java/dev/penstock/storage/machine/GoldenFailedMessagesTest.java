@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.DeadLetterCommand;
-import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.GoldenCommands;
+import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.kv.KeyRange;
 import dev.penstock.storage.model.DeadLetter;
 import dev.penstock.storage.model.GroupConfig;
@@ -39,7 +39,8 @@ class GoldenFailedMessagesTest {
                 new GroupCommand.CreateGroup("workers", 1, new StartPosition.Earliest(), once),
                 new Command.Grant(1, 4, 4, 0, 3, new long[] {0, 1, 2}, new long[0], KeyPlan.NONE, 30_000),
                 new Command.NackWithError(new Command.Nack(1, 4, leases, 0), "no such customer"),
-                new DeadLetterCommand.DeadLetter(1, 4, List.of(new DeadLetterCommand.Dead(0, DeadLetter.MAX_DELIVERIES, payload))),
+                new DeadLetterCommand.DeadLetter(
+                        1, 4, List.of(new DeadLetterCommand.Dead(0, DeadLetter.MAX_DELIVERIES, payload))),
                 new Command.Discard(1, 4, 1),
                 new Command.Discard(1, 4, 1)));
         commands.addAll(GoldenCommands.ofFailedMessages());

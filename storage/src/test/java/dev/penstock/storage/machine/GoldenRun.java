@@ -23,6 +23,11 @@ record GoldenRun(String file, KeyRange rows, List<Command> commands) {
 
     private static final HexFormat HEX = HexFormat.of();
 
+    /** A file whose commands are only read, because their tags are retired. */
+    static GoldenRun retired(String file, KeyRange rows) {
+        return new GoldenRun(file, rows, List.of());
+    }
+
     void checkWriting() {
         GoldenFile.check(file, written());
     }

@@ -3,8 +3,8 @@ package dev.penstock.storage.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.storage.command.Command;
-import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.GoldenCommands;
+import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.command.Reply.Rejection;
 import dev.penstock.storage.model.EventFilter;

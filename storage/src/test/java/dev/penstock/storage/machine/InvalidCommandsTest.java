@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.storage.codec.StoredFormatException;
 import dev.penstock.storage.command.Command;
-import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.command.CommandCodec;
 import dev.penstock.storage.command.CommandType;
 import dev.penstock.storage.command.Reply;
+import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.kv.InMemoryStore;
 import dev.penstock.storage.kv.Transaction.Checks;
 import dev.penstock.storage.machine.QueueFixture.Sent;
@@ -164,8 +164,8 @@ class InvalidCommandsTest {
     private static void goOn(InMemoryStore store, long applied, CommandGenerator generator) {
         Invariants.checkAll(store);
         Machine restarted = new Machine(store, Checks.FULL);
-        List<Command> next =
-                new ArrayList<>(List.of(new Command.Expire(100), new Command.Sweep(100), new RetentionCommand.Trim(1, 100)));
+        List<Command> next = new ArrayList<>(
+                List.of(new Command.Expire(100), new Command.Sweep(100), new RetentionCommand.Trim(1, 100)));
         next.addAll(sound(generator, 15));
         next.addAll(sound(generator, 15));
         restarted.apply(1, applied + 1, entry(applied + 100, next));

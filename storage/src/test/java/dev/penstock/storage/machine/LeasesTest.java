@@ -6,8 +6,8 @@ import static dev.penstock.storage.command.Reply.ItemResult.SETTLED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.storage.command.Command;
-import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.CommandCodec;
+import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.command.Reply.Rejection;
 import dev.penstock.storage.kv.Changes;
@@ -307,7 +307,8 @@ class LeasesTest {
         withEvents(10, Ordering.NONE);
         GroupState before = f.group("g");
         List<LeaseRef> old = f.grant("g", 2, 1000);
-        Reply sought = f.apply(new GroupCommand.SeekGroup(before.id(), before.generation(), new StartPosition.AtOffset(1)));
+        Reply sought =
+                f.apply(new GroupCommand.SeekGroup(before.id(), before.generation(), new StartPosition.AtOffset(1)));
 
         assertThat(sought).isEqualTo(new Reply.SeekDone(f.index, 2, 1));
         Reply stale = f.apply(new Command.Ack(before.id(), before.generation(), old));

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.penstock.storage.codec.BatchCodec;
 import dev.penstock.storage.codec.Batches;
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.CommandCodec;
 import dev.penstock.storage.command.DeadLetterCommand;
 import dev.penstock.storage.command.GroupCommand;
-import dev.penstock.storage.command.CommandCodec;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.command.Reply.ItemResult;
 import dev.penstock.storage.kv.InMemoryStore;
@@ -255,7 +255,8 @@ final class MachineFixture {
         GroupState g = group(name);
         List<DeadLetterCommand.Dead> dead = new ArrayList<>();
         for (long offset : offsets) {
-            dead.add(new DeadLetterCommand.Dead(offset, DeadLetter.MAX_DELIVERIES, batch(SourcePosition.ORIGIN, 100, 1)));
+            dead.add(new DeadLetterCommand.Dead(
+                    offset, DeadLetter.MAX_DELIVERIES, batch(SourcePosition.ORIGIN, 100, 1)));
         }
         return new DeadLetterCommand.DeadLetter(g.id(), g.generation(), dead);
     }
@@ -266,13 +267,14 @@ final class MachineFixture {
     }
 
     int redrive(String name, long... deadLetters) {
-        return ((Reply.DeadLettersChanged)
-                        apply(new DeadLetterCommand.Redrive(group(name).id(), group(name).id(), deadLetters)))
+        return ((Reply.DeadLettersChanged) apply(new DeadLetterCommand.Redrive(
+                        group(name).id(), group(name).id(), deadLetters)))
                 .count();
     }
 
     int move(String name, int destination, long... deadLetters) {
-        return ((Reply.DeadLettersChanged) apply(new DeadLetterCommand.Redrive(group(name).id(), destination, deadLetters)))
+        return ((Reply.DeadLettersChanged)
+                        apply(new DeadLetterCommand.Redrive(group(name).id(), destination, deadLetters)))
                 .count();
     }
 

@@ -3,11 +3,11 @@ package dev.penstock.storage.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import dev.penstock.storage.command.Command;
-import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.command.BackfillCommand;
+import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.CommandBatch;
 import dev.penstock.storage.command.CommandCodec;
+import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.kv.BufferedStore;
 import dev.penstock.storage.kv.InMemoryStore;
 import dev.penstock.storage.kv.KeyValueStore;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.penstock.storage.codec.UnknownFormatException;
 import dev.penstock.storage.command.Command;
-import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.CommandCodec;
+import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.command.Reply.Rejection;
 import dev.penstock.storage.kv.Changes;
@@ -123,9 +123,11 @@ class MachineTest {
         f.append(100, 10);
         GroupState g = f.create("g", Ordering.NONE);
 
-        Reply again = f.apply(new GroupCommand.CreateGroup("g", 1, new StartPosition.Earliest(), GroupConfig.defaults()));
+        Reply again =
+                f.apply(new GroupCommand.CreateGroup("g", 1, new StartPosition.Earliest(), GroupConfig.defaults()));
         Reply other = f.apply(new GroupCommand.CreateGroup("g", 1, new StartPosition.Latest(), GroupConfig.defaults()));
-        Reply tooFar = f.apply(new GroupCommand.CreateGroup("h", 1, new StartPosition.AtOffset(11), GroupConfig.defaults()));
+        Reply tooFar =
+                f.apply(new GroupCommand.CreateGroup("h", 1, new StartPosition.AtOffset(11), GroupConfig.defaults()));
 
         assertThat(again).isEqualTo(new Reply.GroupCreated(g.id(), g.generation(), 0, true));
         assertThat(Replies.text(other)).isEqualTo("Rejected GROUP_EXISTS");

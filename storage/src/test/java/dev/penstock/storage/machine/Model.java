@@ -1,15 +1,15 @@
 package dev.penstock.storage.machine;
 
-import dev.penstock.storage.command.Command;
-import dev.penstock.storage.command.KeyCommand;
-import dev.penstock.storage.command.RetentionCommand;
-import dev.penstock.storage.command.DeadLetterCommand;
 import dev.penstock.storage.command.BackfillCommand;
-import dev.penstock.storage.command.GroupCommand;
+import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.CommandBatch;
+import dev.penstock.storage.command.DeadLetterCommand;
+import dev.penstock.storage.command.GroupCommand;
+import dev.penstock.storage.command.KeyCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.command.Reply.Rejected;
 import dev.penstock.storage.command.Reply.Rejection;
+import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.machine.ModelSources.Source;
 import dev.penstock.storage.model.BlockedKey;
 import dev.penstock.storage.model.GroupConfig;
@@ -155,6 +155,7 @@ final class Model {
             case BACKFILL_FOR_GROUP ->
                 sources.backfillForGroup((BackfillCommand.BackfillForGroup) command, groups, envelope.wallMillis());
             case PUT_SOURCE -> sources.put((Command.PutSource) command, index);
+            case PUT_SOURCE_WITH_SETTINGS -> sources.put((Command.PutSourceWithSettings) command, index);
             case PAUSE_SOURCE -> sources.pause((Command.PauseSource) command);
             case REMOVE_SOURCE -> sources.remove((Command.RemoveSource) command);
             case DELETE_STREAM -> {
@@ -163,15 +164,15 @@ final class Model {
             }
             case CREATE_GROUP -> groupModels.create((GroupCommand.CreateGroup) command);
             case CREATE_QUEUE -> groupModels.create((GroupCommand.CreateQueue) command);
-            case CREATE_TAGGED_GROUP -> groupModels.create((GroupCommand.CreateTaggedGroup) command);
+
             case DELETE_GROUP -> groupModels.delete((GroupCommand.DeleteGroup) command);
             case SEEK_GROUP -> groupModels.seek((GroupCommand.SeekGroup) command);
             case UPDATE_GROUP -> groupModels.update((GroupCommand.UpdateGroup) command);
             case UPDATE_QUEUE -> groupModels.update((GroupCommand.UpdateQueue) command);
             case CREATE_WEBHOOK -> groupModels.create((GroupCommand.CreateWebhook) command);
             case UPDATE_WEBHOOK -> groupModels.update((GroupCommand.UpdateWebhook) command);
-            case CREATE_WEBHOOK_WITH_TRANSPORT -> groupModels.create((GroupCommand.CreateWebhookWithTransport) command);
-            case UPDATE_WEBHOOK_WITH_TRANSPORT -> groupModels.update((GroupCommand.UpdateWebhookWithTransport) command);
+            case CREATE_GROUP_WITH_PARTS -> groupModels.create((GroupCommand.CreateGroupWithParts) command);
+            case UPDATE_GROUP_WITH_PARTS -> groupModels.update((GroupCommand.UpdateGroupWithParts) command);
             case PUT_KEY -> keys.put((KeyCommand.PutKey) command, index, clock);
             case REVOKE_KEY -> keys.revoke((KeyCommand.RevokeKey) command, index);
             case GRANT -> leases.grant((Command.Grant) command);
@@ -202,7 +203,8 @@ final class Model {
             case TRIM -> trim((RetentionCommand.Trim) command);
             case SET_RETENTION -> sources.setRetention((RetentionCommand.SetRetention) command);
             case SET_RETENTION_WITH_SHARE -> DiskShareModel.set(this, (RetentionCommand.SetRetentionWithShare) command);
-            case SET_DEFAULT_DISK_SHARE -> DiskShareModel.setDefault(this, (RetentionCommand.SetDefaultDiskShare) command);
+            case SET_DEFAULT_DISK_SHARE ->
+                DiskShareModel.setDefault(this, (RetentionCommand.SetDefaultDiskShare) command);
             case TRIM_ACKNOWLEDGED -> DiskShareModel.trim(this, (RetentionCommand.TrimAcknowledged) command);
             case MARK -> new Reply.Marked(0);
             case RAISE_FEATURE_LEVEL ->

@@ -7,7 +7,11 @@ import dev.penstock.storage.machine.Model.Ended;
 import dev.penstock.storage.machine.Model.GroupModel;
 import dev.penstock.storage.machine.ModelSources.Source;
 import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.GroupParts;
 import dev.penstock.storage.model.StartPosition;
+import dev.penstock.storage.model.TaggedFields;
+import dev.penstock.storage.model.WebhookPart;
+import dev.penstock.storage.model.WebhookTransport;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -82,17 +86,6 @@ final class ModelGroups {
         return reply;
     }
 
-    Reply create(GroupCommand.CreateTaggedGroup c) {
-        if (c.tags().containsKey("")) {
-            return Model.no(Rejection.MALFORMED);
-        }
-        Reply reply = create(c.create());
-        if (reply instanceof Reply.GroupCreated created && !created.existed()) {
-            Objects.requireNonNull(model.groups.get(created.groupId())).tags.putAll(c.tags());
-        }
-        return reply;
-    }
-
     Reply update(GroupCommand.UpdateQueue c) {
         GroupModel g = model.groups.get(c.update().groupId());
         TreeMap<String, String> next = new TreeMap<>(g == null ? Map.of() : g.attributes);
@@ -141,20 +134,60 @@ final class ModelGroups {
         return reply;
     }
 
-    Reply create(GroupCommand.CreateWebhookWithTransport c) {
-        Reply reply = c.transport().longTimeoutMillis() < 0 ? Model.no(Rejection.MALFORMED) : create(c.create());
+    Reply create(GroupCommand.CreateGroupWithParts c) {
+        if (c.tags().containsKey("") || isMalformed(c.parts())) {
+            return Model.no(Rejection.MALFORMED);
+        }
+        Reply reply = create(new GroupCommand.CreateQueue(c.create(), c.parts().attributes()));
         if (reply instanceof Reply.GroupCreated created && !created.existed()) {
-            Objects.requireNonNull(model.groups.get(created.groupId())).transport = c.transport();
+            GroupModel g = Objects.requireNonNull(model.groups.get(created.groupId()));
+            g.tags.putAll(c.tags());
+            c.parts().webhook().ifPresent(endpoint -> store(g, endpoint));
         }
         return reply;
     }
 
-    Reply update(GroupCommand.UpdateWebhookWithTransport c) {
-        Reply reply = c.transport().longTimeoutMillis() < 0 ? Model.no(Rejection.MALFORMED) : update(c.update());
-        if (reply instanceof Reply.Done) {
-            Objects.requireNonNull(model.groups.get(c.update().update().groupId())).transport = c.transport();
+    Reply update(GroupCommand.UpdateGroupWithParts c) {
+        if (isMalformed(c.parts())) {
+            return Model.no(Rejection.MALFORMED);
+        }
+        GroupModel g = model.groups.get(c.update().groupId());
+        WebhookPart endpoint = c.parts().webhook().orElse(null);
+        if (endpoint != null && (g == null || g.webhook.isEmpty())) {
+            return Model.no(Rejection.UNKNOWN_GROUP);
+        }
+        if (endpoint != null && (!g.webhook.containsKey(endpoint.revision()) || endpoint.revision() == model.index)) {
+            return Model.no(Rejection.STALE_PLAN);
+        }
+        Reply reply = update(new GroupCommand.UpdateQueue(c.update(), c.parts().attributes()));
+        if (endpoint != null && reply instanceof Reply.Done) {
+            store(g, endpoint);
         }
         return reply;
+    }
+
+    private void store(GroupModel g, WebhookPart endpoint) {
+        g.webhook = Map.of(model.index, endpoint.webhook().url());
+        g.transport = endpoint.transport().orElse(g.transport);
+    }
+
+    private static boolean isMalformed(GroupParts parts) {
+        return parts.webhook()
+                .filter(endpoint -> endpoint.webhook().url().isEmpty()
+                        || endpoint.transport().orElse(WebhookTransport.NONE).longTimeoutMillis() < 0)
+                .isPresent();
+    }
+
+    /** The simulation uses the tags 0 to 3. */
+    static TaggedFields changed(TaggedFields before, TaggedFields change) {
+        Map<Integer, byte[]> after = new HashMap<>();
+        for (int tag = 0; tag < 4; tag++) {
+            byte[] value = (change.tags().contains(tag) ? change : before).get(tag);
+            if (value.length > 0) {
+                after.put(tag, value);
+            }
+        }
+        return TaggedFields.of(after);
     }
 
     private static long resolve(Source s, StartPosition position) {
@@ -245,9 +278,13 @@ final class ModelGroups {
                 c.change().hold().orElse(was.hold()),
                 c.change().queue().or(was::queue),
                 c.change().deadLetterGroup().orElse(was.deadLetterGroup()),
-                was.keyColumns());
+                was.keyColumns(),
+                changed(was.settings(), c.change().settings()));
         boolean paused = c.change().paused().orElse(g.paused);
-        boolean others = next.mode() != was.mode() || !next.filter().equals(was.filter()) || paused != g.paused;
+        boolean others = next.mode() != was.mode()
+                || !next.filter().equals(was.filter())
+                || !next.settings().equals(was.settings())
+                || paused != g.paused;
         if (g.planVersion != c.planVersion() || (others && g.planVersion == model.index)) {
             return Model.no(Rejection.STALE_PLAN);
         }

@@ -2,16 +2,17 @@ package dev.penstock.storage.machine;
 
 import dev.penstock.storage.codec.BatchCodec;
 import dev.penstock.storage.codec.StoredFormatException;
-import dev.penstock.storage.command.Command;
-import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.command.BackfillCommand;
+import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.command.Reply.Rejection;
+import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.model.BatchHeader;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.Retention;
 import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.SourceState.Phase;
+import dev.penstock.storage.model.TaggedFields;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -53,6 +54,8 @@ final class ModelSources {
 
     /** Revisions of added sources, by name. */
     final TreeMap<String, Long> added = new TreeMap<>();
+
+    final TreeMap<String, TaggedFields> settings = new TreeMap<>();
 
     final TreeSet<String> paused = new TreeSet<>();
 
@@ -98,6 +101,15 @@ final class ModelSources {
         return new Reply.SourcesChanged(added.put(c.source(), index) != null);
     }
 
+    Reply put(Command.PutSourceWithSettings c, long index) {
+        Reply reply = put(c.put(), index);
+        if (reply instanceof Reply.SourcesChanged) {
+            String name = c.put().source();
+            settings.put(name, ModelGroups.changed(settings.getOrDefault(name, TaggedFields.NONE), c.settings()));
+        }
+        return reply;
+    }
+
     Reply pause(Command.PauseSource c) {
         boolean known = added.containsKey(c.source()) || all.values().stream().anyMatch(s -> s.name.equals(c.source()));
         if (!known) {
@@ -112,6 +124,7 @@ final class ModelSources {
     }
 
     Reply remove(Command.RemoveSource c) {
+        settings.remove(c.source());
         if (added.remove(c.source()) == null) {
             return Model.no(Rejection.UNKNOWN_SOURCE);
         }

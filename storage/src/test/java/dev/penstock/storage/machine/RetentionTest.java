@@ -3,12 +3,12 @@ package dev.penstock.storage.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.storage.command.Command;
-import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.command.Reply.ItemResult;
 import dev.penstock.storage.command.Reply.Overtaken;
 import dev.penstock.storage.command.Reply.Rejection;
+import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.kv.ColumnFamily;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig.Ordering;
@@ -129,8 +129,10 @@ class RetentionTest {
 
         assertThat(f.apply(new RetentionCommand.Trim(1, 2))).isEqualTo(new Reply.Trimmed(20, 2, List.of(), true));
         assertThat(f.apply(new RetentionCommand.Trim(1, 0))).isEqualTo(new Reply.Trimmed(20, 0, List.of(), false));
-        assertThat(((Reply.Rejected) f.apply(new RetentionCommand.Trim(1, -1))).reason()).isEqualTo(Rejection.MALFORMED);
-        assertThat(((Reply.Rejected) f.apply(new RetentionCommand.Trim(9, 1))).reason()).isEqualTo(Rejection.UNKNOWN_STREAM);
+        assertThat(((Reply.Rejected) f.apply(new RetentionCommand.Trim(1, -1))).reason())
+                .isEqualTo(Rejection.MALFORMED);
+        assertThat(((Reply.Rejected) f.apply(new RetentionCommand.Trim(9, 1))).reason())
+                .isEqualTo(Rejection.UNKNOWN_STREAM);
     }
 
     @Test

@@ -3,8 +3,8 @@ package dev.penstock.storage.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.storage.command.Command;
-import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.GoldenCommands;
+import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.command.Reply.ItemResult;
 import dev.penstock.storage.model.DelayPlan;
@@ -38,7 +38,8 @@ class RetriesTest {
                 .build();
         f.apply(new GroupCommand.CreateGroup("g", 1, new StartPosition.Earliest(), once));
         f.apply(new GroupCommand.CreateWebhook(
-                new GroupCommand.CreateGroup("hook", 1, new StartPosition.Earliest(), once), GoldenCommands.webhook("")));
+                new GroupCommand.CreateGroup("hook", 1, new StartPosition.Earliest(), once),
+                GoldenCommands.webhook("")));
         f.grant("g", 1, 500);
         List<LeaseRef> over = f.grant("hook", 1, 500);
 

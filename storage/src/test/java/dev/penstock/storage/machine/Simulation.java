@@ -17,6 +17,7 @@ import dev.penstock.storage.model.Losses;
 import dev.penstock.storage.model.RedrivenOffset;
 import dev.penstock.storage.model.SourceState;
 import dev.penstock.storage.model.StreamState;
+import dev.penstock.storage.model.TaggedFields;
 import dev.penstock.storage.model.UnsettledMessage;
 import dev.penstock.storage.model.UnsettledMessage.State;
 import dev.penstock.storage.model.WebhookState;
@@ -201,6 +202,9 @@ final class Simulation {
             assertThat(model.keys.isSame(view.apiKeys())).as("keys").isTrue();
             assertThat(view.addedSources().stream().collect(Collectors.toMap(AddedSource::name, AddedSource::revision)))
                     .isEqualTo(model.sources.added);
+            view.addedSources()
+                    .forEach(source -> assertThat(source.settings())
+                            .isEqualTo(model.sources.settings.getOrDefault(source.name(), TaggedFields.NONE)));
             assertThat(view.pausedSources()).isEqualTo(model.sources.paused);
             model.sources.all.forEach((id, source) -> compareSource(view, id, source));
             model.groups.values().forEach(group -> compareGroup(view, group));

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.penstock.storage.codec.UnknownFormatException;
 import dev.penstock.storage.command.Command;
-import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.CommandCodec;
+import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.kv.ColumnFamily;
 import dev.penstock.storage.kv.InMemoryStore;
 import dev.penstock.storage.model.GroupConfig;

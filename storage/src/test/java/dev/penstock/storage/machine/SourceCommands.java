@@ -52,19 +52,24 @@ final class SourceCommands {
             case 1 -> new Command.PauseSource(source, random.nextInt(3) > 0);
             // The simulation needs the other streams.
             case 2 -> new Command.DeleteStream(3 + random.nextInt(2));
-            default ->
-                new Command.PutSource(
-                        source,
-                        new SourceSetup(
-                                rarely() ? "" : "url",
-                                "db",
-                                random.nextInt(3) == 0 ? "slot2" : "slot",
-                                "pub",
-                                List.of(),
-                                "string",
-                                "",
-                                new byte[random.nextInt(3)]));
+            default -> put(source);
         };
+    }
+
+    private Command put(String source) {
+        String slot = random.nextInt(3) == 0 ? "slot2" : "slot";
+        Command.PutSource put = new Command.PutSource(
+                source,
+                new SourceSetup(
+                        rarely() ? "" : "url",
+                        "db",
+                        slot,
+                        "pub",
+                        List.of(),
+                        "string",
+                        "",
+                        new byte[random.nextInt(3)]));
+        return random.nextBoolean() ? put : new Command.PutSourceWithSettings(put, CommandGenerator.settings(random));
     }
 
     Command next(int kind) {

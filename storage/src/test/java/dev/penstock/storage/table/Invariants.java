@@ -55,6 +55,7 @@ public final class Invariants {
         Invariants invariants = new Invariants(reader);
         invariants.groups();
         invariants.tags();
+        invariants.settings();
         invariants.webhooks();
         invariants.messages();
         invariants.indexRows();
@@ -102,6 +103,26 @@ public final class Invariants {
         try (Cursor cursor = reader.cursor(ColumnFamily.STATE, table(RowKey.SWEEP))) {
             for (; cursor.isValid(); cursor.next()) {
                 dead.add(new Generation(RowKey.intAt(cursor.key(), 1), RowKey.longAt(cursor.key(), 5)));
+            }
+        }
+    }
+
+    private void settings() {
+        try (Cursor cursor = reader.cursor(ColumnFamily.STATE, table(RowKey.GROUP_SETTINGS))) {
+            for (; cursor.isValid(); cursor.next()) {
+                int group = RowKey.intAt(cursor.key(), 1);
+                require(
+                        GroupTable.get(reader, group)
+                                .filter(row -> !row.state().config().settings().isEmpty())
+                                .isPresent(),
+                        "settings are of a group whose row says so",
+                        group);
+            }
+        }
+        try (Cursor cursor = reader.cursor(ColumnFamily.STATE, table(RowKey.SOURCE_SETTINGS))) {
+            for (; cursor.isValid(); cursor.next()) {
+                String source = RowKey.nameAt(cursor.key(), 1);
+                require(AddedSourceTable.get(reader, source).isPresent(), "settings are of an added source", source);
             }
         }
     }

@@ -3,6 +3,7 @@ package dev.penstock.broker.http.api;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.broker.groups.GroupNeeds;
 import dev.penstock.broker.groups.GroupService;
+import dev.penstock.broker.groups.GroupWriter;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.JsonMembers;
@@ -82,7 +83,7 @@ final class CreateGroup implements RouteHandler {
                                 .thenApply(ids -> respond(created, stream, ids, others))));
     }
 
-    private CompletableFuture<GroupService.Created> create(
+    private CompletableFuture<GroupWriter.Created> create(
             String name, String stream, StartPosition start, GroupConfig config) {
         return groups.create(name, stream, start, config)
                 .exceptionallyCompose(
@@ -152,7 +153,7 @@ final class CreateGroup implements RouteHandler {
     }
 
     private Response respond(
-            GroupService.Created created, String stream, @Nullable List<Long> begun, BackfillRecipients others) {
+            GroupWriter.Created created, String stream, @Nullable List<Long> begun, BackfillRecipients others) {
         GroupNeeds missing = backfills.missing(created.group(), stream);
         return GroupResponses.json(created.existed() ? 200 : 201, created.logIndex(), out -> {
             out.writeStartObject();

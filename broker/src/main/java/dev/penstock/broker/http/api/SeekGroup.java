@@ -3,6 +3,7 @@ package dev.penstock.broker.http.api;
 import dev.penstock.broker.events.EventSearch;
 import dev.penstock.broker.events.Offsets;
 import dev.penstock.broker.events.StreamScan;
+import dev.penstock.broker.groups.GroupSeeks;
 import dev.penstock.broker.groups.GroupService;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.JsonMembers;
@@ -40,7 +41,7 @@ final class SeekGroup implements RouteHandler {
                 .orElseThrow(() -> HttpFailure.invalid("the member 'to' is missing"));
         boolean dryRun = members.flag("dry_run", false);
         members.end();
-        CompletableFuture<GroupService.SeekResult> sought = groups.seek(group, to, dryRun);
+        CompletableFuture<GroupSeeks.SeekResult> sought = groups.seek(group, to, dryRun);
         return dryRun
                 ? sought.thenCompose(result -> readers.search(
                         timeOver -> response(result, Optional.of(preview(group, result.to(), timeOver)))))
@@ -53,7 +54,7 @@ final class SeekGroup implements RouteHandler {
         }
     }
 
-    private static Response response(GroupService.SeekResult result, Optional<SeekPreview> preview) {
+    private static Response response(GroupSeeks.SeekResult result, Optional<SeekPreview> preview) {
         return GroupResponses.json(200, result.logIndex(), out -> {
             out.writeStartObject();
             out.writeStringField("from", Offsets.format(result.from()));

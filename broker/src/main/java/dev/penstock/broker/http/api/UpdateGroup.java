@@ -2,7 +2,7 @@ package dev.penstock.broker.http.api;
 
 import dev.penstock.broker.groups.GroupDescription;
 import dev.penstock.broker.groups.GroupService;
-import dev.penstock.broker.groups.GroupService.Updated;
+import dev.penstock.broker.groups.GroupWriter.Updated;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.JsonMembers;
 import dev.penstock.broker.http.Response;

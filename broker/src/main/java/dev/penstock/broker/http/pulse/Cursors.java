@@ -16,12 +16,12 @@ import dev.penstock.broker.ports.ErrorCode;
 import dev.penstock.broker.ports.Refused;
 import dev.penstock.broker.sources.BackfillService;
 import dev.penstock.replicator.feed.CatalogTable;
-import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.GroupParts;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.SourceState;
 import dev.penstock.storage.model.StartPosition;
@@ -243,7 +243,8 @@ public final class Cursors {
                         request.path("stream").asText(),
                         start,
                         config,
-                        create -> atOnce ? new GroupCommand.CreateTaggedGroup(create, new TreeMap<>(mark)) : create)
+                        new TreeMap<>(atOnce ? mark : Map.of()),
+                        GroupParts.NONE)
                 .thenCompose(created -> {
                     if (created.existed()) {
                         return CompletableFuture.completedFuture(null);
@@ -271,12 +272,12 @@ public final class Cursors {
 
     /** Changes this very group, and not another one that has taken its name. */
     private CompletableFuture<Void> update(GroupState group, GroupChange change) {
-        return groups.update(group.name(), change, update -> {
-                    if (update.groupId() != group.id()) {
+        return groups.update(group.name(), change, found -> {
+                    if (found.id() != group.id()) {
                         throw new Refused(
                                 ErrorCode.GROUP_CHANGED, "group '" + group.name() + "' was deleted meanwhile");
                     }
-                    return update;
+                    return GroupParts.NONE;
                 })
                 .thenAccept(updated -> {});
     }

@@ -252,7 +252,8 @@ class GroupsApiTest extends OnTestNode {
         node.groups.insert(1);
         assertThat(post("/v1/groups", begin).status()).isEqualTo(201);
         node.stored
-                .submit(List.of(new RetentionCommand.SetRetention(1, new Retention(0, 1, 0)), new RetentionCommand.Trim(1, 1)))
+                .submit(List.of(
+                        new RetentionCommand.SetRetention(1, new Retention(0, 1, 0)), new RetentionCommand.Trim(1, 1)))
                 .join();
 
         for (RawClient.RawResponse refused : List.of(

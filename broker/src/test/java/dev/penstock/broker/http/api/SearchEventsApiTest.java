@@ -189,7 +189,8 @@ class SearchEventsApiTest extends OnTestNode {
     @Test
     void shouldSayThatATransactionIsNotWhole() throws IOException {
         node.stored
-                .submit(List.of(new RetentionCommand.SetRetention(1, new Retention(0, 1, 0)), new RetentionCommand.Trim(1, 2)))
+                .submit(List.of(
+                        new RetentionCommand.SetRetention(1, new Retention(0, 1, 0)), new RetentionCommand.Trim(1, 2)))
                 .join();
         orders.insert(4, "new", "");
         changes.endBatch();

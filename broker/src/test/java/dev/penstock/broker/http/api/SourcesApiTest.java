@@ -9,8 +9,8 @@ import dev.penstock.broker.http.RawClient;
 import dev.penstock.broker.http.TestNode;
 import dev.penstock.replicator.flow.AcceptedGap;
 import dev.penstock.replicator.setup.SetupProblem;
-import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.BackfillCommand;
+import dev.penstock.storage.command.Command;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.BackfillState;
 import dev.penstock.storage.model.Lsn;
@@ -138,7 +138,8 @@ class SourcesApiTest extends OnTestNode {
     void shouldSayWhyOneFailed() throws IOException {
         call("POST", BACKFILLS, "{\"table\":\"public.orders\"}");
         node.stored
-                .append(new BackfillCommand.ChangeBackfill(1, 1, BackfillState.Phase.FAILED, "table public.orders is gone"))
+                .append(new BackfillCommand.ChangeBackfill(
+                        1, 1, BackfillState.Phase.FAILED, "table public.orders is gone"))
                 .join();
 
         JsonNode shown = json(call("GET", BACKFILLS + "/1", ""));

@@ -18,6 +18,7 @@ import dev.penstock.broker.webhooks.EndpointTransport;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.CommandCodec;
 import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.GroupParts;
 import dev.penstock.storage.model.StartPosition;
 import java.io.IOException;
 import java.time.Instant;
@@ -279,7 +280,9 @@ class WebhooksApiTest {
                         "main",
                         new StartPosition.Latest(),
                         GroupConfig.defaults(),
-                        new TreeMap<>(Map.of("RedriveAllowPolicy", "{\"redrivePermission\":\"denyAll\"}")))
+                        new TreeMap<>(),
+                        GroupParts.ofAttributes(
+                                new TreeMap<>(Map.of("RedriveAllowPolicy", "{\"redrivePermission\":\"denyAll\"}"))))
                 .join();
 
         JsonNode problem = call(

@@ -16,9 +16,9 @@ import dev.penstock.broker.http.RequestHead;
 import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.TestNode;
 import dev.penstock.broker.http.route.Exchange;
-import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.GroupParts;
 import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.Webhook;
 import java.io.IOException;
@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -59,7 +60,8 @@ class WebhookGuardTest extends OnTestNode {
                         "main",
                         new StartPosition.Earliest(),
                         GroupConfig.defaults(),
-                        create -> new GroupCommand.CreateWebhook(create, endpoint))
+                        new TreeMap<>(),
+                        GroupParts.ofWebhook(0, endpoint, Optional.empty()))
                 .join();
     }
 

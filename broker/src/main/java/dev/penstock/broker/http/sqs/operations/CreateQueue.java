@@ -2,7 +2,7 @@ package dev.penstock.broker.http.sqs.operations;
 
 import dev.penstock.broker.groups.GroupDescription;
 import dev.penstock.broker.groups.GroupService;
-import dev.penstock.broker.groups.GroupService.Created;
+import dev.penstock.broker.groups.GroupWriter.Created;
 import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.route.Exchange;
 import dev.penstock.broker.http.route.RouteHandler;
@@ -18,6 +18,7 @@ import dev.penstock.broker.ports.Refused;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupName;
+import dev.penstock.storage.model.GroupParts;
 import dev.penstock.storage.model.StartPosition;
 import java.util.List;
 import java.util.Map;
@@ -131,7 +132,13 @@ public final class CreateQueue implements RouteHandler {
         return queues.deadLetterGroup(fifo, stream, group, wanted.getOrDefault(RedrivePolicy.NAME, ""))
                 .thenCompose(target -> {
                     GroupConfig config = RequestedAttributes.config(fifo, others, target);
-                    return groups.create(group, stream, new StartPosition.Latest(), config, verbatim);
+                    return groups.create(
+                            group,
+                            stream,
+                            new StartPosition.Latest(),
+                            config,
+                            new TreeMap<>(),
+                            GroupParts.ofAttributes(verbatim));
                 })
                 .thenCompose(created -> tagged(created, tags))
                 .thenApply(created -> {

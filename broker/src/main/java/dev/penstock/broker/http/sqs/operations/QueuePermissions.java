@@ -15,6 +15,7 @@ import dev.penstock.broker.http.sqs.SqsInput;
 import dev.penstock.broker.http.sqs.SqsResponses;
 import dev.penstock.broker.http.sqs.attributes.VerbatimAttributes;
 import dev.penstock.storage.model.GroupChange;
+import dev.penstock.storage.model.GroupParts;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -79,10 +80,9 @@ final class QueuePermissions {
                     ObjectNode policy = policyOf(described, arn);
                     change.accept(arn, policy);
                     Map<String, String> wanted = new TreeMap<>(Map.of(POLICY, text(policy)));
-                    return groups.update(
-                            queue.group().name(),
-                            new GroupChange.Builder().build(),
+                    GroupParts parts = GroupParts.ofAttributes(
                             VerbatimAttributes.takeFrom(wanted, queue.fifo(), described.attributes()));
+                    return groups.update(queue.group().name(), new GroupChange.Builder().build(), group -> parts);
                 }))
                 .thenApply(updated -> SqsResponses.done(exchange, updated.logIndex()));
     }

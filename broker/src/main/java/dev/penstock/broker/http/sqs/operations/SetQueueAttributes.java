@@ -12,6 +12,7 @@ import dev.penstock.broker.http.sqs.attributes.RedrivePolicy;
 import dev.penstock.broker.http.sqs.attributes.RequestedAttributes;
 import dev.penstock.broker.http.sqs.attributes.VerbatimAttributes;
 import dev.penstock.storage.model.GroupChange;
+import dev.penstock.storage.model.GroupParts;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -71,9 +72,10 @@ final class SetQueueAttributes implements RouteHandler {
         if (change.equals(new GroupChange.Builder().build()) && verbatim.isEmpty()) {
             return CompletableFuture.completedFuture(SqsResponses.done(exchange, described.logIndex()));
         }
-        return groups.update(queue.group().name(), change, verbatim).thenApply(updated -> {
-            queues.changed(updated.group());
-            return SqsResponses.done(exchange, updated.logIndex());
-        });
+        return groups.update(queue.group().name(), change, group -> GroupParts.ofAttributes(verbatim))
+                .thenApply(updated -> {
+                    queues.changed(updated.group());
+                    return SqsResponses.done(exchange, updated.logIndex());
+                });
     }
 }

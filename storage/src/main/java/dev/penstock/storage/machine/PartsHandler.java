@@ -4,58 +4,59 @@ import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.command.Reply.Rejected;
 import dev.penstock.storage.command.Reply.Rejection;
+import dev.penstock.storage.model.GroupParts;
 import dev.penstock.storage.model.Webhook;
+import dev.penstock.storage.model.WebhookPart;
 import dev.penstock.storage.model.WebhookState;
 import dev.penstock.storage.model.WebhookTransport;
 import dev.penstock.storage.table.WebhookTable;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Creates and changes groups with their endpoints. Touches up to two rows more than the group's handlers. */
-final class WebhookHandler {
+/** Creates and changes groups with their parts. Touches up to three rows more than the group's handlers. */
+final class PartsHandler {
 
     private final GroupHandler groups;
     private final UpdateHandler updates;
 
-    WebhookHandler(GroupHandler groups, UpdateHandler updates) {
+    PartsHandler(GroupHandler groups, UpdateHandler updates) {
         this.groups = groups;
         this.updates = updates;
     }
 
     Reply create(ApplyContext entry, GroupCommand.CreateWebhook c) {
-        return create(entry, c, WebhookTransport.NONE);
-    }
-
-    Reply create(ApplyContext entry, GroupCommand.CreateWebhookWithTransport c) {
-        String fault = faultOf(c.transport());
-        return fault != null ? Refusal.malformed(fault) : create(entry, c.create(), c.transport());
+        GroupParts parts = GroupParts.ofWebhook(0, c.webhook(), Optional.empty());
+        return create(entry, new GroupCommand.CreateGroupWithParts(c.create(), new TreeMap<>(), parts));
     }
 
     /** Leaves an existing group as it is, with or without an endpoint. */
-    private Reply create(ApplyContext entry, GroupCommand.CreateWebhook c, WebhookTransport transport) {
-        String fault = faultOf(c.webhook());
+    Reply create(ApplyContext entry, GroupCommand.CreateGroupWithParts c) {
+        WebhookPart endpoint = c.parts().webhook().orElse(null);
+        String fault = endpoint == null ? null : faultOf(endpoint);
         if (fault != null) {
             return Refusal.malformed(fault);
         }
-        Reply reply = groups.create(entry, c.create());
-        if (reply instanceof Reply.GroupCreated created && !created.existed()) {
-            WebhookTable.insert(entry.tx, new WebhookState(created.groupId(), entry.index, c.webhook(), transport));
+        Reply reply = groups.create(entry, c.create(), c.tags(), c.parts().attributes());
+        if (endpoint != null && reply instanceof Reply.GroupCreated created && !created.existed()) {
+            WebhookTransport transport = endpoint.transport().orElse(WebhookTransport.NONE);
+            WebhookTable.insert(
+                    entry.tx, new WebhookState(created.groupId(), entry.index, endpoint.webhook(), transport));
         }
         return reply;
     }
 
     Reply update(ApplyContext entry, GroupCommand.UpdateWebhook c) {
-        return update(entry, c, Optional.empty());
+        GroupParts parts = GroupParts.ofWebhook(c.revision(), c.webhook(), Optional.empty());
+        return update(entry, new GroupCommand.UpdateGroupWithParts(c.update(), parts));
     }
 
-    Reply update(ApplyContext entry, GroupCommand.UpdateWebhookWithTransport c) {
-        String fault = faultOf(c.transport());
-        return fault != null ? Refusal.malformed(fault) : update(entry, c.update(), Optional.of(c.transport()));
-    }
-
-    /** @param transport empty = it stays as it is */
-    private Reply update(ApplyContext entry, GroupCommand.UpdateWebhook c, Optional<WebhookTransport> transport) {
-        String fault = faultOf(c.webhook());
+    Reply update(ApplyContext entry, GroupCommand.UpdateGroupWithParts c) {
+        WebhookPart endpoint = c.parts().webhook().orElse(null);
+        if (endpoint == null) {
+            return updates.update(entry, c.update(), c.parts().attributes());
+        }
+        String fault = faultOf(endpoint);
         if (fault != null) {
             return Refusal.malformed(fault);
         }
@@ -66,18 +67,23 @@ final class WebhookHandler {
         }
         long revision = known.get().revision();
         // A revision is a Raft index: two changes in one entry would have the same.
-        if (revision != c.revision() || revision == entry.index) {
+        if (revision != endpoint.revision() || revision == entry.index) {
             return new Rejected(
                     Rejection.STALE_PLAN,
                     "expected revision " + revision + " of the webhook of group " + groupId + ", but got "
-                            + c.revision());
+                            + endpoint.revision());
         }
-        Reply reply = updates.update(entry, c.update());
+        Reply reply = updates.update(entry, c.update(), c.parts().attributes());
         if (reply instanceof Reply.Done) {
-            WebhookTransport after = transport.orElse(known.get().transport());
-            WebhookTable.update(entry.tx, new WebhookState(groupId, entry.index, c.webhook(), after));
+            WebhookTransport after = endpoint.transport().orElse(known.get().transport());
+            WebhookTable.update(entry.tx, new WebhookState(groupId, entry.index, endpoint.webhook(), after));
         }
         return reply;
+    }
+
+    private static @Nullable String faultOf(WebhookPart endpoint) {
+        String fault = faultOf(endpoint.transport().orElse(WebhookTransport.NONE));
+        return fault != null ? fault : faultOf(endpoint.webhook());
     }
 
     private static @Nullable String faultOf(WebhookTransport transport) {

@@ -1,0 +1,91 @@
+package dev.penstock.broker.groups;
+
+import dev.penstock.broker.events.Offsets;
+import dev.penstock.broker.events.StartLookup;
+import dev.penstock.broker.ports.AppliedState;
+import dev.penstock.broker.ports.CommandExecutor;
+import dev.penstock.broker.ports.ErrorCode;
+import dev.penstock.broker.ports.GroupCommandExecutor;
+import dev.penstock.broker.ports.Refused;
+import dev.penstock.storage.command.GroupCommand;
+import dev.penstock.storage.command.Reply;
+import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.StartPosition;
+import dev.penstock.storage.model.StreamState;
+import java.util.concurrent.CompletableFuture;
+
+/** Moves the read positions of groups. Thread-safe, never blocks; futures complete exceptionally with {@link Refused} only. */
+public final class GroupSeeks {
+
+    /** @param events number of events from {@code to} on, before the filter */
+    public record SeekResult(long logIndex, long from, long to, long events) {}
+
+    private final GroupCommandExecutor commands;
+    private final AppliedState state;
+    private final StartLookup lookup;
+
+    GroupSeeks(GroupCommandExecutor commands, AppliedState state, StartLookup lookup) {
+        this.commands = commands;
+        this.state = state;
+        this.lookup = lookup;
+    }
+
+    CompletableFuture<SeekResult> seek(String group, StartPosition to, boolean dryRun) {
+        if (!dryRun) {
+            return commands.onGroup(
+                    group,
+                    found -> new GroupCommand.SeekGroup(found.id(), found.generation(), resolved(found, to)),
+                    (found, index, reply) -> {
+                        Reply.SeekDone done = CommandExecutor.expect(Reply.SeekDone.class, reply);
+                        return new SeekResult(index, done.from(), done.to(), endOf(found) - done.to());
+                    });
+        }
+        return commands.withGroup(group, (view, found) -> {
+            StreamState stream = view.stream(found.streamId()).orElseThrow();
+            StartLookup.requireStored(view, stream, to);
+            long target = lookup.resolved(view, stream, to).resolve(stream.earliest(), stream.end());
+            if (target < stream.earliest() || target > stream.end()) {
+                return CompletableFuture.failedFuture(new Refused(
+                                ErrorCode.OFFSET_OUT_OF_RANGE,
+                                "expected an offset from " + Offsets.format(stream.earliest()) + " to "
+                                        + Offsets.format(stream.end()) + ", but got " + Offsets.format(target),
+                                stream.earliest(),
+                                stream.end())
+                        .withLogIndex(view.appliedIndex()));
+            }
+            // From where a real seek would start.
+            return CompletableFuture.completedFuture(
+                    new SeekResult(view.appliedIndex(), found.readPosition(), target, stream.end() - target));
+        });
+    }
+
+    /**
+     * Moves the read position for the one who did so last: refused with {@link ErrorCode#GROUP_CHANGED} if another seek
+     * came after it. Completes with the new generation.
+     */
+    CompletableFuture<Long> seekInGeneration(String group, long generation, long offset) {
+        return commands.withGroup(
+                group,
+                (view, found) -> commands.execute(
+                        new GroupCommand.SeekGroup(found.id(), generation, new StartPosition.AtOffset(offset)),
+                        (index, reply) -> {
+                            CommandExecutor.expect(Reply.SeekDone.class, reply);
+                            return index;
+                        }));
+    }
+
+    private StartPosition resolved(GroupState group, StartPosition position) {
+        try (MachineView view = state.openView()) {
+            StreamState stream = view.stream(group.streamId()).orElseThrow();
+            StartLookup.requireStored(view, stream, position);
+            return lookup.resolved(view, stream, position);
+        }
+    }
+
+    private long endOf(GroupState group) {
+        try (MachineView view = state.openView()) {
+            return view.stream(group.streamId()).map(StreamState::end).orElse(0L);
+        }
+    }
+}
