@@ -46,7 +46,7 @@ final class MessageReader {
                     .orElseThrow(
                             () -> new IllegalStateException("expected stream " + group.streamId() + " of a grant"));
             List<Optional<Evaluated>> events = new ArrayList<>(offsets.length);
-            EventRenderer renderer = new EventRenderer(stream.name());
+            EventRenderer renderer = EventRenderer.forGroup(view, group);
             for (long offset : offsets) {
                 Optional<GroupEvent> event =
                         offset < stream.earliest() ? Optional.empty() : batches.event(view, group, offset);

@@ -3,14 +3,17 @@ package dev.penstock.broker.events;
 import dev.penstock.broker.plan.GroupEvent;
 import dev.penstock.broker.plan.LogBatch;
 import dev.penstock.storage.codec.ByteWriter;
+import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.EventBatch;
 import dev.penstock.storage.model.EventSubject;
+import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourcePosition;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
+import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
@@ -21,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * The event object of the contract as a frozen function of (stream name, batch, offset): the same bytes on any node, any
  * time, also after an upgrade (promise 8; golden files hold it). The fragments come final from the replicator and are
  * copied, never parsed.
+ *
+ * <p>{@link #render(GroupEvent)} is the one place where the values of an event leave the log, for every protocol, sink and
+ * listing. Whatever changes the shape of events for a reader belongs there, and {@code LayersTest} allows no way around it.
  *
  * <p>A renderer is for one thread. It keeps the text of the last table and transaction, which most events share with the next.
  */
@@ -65,6 +71,11 @@ public final class EventRenderer {
         this.stream = stream;
     }
 
+    /** Returns the renderer for all that shows a group's events: deliveries, lists of messages and dead letters. */
+    public static EventRenderer forGroup(MachineView view, GroupState group) {
+        return new EventRenderer(view.stream(group.streamId()).orElseThrow().name());
+    }
+
     public RenderedEvent render(LogBatch batch, long offset) {
         return render(new GroupEvent(batch, Math.toIntExact(offset - batch.baseOffset()), offset));
     }
@@ -85,12 +96,14 @@ public final class EventRenderer {
         json.fragment(Objects.requireNonNull(ACTIONS.get(columns.action(i))), NULL);
         json.fragment(CHANGES, EMPTY_OBJECT);
         json.fragment(UNCHANGED, EMPTY_ARRAY);
+        int keyStart = json.at + Integer.BYTES;
         json.fragment(subjectText(events.header().database(), subject), NULL);
+        byte[] key = Arrays.copyOfRange(events.bodies(), keyStart, json.at);
         out.raw(commit.before).raw(utf8(Long.toString(position.ordinal()))).raw(commit.after);
         if (events.hasUnparsed(i)) {
             json.fragment(UNPARSED, EMPTY_ARRAY);
         }
-        return rendered(event, out.raw(END).take());
+        return rendered(event, out.raw(END).take(), key);
     }
 
     private byte[] subjectText(String database, EventSubject subject) {
@@ -121,10 +134,10 @@ public final class EventRenderer {
 
     /** The metadata without the JSON: nothing of the event's body is read. */
     public static RenderedEvent metadata(GroupEvent event) {
-        return rendered(event, new byte[0]);
+        return rendered(event, new byte[0], new byte[0]);
     }
 
-    private static RenderedEvent rendered(GroupEvent event, byte[] json) {
+    private static RenderedEvent rendered(GroupEvent event, byte[] json, byte[] key) {
         LogBatch batch = event.batch();
         long offset = event.offset();
         int i = event.index();
@@ -140,7 +153,8 @@ public final class EventRenderer {
                 isTable ? subject.schema() : "",
                 isTable ? subject.name() : "",
                 position.commitLsn(),
-                columns.commitMicros(i));
+                columns.commitMicros(i),
+                key);
     }
 
     /** RFC 3339, with microseconds. */

@@ -127,7 +127,7 @@ public final class DeadLetterService {
         long until = nanoTime.getAsLong() + MAX_NANOS;
         try (MachineView view = openView()) {
             GroupState group = GroupCommandExecutor.named(view, query.group());
-            String stream = view.stream(group.streamId()).orElseThrow().name();
+            EventRenderer renderer = EventRenderer.forGroup(view, group);
             List<Listed> listed = new ArrayList<>();
             long bytes = 0;
             List<DeadLetter> found = query.newestFirst()
@@ -139,8 +139,7 @@ public final class DeadLetterService {
                     return new Page(view.appliedIndex(), listed, OptionalLong.of(deadLetter.number()));
                 }
                 GroupEvent event = event(view, deadLetter);
-                RenderedEvent rendered =
-                        query.events() ? new EventRenderer(stream).render(event) : EventRenderer.metadata(event);
+                RenderedEvent rendered = query.events() ? renderer.render(event) : EventRenderer.metadata(event);
                 bytes += rendered.json().length;
                 if (!listed.isEmpty() && bytes > ResponseMemory.MAX_EVENT_BYTES) {
                     return new Page(view.appliedIndex(), listed, OptionalLong.of(deadLetter.number()));

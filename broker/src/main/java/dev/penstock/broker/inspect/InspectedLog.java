@@ -34,7 +34,7 @@ final class InspectedLog {
     private final MachineView view;
     private final GroupState group;
     private final int streamId;
-    private final String stream;
+    private final EventRenderer renderer;
     private final BatchCache batches;
     private final EventOrders orders;
     private final TimeLimit time;
@@ -45,7 +45,7 @@ final class InspectedLog {
         this.view = view;
         this.group = group;
         this.streamId = group.streamId();
-        this.stream = view.stream(streamId).orElseThrow().name();
+        this.renderer = EventRenderer.forGroup(view, group);
         this.batches = batches;
         this.orders = EventOrders.of(group.config());
         this.time = time;
@@ -101,7 +101,7 @@ final class InspectedLog {
                 ? batches.event(view, group, offset)
                 : batchAt(offset)
                         .map(batch -> new GroupEvent(batch, Math.toIntExact(offset - batch.baseOffset()), offset));
-        return event.map(found -> withJson ? new EventRenderer(stream).render(found) : EventRenderer.metadata(found));
+        return event.map(found -> withJson ? renderer.render(found) : EventRenderer.metadata(found));
     }
 
     /** The keys under which an ordered group orders the event. */
