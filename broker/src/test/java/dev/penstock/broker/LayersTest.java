@@ -10,6 +10,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import dev.penstock.storage.model.EventBatch;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -25,7 +26,7 @@ class LayersTest {
     private static final SliceAssignment SERVICE_CLASSES = new SliceAssignment() {
 
         private static final Set<String> PACKAGES =
-                Set.of("ports", "events", "deliver", "inspect", "groups", "send", "webhooks");
+                Set.of("ports", "events", "deliver", "inspect", "groups", "send", "sinks", "webhooks");
 
         @Override
         public SliceIdentifier getIdentifierOf(JavaClass type) {
@@ -81,6 +82,7 @@ class LayersTest {
                         "dev.penstock.broker.inspect..",
                         "dev.penstock.broker.groups..",
                         "dev.penstock.broker.send..",
+                        "dev.penstock.broker.sinks..",
                         "dev.penstock.broker.webhooks..")
                 .should()
                 .dependOnClassesThat()
@@ -96,6 +98,30 @@ class LayersTest {
                         "dev.penstock.replicator..",
                         "dev.penstock.storage.kv..",
                         "dev.penstock.storage.table..")
+                .check(CLASSES);
+    }
+
+    @Test
+    void shouldKeepTheRunnerOfSinksAwayFromWebhooksAndTheNetwork() {
+        noClasses()
+                .that()
+                .resideInAPackage("dev.penstock.broker.sinks")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("dev.penstock.broker.webhooks..", "java.net..")
+                .check(CLASSES);
+    }
+
+    /** Filters and order keys read values too, but only to decide about an event. */
+    @Test
+    void shouldLetValuesOfEventsLeaveTheLogOnlyThroughTheRenderer() {
+        noClasses()
+                .that()
+                .resideInAPackage("dev.penstock.broker..")
+                .and()
+                .haveNameNotMatching(".*\\.(plan\\..*|inspect\\.Mismatch|events\\.EventRenderer)")
+                .should()
+                .callMethod(EventBatch.class, "bodies")
                 .check(CLASSES);
     }
 

@@ -177,7 +177,7 @@ final class NodeHttp implements AutoCloseable {
                 services.keyRing.uses(), services.ports, network.peers()::others, network.client(), network.handlers());
         routes.addAll(KeyRoutes.of(services.keys, NodeSettings.keys(config), uses, readers));
         routes.addAll(WebhookRoutes.of(
-                groups, services.backfills, services.webhooks.service(), services.webhooks.task(), readers, stream));
+                groups, services.backfills, services.webhooks.service(), services.webhooks.sinks(), readers, stream));
         SqsDefaults sqs = new SqsDefaults(
                 config.sqs().account(), config.sqs().region(), config.limits().purgeIntervalMillis(), stream);
         routes.addAll(SqsRoutes.of(groups, groupCache, readers, responses, services.sending::send, sqs));

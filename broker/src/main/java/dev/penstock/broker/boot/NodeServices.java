@@ -142,7 +142,7 @@ final class NodeServices {
         StateSurveyor.LeaderKnowledge leader = new StateSurveyor.LeaderKnowledge(
                 backfills::missing,
                 groups::filterFailures,
-                webhooks.task()::attempts,
+                webhooks.sinks()::attempts,
                 webhooks.service()::isUnreadable);
         StateSurveyor surveyor = new StateSurveyor(ports, leader, Clock.systemUTC(), OwnStatus::nowMillis);
         return new OwnStatus(

@@ -7,20 +7,22 @@ import dev.penstock.broker.http.webhooks.HttpEndpointClient;
 import dev.penstock.broker.keys.MasterKey;
 import dev.penstock.broker.raft.disk.StartRefused;
 import dev.penstock.broker.raft.disk.StartRefused.Reason;
+import dev.penstock.broker.sinks.SinkParts;
+import dev.penstock.broker.sinks.SinkTask;
 import dev.penstock.broker.webhooks.AddressRule;
-import dev.penstock.broker.webhooks.DeliveryParts;
 import dev.penstock.broker.webhooks.EndpointClient;
 import dev.penstock.broker.webhooks.EndpointProxy;
 import dev.penstock.broker.webhooks.WebhookObserver;
 import dev.penstock.broker.webhooks.WebhookService;
-import dev.penstock.broker.webhooks.WebhookTask;
+import dev.penstock.broker.webhooks.WebhookSinks;
 import java.io.IOException;
 import java.time.Clock;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 
 /** Wires the webhooks: the client for their requests, the service over the groups, and the leader task that sends. */
-record NodeWebhooks(WebhookService service, WebhookTask task) {
+record NodeWebhooks(WebhookService service, WebhookSinks sinks, SinkTask task) {
 
     static NodeWebhooks open(
             NodeConfig config,
@@ -34,24 +36,23 @@ record NodeWebhooks(WebhookService service, WebhookTask task) {
         EndpointClient client = open.add("endpoint connections", openClient(config, network.loops()));
         Clock clock = Clock.systemUTC();
         WebhookService service = new WebhookService(
+                groups, ports, masterKey, clock, config.cluster().id());
+        WebhookSinks sinks = new WebhookSinks(service, client, observer, clock);
+        SinkParts parts = new SinkParts(
                 groups,
                 ports,
-                masterKey,
-                clock,
-                config.cluster().id(),
-                config.webhooks().disableAfterMillis());
-        DeliveryParts parts = new DeliveryParts(
-                groups,
-                service,
-                ports,
-                client,
-                network.counters().responseMemory(),
-                config.limits().webhookConnections(),
-                observer,
+                config.webhooks().disableAfterMillis(),
                 clock,
                 () -> ThreadLocalRandom.current().nextDouble(),
-                WebhookTask.newLoop());
-        return new NodeWebhooks(service, new WebhookTask(parts, ports));
+                SinkTask.newThread("penstock-sinks"),
+                group -> SinkTask.newThread("penstock-sink-" + group));
+        SinkTask task = new SinkTask(
+                parts,
+                ports,
+                List.of(sinks),
+                network.counters().responseMemory(),
+                config.limits().webhookConnections());
+        return new NodeWebhooks(service, sinks, task);
     }
 
     private static HttpEndpointClient openClient(NodeConfig config, EventLoops loops) throws StartRefused {

@@ -2,7 +2,7 @@ package dev.penstock.broker.cluster;
 
 import dev.penstock.broker.groups.GroupService;
 import dev.penstock.broker.raft.RaftNode;
-import dev.penstock.broker.webhooks.WebhookTask;
+import dev.penstock.broker.sinks.SinkTask;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -13,11 +13,11 @@ import java.util.concurrent.TimeUnit;
  *
  * @param patienceMillis longest wait for that
  */
-public record Handover(RaftNode raft, GroupService groups, WebhookTask webhooks, long patienceMillis) {
+public record Handover(RaftNode raft, GroupService groups, SinkTask sinks, long patienceMillis) {
 
     /** Never fails. */
     public CompletableFuture<Void> prepare() {
-        return CompletableFuture.allOf(webhooks.drain(), groups.prepareHandOver())
+        return CompletableFuture.allOf(sinks.drain(), groups.prepareHandOver())
                 .completeOnTimeout(null, patienceMillis, TimeUnit.MILLISECONDS);
     }
 
@@ -25,6 +25,6 @@ public record Handover(RaftNode raft, GroupService groups, WebhookTask webhooks,
     CompletableFuture<Boolean> to(Set<String> nodes) {
         return prepare()
                 .thenCompose(prepared -> raft.transferLeadership(nodes::contains))
-                .whenComplete((handedOver, failure) -> webhooks.resume());
+                .whenComplete((handedOver, failure) -> sinks.resume());
     }
 }

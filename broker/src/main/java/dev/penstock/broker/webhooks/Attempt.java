@@ -1,6 +1,5 @@
 package dev.penstock.broker.webhooks;
 
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
@@ -27,28 +26,4 @@ public record Attempt(
         byte[] body) {
 
     static final int MAX_BODY_BYTES = 1_024;
-
-    public Attempt {
-        events = List.copyOf(events);
-    }
-
-    static Attempt of(
-            long wallMillis,
-            List<String> events,
-            int deliveries,
-            int failed,
-            EndpointResponse response,
-            ResponseEffect effect) {
-        byte[] body = response.body();
-        return new Attempt(
-                wallMillis,
-                events,
-                deliveries,
-                failed,
-                response.status(),
-                effect.doubt().isEmpty() ? response.failure() : effect.doubt(),
-                response.millis(),
-                response.headers(),
-                body.length <= MAX_BODY_BYTES ? body : Arrays.copyOf(body, MAX_BODY_BYTES));
-    }
 }

@@ -1,10 +1,16 @@
 package dev.penstock.broker.webhooks;
 
+import dev.penstock.broker.events.RenderedEvent;
+import dev.penstock.storage.codec.Digests;
 import dev.penstock.storage.model.Webhook;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * What requests to a group's endpoint need, its secrets open. Printing one never shows them.
@@ -28,11 +34,43 @@ record Endpoint(
         Optional<SigningSecret> previousSecret,
         EndpointTransport transport) {
 
-    List<SigningSecret> secretsAt(long wallMillis) {
-        return previousSecret
+    /** The id of a batch has this many bytes of a digest. */
+    private static final int DIGEST_BYTES = 8;
+
+    /** Makes the request for these events, signed at the time of the attempt. */
+    EndpointRequest request(List<RenderedEvent> events, long wallMillis) {
+        boolean batch = webhook.batchSize() > 1;
+        WebhookBody body =
+                isWrapped() ? WebhookBody.cloudEvents(source, events, batch) : WebhookBody.events(events, batch);
+        List<SigningSecret> secrets = previousSecret
                 .filter(previous -> wallMillis < webhook.previousUntilWallMillis())
                 .map(previous -> List.of(secret, previous))
                 .orElse(List.of(secret));
+        Map<String, String> all = new TreeMap<>(headers);
+        all.put("content-type", body.contentType());
+        all.putAll(SigningSecret.headers(idOf(events), wallMillis / 1_000, body.bytes(), secrets));
+        return new EndpointRequest(
+                url, webhook.method().name(), all, body.bytes(), webhook.timeoutMillis(), batch, transport);
+    }
+
+    /** The id of several events has a digest of all, because a receiver that ignores known ids must not miss an event. */
+    private static String idOf(List<RenderedEvent> events) {
+        String first = events.get(0).ulid();
+        if (events.size() == 1) {
+            return first;
+        }
+        String all = events.stream().map(RenderedEvent::ulid).collect(Collectors.joining(" "));
+        byte[] digest = Digests.sha256().digest(all.getBytes(StandardCharsets.US_ASCII));
+        return first + "_" + HexFormat.of().formatHex(digest, 0, DIGEST_BYTES);
+    }
+
+    /** Returns what the event adds to the body of a batch, with the comma or bracket after it. */
+    long bytesInBatch(RenderedEvent event) {
+        return event.json().length + 1L + (isWrapped() ? WebhookBody.attributes(source, event).length + 1 : 0);
+    }
+
+    private boolean isWrapped() {
+        return webhook.format() == Webhook.Format.CLOUDEVENTS;
     }
 
     @Override

@@ -20,11 +20,6 @@ public record EndpointRequest(
         boolean batch,
         EndpointTransport transport) {
 
-    /** A request with a single event and the default transport. */
-    public EndpointRequest(URI url, String method, Map<String, String> headers, byte[] body, long timeoutMillis) {
-        this(url, method, headers, body, timeoutMillis, false, EndpointTransport.DEFAULT);
-    }
-
     /** Without the values of the headers, and without the path, which may be secret too. */
     @Override
     public String toString() {

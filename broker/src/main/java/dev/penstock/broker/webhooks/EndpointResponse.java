@@ -27,14 +27,13 @@ public record EndpointResponse(
         headers = headers.isEmpty() ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(headers));
     }
 
-    /** A response without header fields. */
-    public EndpointResponse(int status, String failure, OptionalLong retryAfterMillis, byte[] body, long millis) {
-        this(status, failure, retryAfterMillis, Map.of(), body, millis);
-    }
-
     /** A request that got no response. */
     public static EndpointResponse failed(String failure, long millis) {
-        return new EndpointResponse(0, failure, OptionalLong.empty(), new byte[0], millis);
+        return new EndpointResponse(0, failure, OptionalLong.empty(), Map.of(), new byte[0], millis);
+    }
+
+    boolean isSuccess() {
+        return status / 100 == 2;
     }
 
     /** Says why its events have failed. It has nothing of the body, because keys without the scope admin can read it. */
@@ -43,6 +42,6 @@ public record EndpointResponse(
             return failure;
         }
         return "the endpoint responded with status " + status
-                + (status / 100 == 2 ? ", but its body did not acknowledge the event" : "");
+                + (isSuccess() ? ", but its body did not acknowledge the event" : "");
     }
 }

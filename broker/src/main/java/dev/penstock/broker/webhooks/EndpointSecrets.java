@@ -4,16 +4,28 @@ import dev.penstock.broker.keys.MasterKey;
 import dev.penstock.broker.ports.ErrorCode;
 import dev.penstock.broker.ports.Refused;
 import dev.penstock.storage.model.WebhookState;
-import dev.penstock.storage.model.WebhookTransport;
 import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 
 /** Encrypts the headers, signing secrets, proxies and client certificates of webhooks, and decrypts them. Thread-safe. */
 final class EndpointSecrets {
 
-    private static final byte[] NONE = new byte[0];
+    /**
+     * The secrets of a webhook. A part that another master key has encrypted is missing, so that it can still be replaced.
+     *
+     * @param fault why no request can be made, or empty if all that a request needs is here
+     */
+    record Opened(
+            Map<String, String> headers,
+            Optional<SigningSecret> secret,
+            Optional<SigningSecret> previousSecret,
+            EndpointTransport transport,
+            String fault) {}
 
     private final Optional<MasterKey> masterKey;
     private final SecureRandom random = new SecureRandom();
@@ -26,21 +38,16 @@ final class EndpointSecrets {
         return SigningSecret.create(random);
     }
 
-    byte[] encrypt(String group, SigningSecret secret) {
-        return encrypt(group, secret.reveal());
-    }
-
     byte[] encrypt(String group, Map<String, String> headers) {
         StringBuilder lines = new StringBuilder();
-        headers.forEach(
-                (name, value) -> lines.append(name).append(':').append(value).append('\n'));
+        headers.forEach((name, value) -> lines.append(name + ":" + value + "\n"));
         return encrypt(group, lines.toString());
     }
 
     /** An empty text is stored as no bytes. */
     byte[] encrypt(String group, String text) {
         if (text.isEmpty()) {
-            return NONE;
+            return new byte[0];
         }
         return masterKey
                 .orElseThrow(() -> new Refused(
@@ -50,73 +57,34 @@ final class EndpointSecrets {
                 .encryptWebhook(group, text, random);
     }
 
-    Map<String, String> headers(String group, byte[] encrypted) {
-        return encrypted.length == 0 ? Map.of() : parsed(decrypt(group, encrypted, "headers"));
-    }
-
-    /** None if they were encrypted with another master key: they can be shown and replaced all the same. */
-    Map<String, String> headersIfReadable(String group, byte[] encrypted) {
-        return readable(group, encrypted).map(EndpointSecrets::parsed).orElse(Map.of());
-    }
-
-    private static Map<String, String> parsed(String lines) {
+    Opened open(String group, WebhookState state) {
+        List<String> faults = new ArrayList<>();
+        BiFunction<String, byte[], Optional<String>> decrypt = (what, stored) -> {
+            Optional<String> text = masterKey.flatMap(master -> master.decryptWebhook(group, stored));
+            if (text.isEmpty() && stored.length > 0) {
+                faults.add(
+                        "the " + what + " of webhook '" + group + "' cannot be read with the leader's master key; give"
+                                + " all nodes the cluster.master_key of before, or replace the " + what);
+            }
+            return text;
+        };
         Map<String, String> headers = new TreeMap<>();
-        lines.lines().forEach(line -> {
-            int colon = line.indexOf(':');
-            headers.put(line.substring(0, colon), line.substring(colon + 1));
-        });
-        return headers;
-    }
-
-    SigningSecret secret(String group, byte[] encrypted) {
-        return SigningSecret.parse(decrypt(group, encrypted, "signing secret"));
-    }
-
-    /** None if there is none, or if it was encrypted with another master key. */
-    Optional<SigningSecret> secretIfReadable(String group, byte[] encrypted) {
-        return readable(group, encrypted).map(SigningSecret::parse);
-    }
-
-    /** Refused if a part cannot be read, so that no request bypasses its proxy. */
-    EndpointTransport transport(String group, WebhookTransport stored) {
-        byte[] proxy = stored.proxy();
-        byte[] certificate = stored.clientCertificate();
-        return new EndpointTransport(
-                proxy.length == 0 ? new EndpointProxy.Default() : EndpointProxy.parse(decrypt(group, proxy, "proxy")),
-                certificate.length == 0
-                        ? Optional.empty()
-                        : Optional.of(new ClientCertificate(decrypt(group, certificate, "client certificate"))));
-    }
-
-    /** The default if it was encrypted with another master key: it can be shown and replaced all the same. */
-    EndpointTransport transportIfReadable(String group, WebhookTransport stored) {
-        return new EndpointTransport(
-                readable(group, stored.proxy()).map(EndpointProxy::parse).orElseGet(EndpointProxy.Default::new),
-                readable(group, stored.clientCertificate()).map(ClientCertificate::new));
-    }
-
-    /** Why no request can be made; empty if one can. */
-    String faultOf(String group, WebhookState state) {
-        try {
-            headers(group, state.webhook().headers());
-            secret(group, state.webhook().secret());
-            transport(group, state.transport());
-            return "";
-        } catch (Refused refused) {
-            return String.valueOf(refused.getMessage());
+        for (String line : decrypt.apply("headers", state.webhook().headers())
+                .orElse("")
+                .lines()
+                .toList()) {
+            headers.put(line.substring(0, line.indexOf(':')), line.substring(line.indexOf(':') + 1));
         }
-    }
-
-    private Optional<String> readable(String group, byte[] stored) {
-        return masterKey.flatMap(master -> master.decryptWebhook(group, stored));
-    }
-
-    private String decrypt(String group, byte[] encrypted, String what) {
-        return readable(group, encrypted)
-                .orElseThrow(() -> new Refused(
-                        ErrorCode.MASTER_KEY,
-                        "the " + what + " of webhook '" + group
-                                + "' cannot be read with the leader's master key; give all"
-                                + " nodes the cluster.master_key of before, or replace the " + what));
+        Optional<String> secret =
+                decrypt.apply("signing secret", state.webhook().secret());
+        Optional<String> proxy = decrypt.apply("proxy", state.transport().proxy());
+        Optional<String> pem =
+                decrypt.apply("client certificate", state.transport().clientCertificate());
+        String fault = faults.isEmpty() ? "" : faults.get(0);
+        Optional<String> previous =
+                decrypt.apply("previous secret", state.webhook().previousSecret());
+        EndpointTransport transport = EndpointTransport.of(proxy, pem);
+        return new Opened(
+                headers, secret.map(SigningSecret::parse), previous.map(SigningSecret::parse), transport, fault);
     }
 }

@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * The events of a batch that the body of a 2xx response names in {@code {"failed":[…]}}. A body that may hide such a list
- * names all of them, because an acknowledged event is never sent again. Pure.
+ * The events that a response does not accept. The body of a 2xx response names them in {@code {"failed":[…]}}. A body that
+ * may hide such a list names all of them, because an acknowledged event is never sent again.
  *
  * @param doubt why all events count as failed; empty if the body was understood
  */
@@ -35,8 +35,12 @@ record FailedEvents(Set<String> ids, String doubt) {
     private static final Pattern MEMBER_IN_TEXT =
             Pattern.compile(MEMBER + "\\\\*+[\"']\\s*+:", Pattern.CASE_INSENSITIVE);
 
-    static FailedEvents of(EndpointResponse response, Collection<String> sent) {
-        if (response.body().length == 0 && response.failure().isEmpty()) {
+    /** @param batch whether the endpoint takes batches, because for a single event the body has no meaning */
+    static FailedEvents of(EndpointResponse response, Collection<String> sent, boolean batch) {
+        if (!response.isSuccess()) {
+            return all(sent, "");
+        }
+        if (!batch || (response.body().length == 0 && response.failure().isEmpty())) {
             return NONE;
         }
         String unreadable = whyUnreadable(response);
@@ -63,16 +67,12 @@ record FailedEvents(Set<String> ids, String doubt) {
         }
         for (String field : List.of("content-encoding", "transfer-encoding")) {
             String coding = response.headers().getOrDefault(field, "");
-            if (!coding.isEmpty() && !coding.equalsIgnoreCase("identity") && !isCharset(coding)) {
+            // Some servers put the character set into Content-Encoding, and send the body as it is.
+            if (!coding.matches("(?i)|identity|utf-?8")) {
                 return "the body has the " + field + " " + coding + ", although the request asked for identity";
             }
         }
         return CONTROL_CHARACTER.matcher(text(response.body())).find() ? "the body is not text in UTF-8" : "";
-    }
-
-    /** Some servers put the character set into Content-Encoding, and send the body as it is. */
-    private static boolean isCharset(String coding) {
-        return coding.equalsIgnoreCase("utf-8") || coding.equalsIgnoreCase("utf8");
     }
 
     /**

@@ -1,8 +1,12 @@
 package dev.penstock.broker.webhooks;
 
+import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -61,10 +65,23 @@ public final class SigningSecret {
         return PREFIX + Base64.getEncoder().encodeToString(key);
     }
 
-    /** HMAC-SHA256 with this key, to be used by one thread. */
-    Mac mac() {
+    /**
+     * Returns the header fields of Standard Webhooks 1.0, with a signature over id, time and body by each secret.
+     *
+     * @param id is the same on every retry, and has no dot
+     */
+    static Map<String, String> headers(String id, long epochSeconds, byte[] body, List<SigningSecret> secrets) {
+        byte[] head = (id + "." + epochSeconds + ".").getBytes(StandardCharsets.UTF_8);
+        String signatures =
+                secrets.stream().map(secret -> secret.sign(head, body)).collect(Collectors.joining(" "));
+        return Map.of("webhook-id", id, "webhook-timestamp", "" + epochSeconds, "webhook-signature", signatures);
+    }
+
+    private String sign(byte[] head, byte[] body) {
         try {
-            return (Mac) mac.clone();
+            Mac copy = (Mac) mac.clone();
+            copy.update(head);
+            return "v1," + Base64.getEncoder().encodeToString(copy.doFinal(body));
         } catch (CloneNotSupportedException e) {
             throw new IllegalStateException("expected the JDK's " + HMAC + " to be copied", e);
         }

@@ -4,13 +4,13 @@ import dev.penstock.broker.events.EventRenderer;
 import dev.penstock.broker.events.Offsets;
 import dev.penstock.broker.events.RenderedEvent;
 import dev.penstock.storage.model.Action;
-import dev.penstock.storage.model.Webhook;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * Body of a request to an endpoint: an array of events if the endpoint takes batches, also of a single one; else one
@@ -25,15 +25,10 @@ public record WebhookBody(String contentType, byte[] bytes) {
 
     /** The events as the API has them. */
     public static WebhookBody events(List<RenderedEvent> events, boolean batch) {
-        if (!batch && events.size() == 1) {
-            return new WebhookBody("application/json", events.get(0).json());
-        }
-        List<byte[]> pieces = new ArrayList<>();
-        for (RenderedEvent event : events) {
-            pieces.add(ascii(pieces.isEmpty() ? "" : ","));
-            pieces.add(event.json());
-        }
-        return new WebhookBody("application/json", joined(pieces, batch));
+        byte[] bytes = batch
+                ? joined(events, true, event -> new byte[0])
+                : events.get(0).json();
+        return new WebhookBody("application/json", bytes);
     }
 
     /**
@@ -42,25 +37,12 @@ public record WebhookBody(String contentType, byte[] bytes) {
      * @param source URI reference of the stream; an event's id is unique within it
      */
     public static WebhookBody cloudEvents(String source, List<RenderedEvent> events, boolean batch) {
-        List<byte[]> pieces = new ArrayList<>();
-        for (RenderedEvent event : events) {
-            pieces.add(ascii(pieces.isEmpty() ? "" : ","));
-            pieces.add(attributes(source, event));
-            pieces.add(event.json());
-            pieces.add(ascii("}"));
-        }
-        return new WebhookBody(
-                batch ? "application/cloudevents-batch+json" : "application/cloudevents+json", joined(pieces, batch));
-    }
-
-    /** Returns what the event adds to the body of a batch, with the comma or bracket after it. */
-    static long bytesInBatch(Endpoint to, RenderedEvent event) {
-        boolean wrapped = to.webhook().format() == Webhook.Format.CLOUDEVENTS;
-        return event.json().length + 1L + (wrapped ? attributes(to.source(), event).length + 1 : 0);
+        String type = batch ? "application/cloudevents-batch+json" : "application/cloudevents+json";
+        return new WebhookBody(type, joined(events, batch, event -> attributes(source, event)));
     }
 
     /** A CloudEvent up to its data. */
-    private static byte[] attributes(String source, RenderedEvent event) {
+    static byte[] attributes(String source, RenderedEvent event) {
         String action = event.action().word();
         String subject = event.table().isEmpty()
                 ? ""
@@ -74,16 +56,18 @@ public record WebhookBody(String contentType, byte[] bytes) {
         return attributes.getBytes(StandardCharsets.UTF_8);
     }
 
-    private static byte[] joined(List<byte[]> pieces, boolean batch) {
+    /** @param wrapper gives the start of an object around the event, or nothing */
+    private static byte[] joined(List<RenderedEvent> events, boolean batch, Function<RenderedEvent, byte[]> wrapper) {
+        List<byte[]> pieces = new ArrayList<>();
+        for (RenderedEvent event : events) {
+            byte[] start = wrapper.apply(event);
+            pieces.add(ascii(!batch ? "" : pieces.isEmpty() ? "[" : ","));
+            pieces.addAll(List.of(start, event.json(), ascii(start.length == 0 ? "" : "}")));
+        }
+        pieces.add(ascii(batch ? "]" : ""));
         ByteBuffer all = ByteBuffer.allocate(
-                pieces.stream().mapToInt(piece -> piece.length).sum() + (batch ? 2 : 0));
-        if (batch) {
-            all.put((byte) '[');
-        }
+                pieces.stream().mapToInt(piece -> piece.length).sum());
         pieces.forEach(all::put);
-        if (batch) {
-            all.put((byte) ']');
-        }
         return all.array();
     }
 

@@ -32,18 +32,6 @@ public record WebhookChange(
         headers = Map.copyOf(headers);
     }
 
-    /** A change that names neither a proxy nor a client certificate. */
-    public WebhookChange(
-            Optional<URI> url,
-            Optional<Webhook.Method> method,
-            Optional<Webhook.Format> format,
-            OptionalLong timeoutMillis,
-            OptionalInt batchSize,
-            OptionalInt concurrency,
-            Map<String, String> headers) {
-        this(url, method, format, timeoutMillis, batchSize, concurrency, headers, Optional.empty(), Optional.empty());
-    }
-
     /** Applies all but the headers, which are encrypted, and the transport. */
     Webhook.Builder applyTo(Webhook.Builder webhook) {
         url.ifPresent(to -> webhook.url(to.toString()));
@@ -81,16 +69,15 @@ public record WebhookChange(
 
     /** Returns the endpoint that a new webhook with these settings would have, but with a timeout of a minute at most. They must have a URL. */
     Endpoint unsaved(String source, SigningSecret secret) {
-        EndpointTransport transport = new EndpointTransport(
-                proxy.filter(text -> !text.isEmpty()).map(EndpointProxy::parse).orElseGet(EndpointProxy.Default::new),
-                clientCertificate.filter(pem -> !pem.isEmpty()).map(ClientCertificate::new));
+        Webhook webhook = applyTo(new Webhook.Builder()).build();
+        EndpointTransport transport = EndpointTransport.of(proxy, clientCertificate);
         return new Endpoint(
                 "",
                 0,
                 source,
                 false,
                 url.orElseThrow(),
-                applyTo(new Webhook.Builder()).build(),
+                webhook,
                 applyTo(Map.of()),
                 secret,
                 Optional.empty(),

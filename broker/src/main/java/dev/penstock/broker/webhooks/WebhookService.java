@@ -18,7 +18,6 @@ import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupParts;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.StartPosition;
-import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.model.Webhook;
 import dev.penstock.storage.model.WebhookState;
 import dev.penstock.storage.model.WebhookTransport;
@@ -65,18 +64,10 @@ public final class WebhookService {
             List<String> headers,
             EndpointTransport transport,
             String fault,
-            long pausedUntilWallMillis) {
-        public Shown {
-            headers = List.copyOf(headers);
-        }
-    }
+            long pausedUntilWallMillis) {}
 
     /** @param numbers of the dead letters to redrive, from the page that was looked at */
-    public record Lost(String name, List<Long> numbers, DeadLetterService.Page page) {
-        public Lost {
-            numbers = List.copyOf(numbers);
-        }
-    }
+    public record Lost(String name, List<Long> numbers, DeadLetterService.Page page) {}
 
     /**
      * @param names of all webhooks
@@ -85,12 +76,6 @@ public final class WebhookService {
      */
     record Current(List<String> names, List<Endpoint> active, List<String> disabled) {
         static final Current NONE = new Current(List.of(), List.of(), List.of());
-
-        Current {
-            names = List.copyOf(names);
-            active = List.copyOf(active);
-            disabled = List.copyOf(disabled);
-        }
     }
 
     private final GroupService groups;
@@ -99,39 +84,22 @@ public final class WebhookService {
     private final EndpointSecrets secrets;
     private final Clock wallClock;
     private final String cluster;
-    private final long disableAfterMillis;
-    private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
-    private final Map<String, Long> pauses = new ConcurrentHashMap<>();
+    /** These are called after each change that is made here. */
+    final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+    /** The leader keeps here until when each endpoint is left alone. */
+    final Map<String, Long> pauses = new ConcurrentHashMap<>();
     /** Webhooks whose secrets cannot be opened: each is logged once. */
     private final Set<String> unreadable = ConcurrentHashMap.newKeySet();
 
-    /**
-     * @param cluster for the source of CloudEvents
-     * @param disableAfterMillis how long an endpoint may fail without a success
-     */
+    /** @param cluster for the source of CloudEvents */
     public WebhookService(
-            GroupService groups,
-            AppliedState state,
-            Optional<MasterKey> masterKey,
-            Clock wallClock,
-            String cluster,
-            long disableAfterMillis) {
+            GroupService groups, AppliedState state, Optional<MasterKey> masterKey, Clock wallClock, String cluster) {
         this.groups = groups;
         this.state = state;
         this.current = new ReadWhenApplied<>(state, this::current);
         this.secrets = new EndpointSecrets(masterKey);
         this.wallClock = wallClock;
         this.cluster = cluster;
-        this.disableAfterMillis = disableAfterMillis;
-    }
-
-    /** Called after each change that was made here: be short. */
-    void onChange(Runnable listener) {
-        listeners.add(listener);
-    }
-
-    long disableAfterMillis() {
-        return disableAfterMillis;
     }
 
     /** @param settings with a URL */
@@ -141,7 +109,7 @@ public final class WebhookService {
             SigningSecret secret = secrets.create();
             Webhook webhook = settings.applyTo(new Webhook.Builder())
                     .headers(secrets.encrypt(name, settings.applyTo(Map.of())))
-                    .secret(secrets.encrypt(name, secret))
+                    .secret(secrets.encrypt(name, secret.reveal()))
                     .build();
             Optional<WebhookTransport> transport =
                     settings.applyTo(WebhookTransport.NONE, text -> secrets.encrypt(name, text));
@@ -177,25 +145,25 @@ public final class WebhookService {
 
     /** See {@link RetryService#retryNow}. Refused for a group without an endpoint. */
     public CompletableFuture<RetryService.Retried> retryNow(String name, OptionalLong offset) {
-        try (MachineView view = state.openView()) {
-            named(view, name);
-        } catch (Refused refused) {
-            return CompletableFuture.failedFuture(refused);
-        }
-        return groups.retries().retryNow(name, offset);
+        return ifWebhook(name).thenCompose(found -> groups.retries().retryNow(name, offset));
     }
 
     /** Deletes the group with its endpoint. */
     public CompletableFuture<Long> delete(String name) {
-        try (MachineView view = state.openView()) {
-            named(view, name);
-        } catch (Refused refused) {
-            return CompletableFuture.failedFuture(refused);
-        }
-        return groups.delete(name).thenApply(index -> {
+        return ifWebhook(name).thenCompose(found -> groups.delete(name)).thenApply(index -> {
             changed();
             return index;
         });
+    }
+
+    private CompletableFuture<WebhookState> ifWebhook(String name) {
+        return CompletableFuture.completedFuture(name).thenApply(this::named);
+    }
+
+    private WebhookState named(String name) {
+        try (MachineView view = state.openView()) {
+            return named(view, name);
+        }
     }
 
     /**
@@ -204,9 +172,7 @@ public final class WebhookService {
      * @param from no lower number
      */
     public Lost lostSince(String name, long wallMillis, long from) {
-        try (MachineView view = state.openView()) {
-            named(view, name);
-        }
+        named(name);
         DeadLetterService.Page page =
                 groups.deadLetters().list(new DeadLetterService.Query(name, from, DeadLetterService.MAX_LISTED, false));
         List<Long> numbers = page.deadLetters().stream()
@@ -254,33 +220,30 @@ public final class WebhookService {
                         before -> before.change()
                                 .previousSecret(overlapMillis > 0 ? before.secret() : new byte[0])
                                 .previousUntilWallMillis(overlapMillis > 0 ? wallClock.millis() + overlapMillis : 0)
-                                .secret(secrets.encrypt(name, secret))
+                                .secret(secrets.encrypt(name, secret.reveal()))
                                 .build())
                 .thenApply(index -> new Issued(index, name, secret));
     }
 
     /** Pauses the webhook for a reason that its status has. Does nothing if it was changed meanwhile. */
-    CompletableFuture<Long> disable(Endpoint endpoint, String reason) {
+    CompletableFuture<Long> disable(String name, long revision, String reason) {
+        GroupChange pause = new GroupChange.Builder().paused(true).build();
         return change(
-                        endpoint.group(),
-                        OptionalLong.of(endpoint.revision()),
-                        new GroupChange.Builder().paused(true).build(),
+                        name,
+                        OptionalLong.of(revision),
+                        pause,
                         before -> before.change().disabled(reason).build())
                 .thenApply(index -> {
-                    LOG.warn("Webhook {} is disabled: {}; resume it once the endpoint works", endpoint.group(), reason);
+                    LOG.warn("Webhook {} is disabled: {}; resume it once the endpoint works", name, reason);
                     return index;
                 });
     }
 
-    /**
-     * Does nothing if the webhook was changed meanwhile.
-     *
-     * @param wallMillis 0 = the endpoint works
-     */
-    CompletableFuture<Long> failingSince(Endpoint endpoint, long wallMillis) {
+    /** Does nothing if the webhook was changed meanwhile. A time of 0 means that the endpoint works. */
+    CompletableFuture<Long> failingSince(String name, long revision, long wallMillis) {
         return change(
-                endpoint.group(),
-                OptionalLong.of(endpoint.revision()),
+                name,
+                OptionalLong.of(revision),
                 NO_CHANGE,
                 before -> before.change().failingSinceWallMillis(wallMillis).build());
     }
@@ -343,30 +306,12 @@ public final class WebhookService {
         }
     }
 
-    /**
-     * Known to the leader only.
-     *
-     * @param wallMillis 0 = not paused
-     */
-    void pausedUntil(String name, long wallMillis) {
-        if (wallMillis == 0) {
-            pauses.remove(name);
-        } else {
-            pauses.put(name, wallMillis);
-        }
-    }
-
     private Shown shown(GroupDescription group, WebhookState state) {
-        Webhook webhook = state.effective();
-        String name = group.group().name();
-        long pausedUntil = pauses.getOrDefault(name, 0L);
-        return new Shown(
-                group,
-                webhook,
-                List.copyOf(secrets.headersIfReadable(name, webhook.headers()).keySet()),
-                secrets.transportIfReadable(name, state.transport()),
-                secrets.faultOf(name, state),
-                pausedUntil > wallClock.millis() ? pausedUntil : 0);
+        EndpointSecrets.Opened opened = secrets.open(group.group().name(), state);
+        List<String> headers = List.copyOf(opened.headers().keySet());
+        long pausedUntil = pauses.getOrDefault(group.group().name(), 0L);
+        long shownPause = pausedUntil > wallClock.millis() ? pausedUntil : 0;
+        return new Shown(group, state.effective(), headers, opened.transport(), opened.fault(), shownPause);
     }
 
     /** Whether this leader sends nothing to the webhook, because it cannot open its secrets. */
@@ -376,8 +321,8 @@ public final class WebhookService {
 
     /** The timeout of a webhook's requests, as far as this node has applied it; 0 if it knows no such webhook. */
     public long timeoutMillis(String name) {
-        try (MachineView view = state.openView()) {
-            return named(view, name).effective().timeoutMillis();
+        try {
+            return named(name).effective().timeoutMillis();
         } catch (Refused unknown) {
             return 0;
         }
@@ -407,40 +352,40 @@ public final class WebhookService {
         for (WebhookState webhook : view.webhooks()) {
             GroupState group = view.group(webhook.groupId()).orElseThrow();
             names.add(group.name());
-            if (!group.paused()) {
-                open(view, group, webhook, active);
-            } else if (!webhook.webhook().disabled().isEmpty()) {
-                disabled.add(group.name());
+            try {
+                if (!group.paused()) {
+                    active.add(open(view, group, webhook));
+                    unreadable.remove(group.name());
+                } else if (!webhook.webhook().disabled().isEmpty()) {
+                    disabled.add(group.name());
+                }
+            } catch (Refused refused) {
+                if (unreadable.add(group.name())) {
+                    LOG.error("Nothing is sent to webhook {}: {}", group.name(), refused.getMessage());
+                }
             }
         }
-        return new Current(names, active, disabled);
-    }
-
-    private void open(MachineView view, GroupState group, WebhookState webhook, List<Endpoint> active) {
-        try {
-            active.add(open(view, group, webhook));
-            unreadable.remove(group.name());
-        } catch (Refused refused) {
-            if (unreadable.add(group.name())) {
-                LOG.error("Nothing is sent to webhook {}: {}", group.name(), refused.getMessage());
-            }
-        }
+        return new Current(List.copyOf(names), List.copyOf(active), List.copyOf(disabled));
     }
 
     private Endpoint open(MachineView view, GroupState group, WebhookState state) {
         Webhook webhook = state.effective();
         String name = group.name();
-        String stream = view.stream(group.streamId()).map(StreamState::name).orElseThrow();
+        EndpointSecrets.Opened opened = secrets.open(name, state);
+        if (!opened.fault().isEmpty()) {
+            throw new Refused(ErrorCode.MASTER_KEY, opened.fault());
+        }
         return new Endpoint(
                 name,
                 state.revision(),
-                "/penstock/" + cluster + "/" + stream,
+                "/penstock/" + cluster + "/"
+                        + view.stream(group.streamId()).orElseThrow().name(),
                 group.config().ordering() == GroupConfig.Ordering.KEY,
                 URI.create(webhook.url()),
                 webhook,
-                secrets.headers(name, webhook.headers()),
-                secrets.secret(name, webhook.secret()),
-                secrets.secretIfReadable(name, webhook.previousSecret()),
-                secrets.transport(name, state.transport()));
+                opened.headers(),
+                opened.secret().orElseThrow(),
+                opened.previousSecret(),
+                opened.transport());
     }
 }

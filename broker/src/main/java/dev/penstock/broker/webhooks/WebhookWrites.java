@@ -14,7 +14,8 @@ final class WebhookWrites {
 
     static GroupParts update(String name, WebhookState before, WebhookChange settings, EndpointSecrets secrets) {
         byte[] stored = before.webhook().headers();
-        Map<String, String> headers = settings.applyTo(secrets.headersIfReadable(name, stored));
+        Map<String, String> headers =
+                settings.applyTo(secrets.open(name, before).headers());
         Webhook webhook = settings.applyTo(before.webhook())
                 .headers(settings.headers().isEmpty() ? stored : secrets.encrypt(name, headers))
                 .build();

@@ -36,7 +36,7 @@ class StateSurveyorTest {
 
     private final ServedWebhooks served = new ServedWebhooks();
     private final LossService losses = new LossService(served.groups, served.log);
-    private Function<String, List<Attempt>> attempts = served.task::attempts;
+    private Function<String, List<Attempt>> attempts = served.sinks::attempts;
 
     @AfterEach
     void close() {
@@ -74,7 +74,9 @@ class StateSurveyorTest {
                 OptionalLong.empty(),
                 OptionalInt.empty(),
                 OptionalInt.empty(),
-                Map.of());
+                Map.of(),
+                Optional.empty(),
+                Optional.empty());
         served.service
                 .create(name, "main", new StartPosition.Latest(), GroupConfig.defaults(), settings)
                 .join();

@@ -51,8 +51,10 @@ class GroupLimitsTest {
                 OptionalLong.empty(),
                 OptionalInt.empty(),
                 OptionalInt.empty(),
-                Map.of());
-        return new WebhookService(groups, log, Optional.of(key), Clock.systemUTC(), "demo", Long.MAX_VALUE)
+                Map.of(),
+                Optional.empty(),
+                Optional.empty());
+        return new WebhookService(groups, log, Optional.of(key), Clock.systemUTC(), "demo")
                 .create(name, "main", new StartPosition.Earliest(), GroupConfig.defaults(), settings);
     }
 

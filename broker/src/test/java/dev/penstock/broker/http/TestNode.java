@@ -304,7 +304,7 @@ public final class TestNode implements AutoCloseable {
         KeyRing ring = new KeyRing(keyLog, masterKey, System::nanoTime);
         routes.addAll(KeyRoutes.of(
                 keys, KEYS, new ClusterKeyUses(ring.uses(), keyLog, () -> peers, peerClient, peerHandlers), readers));
-        routes.addAll(WebhookRoutes.of(webhooks.groups, backfills, webhooks.service, webhooks.task, readers, "main"));
+        routes.addAll(WebhookRoutes.of(webhooks.groups, backfills, webhooks.service, webhooks.sinks, readers, "main"));
         routes.addAll(
                 SqsRoutes.of(service, groupCache, readers, responses, groups.sending::send, SqsDefaults.defaults()));
         routes.addAll(SequinRoutes.of(service, responses, stream -> Optional.of("db.internal")));

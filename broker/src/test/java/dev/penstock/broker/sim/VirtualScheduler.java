@@ -1,9 +1,9 @@
 package dev.penstock.broker.sim;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.AbstractExecutorService;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Delayed;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
@@ -14,7 +14,7 @@ import java.util.function.LongSupplier;
 public final class VirtualScheduler extends AbstractExecutorService implements ScheduledExecutorService {
 
     private final LongSupplier nanoTime;
-    private final List<Task> tasks = new ArrayList<>();
+    private final List<Task> tasks = new CopyOnWriteArrayList<>();
 
     public VirtualScheduler(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;

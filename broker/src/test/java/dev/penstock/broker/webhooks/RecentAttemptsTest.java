@@ -38,7 +38,9 @@ class RecentAttemptsTest {
                 "POST",
                 Map.of("authorization", "Bearer s3cret"),
                 new byte[0],
-                1_000);
+                1_000,
+                false,
+                EndpointTransport.DEFAULT);
 
         assertThat(request.toString()).contains("example.com", "authorization").doesNotContain("s3cret", "t0ken");
     }

@@ -28,7 +28,7 @@ class RequestSignatureTest {
             01J5BCFR8F8DBJDXAQ5YJPZ6VY | 1795255200 | {"specversion":"1.0","id":"01J5BCFR8F8DBJDXAQ5YJPZ6VY","source":"/penstock/demo/shop","type":"io.penstock.row.update.v1","subject":"public.orders/42","time":"2026-11-21T10:00:00.123456Z","datacontenttype":"application/json","data":{"before":null,"after":{"id":42}}} | v1,AdwR9ar5Opc8iu+GWFp8KRVY4ibw3GUtcLXD41BkKuQ=
             """)
     void shouldSignLikeOtherLibraries(String id, long time, String body, String signature) {
-        assertThat(RequestSignature.headers(id, time, utf8(body), List.of(EXAMPLE)))
+        assertThat(SigningSecret.headers(id, time, utf8(body), List.of(EXAMPLE)))
                 .isEqualTo(Map.of(
                         "webhook-id", id, "webhook-timestamp", Long.toString(time), "webhook-signature", signature));
     }
@@ -42,7 +42,7 @@ class RequestSignatureTest {
 
         // when
         HttpHeaders headers = HttpHeaders.of(
-                RequestSignature.headers("id", Instant.now().getEpochSecond(), utf8(body), List.of(current, old))
+                SigningSecret.headers("id", Instant.now().getEpochSecond(), utf8(body), List.of(current, old))
                         .entrySet()
                         .stream()
                         .collect(Collectors.toMap(Map.Entry::getKey, field -> List.of(field.getValue()))),

@@ -2,7 +2,7 @@ package dev.penstock.broker.webhooks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.penstock.broker.webhooks.ResponseEffect.Pace;
+import dev.penstock.broker.sinks.Outcome;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -43,7 +43,7 @@ class ResponseEffectTest {
                 "<html><body>Gr\u00fc\u00dfe</body></html>"
             })
     void shouldAcknowledgeOnSuccess(String body) {
-        assertThat(effect(204, body)).isEqualTo(new ResponseEffect(Set.of(), Pace.UNCHANGED, ""));
+        assertThat(effect(204, body)).isEqualTo(new FailedEvents(Set.of(), ""));
     }
 
     @ParameterizedTest
@@ -60,7 +60,7 @@ class ResponseEffectTest {
                 "{\"ok\":true}\n{\"failed\":[\"" + TWO + "\"]}\n"
             })
     void shouldSendAgainWhatFailedOfABatch(String body) {
-        assertThat(effect(200, body)).isEqualTo(new ResponseEffect(Set.of(TWO), Pace.UNCHANGED, ""));
+        assertThat(effect(200, body)).isEqualTo(new FailedEvents(Set.of(TWO), ""));
     }
 
     /** Acknowledging them could lose one. */
@@ -86,7 +86,7 @@ class ResponseEffectTest {
                 "failed=" + ONE
             })
     void shouldSendAllAgainIfItIsUnclearWhatFailed(String body) {
-        assertThat(effect(200, body).failed()).containsExactlyInAnyOrder(ONE, TWO);
+        assertThat(effect(200, body).ids()).containsExactlyInAnyOrder(ONE, TWO);
         assertThat(effect(200, body).doubt()).isNotEmpty();
     }
 
@@ -95,7 +95,7 @@ class ResponseEffectTest {
     void shouldNeverAcknowledgeAFailedEventInAnotherCharacterSet(String charset, int failed) {
         byte[] body = ("{\"why\":\"\u00e4\",\"failed\":[\"" + TWO + "\"]}").getBytes(Charset.forName(charset));
 
-        assertThat(effect(Map.of(), body).failed()).contains(TWO).hasSize(failed);
+        assertThat(effect(Map.of(), body).ids()).contains(TWO).hasSize(failed);
     }
 
     @Test
@@ -106,69 +106,72 @@ class ResponseEffectTest {
         }
 
         for (String field : List.of("content-encoding", "transfer-encoding", "content-type")) {
-            assertThat(effect(Map.of(field, "gzip"), body.toByteArray()).failed())
-                    .hasSize(2);
+            assertThat(effect(Map.of(field, "gzip"), body.toByteArray()).ids()).hasSize(2);
         }
         assertThat(effect(Map.of("content-encoding", "br"), new byte[] {'o', 'k'})
                         .doubt())
                 .isEqualTo("the body has the content-encoding br, although the request asked for identity");
-        assertThat(effect(Map.of("content-encoding", "gzip"), new byte[0]).failed())
+        assertThat(effect(Map.of("content-encoding", "gzip"), new byte[0]).ids())
                 .isEmpty();
         assertThat(effect(Map.of("content-encoding", "UTF-8"), new byte[] {'o', 'k'})
-                        .failed())
+                        .ids())
                 .isEmpty();
     }
 
     @Test
     void shouldKeepThePaceAtA503WithRetryAfter() {
-        EndpointResponse unavailable = new EndpointResponse(503, "", OptionalLong.of(9_000), new byte[0], 1);
+        EndpointResponse unavailable = new EndpointResponse(503, "", OptionalLong.of(9_000), Map.of(), new byte[0], 1);
 
-        assertThat(ResponseEffect.of(unavailable, SENT, true).pace()).isEqualTo(Pace.UNCHANGED);
-        assertThat(effect(503, "").pace()).isEqualTo(Pace.UNCHANGED);
+        assertThat(WebhookSink.failure(unavailable, 2).fault()).isEqualTo(Outcome.Fault.UNKNOWN);
+        assertThat(WebhookSink.failure(response(503, ""), 2).fault()).isEqualTo(Outcome.Fault.UNKNOWN);
     }
 
-    private static ResponseEffect effect(Map<String, String> headers, byte[] body) {
-        return ResponseEffect.of(new EndpointResponse(200, "", OptionalLong.empty(), headers, body, 1), SENT, true);
+    private static FailedEvents effect(Map<String, String> headers, byte[] body) {
+        return FailedEvents.of(new EndpointResponse(200, "", OptionalLong.empty(), headers, body, 1), SENT, true);
     }
 
     /** The list of failed events may be in what was not read. */
     @Test
     void shouldSendAllAgainIfTheBodyIsNotWhole() {
-        EndpointResponse cut = new EndpointResponse(200, "longer", OptionalLong.empty(), new byte[9], 1);
+        EndpointResponse cut = new EndpointResponse(200, "longer", OptionalLong.empty(), Map.of(), new byte[9], 1);
 
-        assertThat(ResponseEffect.of(cut, SENT, true).failed()).containsExactlyInAnyOrder(ONE, TWO);
-        assertThat(ResponseEffect.of(cut, List.of(ONE), false).failed()).isEmpty();
+        assertThat(FailedEvents.of(cut, SENT, true).ids()).containsExactlyInAnyOrder(ONE, TWO);
+        assertThat(FailedEvents.of(cut, List.of(ONE), false).ids()).isEmpty();
     }
 
     @ParameterizedTest
     @CsvSource({
-        "0, UNCHANGED",
-        "199, UNCHANGED",
-        "301, UNCHANGED",
-        "400, UNCHANGED",
-        "500, UNCHANGED",
-        "410, STOP",
-        "429, SLOWER",
-        "502, SLOWER",
-        "504, SLOWER"
+        "0, DESTINATION",
+        "199, UNKNOWN",
+        "301, UNKNOWN",
+        "400, UNKNOWN",
+        "500, UNKNOWN",
+        "410, CONFIGURATION",
+        "429, DESTINATION",
+        "502, DESTINATION",
+        "504, DESTINATION"
     })
-    void shouldAcknowledgeNothingWithoutSuccess(int status, Pace pace) {
-        assertThat(effect(status, "{\"failed\":[]}")).isEqualTo(new ResponseEffect(Set.of(ONE, TWO), pace, ""));
+    void shouldAcknowledgeNothingWithoutSuccess(int status, Outcome.Fault fault) {
+        Outcome outcome = WebhookSink.failure(response(status, ""), 2);
+        assertThat(outcome.fault()).isEqualTo(fault);
+        assertThat(outcome.counts()).isTrue();
+        assertThat(effect(status, "{\"failed\":[]}")).isEqualTo(new FailedEvents(Set.of(ONE, TWO), ""));
     }
 
     /** Some endpoints return what another service told them. */
     @Test
     void shouldAcknowledgeASingleEventWhateverTheBodySays() {
-        assertThat(ResponseEffect.of(response(200, "{\"failed\":[\"mail\"]}"), List.of(ONE), false)
-                        .failed())
+        assertThat(FailedEvents.of(response(200, "{\"failed\":[\"mail\"]}"), List.of(ONE), false)
+                        .ids())
                 .isEmpty();
     }
 
-    private static ResponseEffect effect(int status, String body) {
-        return ResponseEffect.of(response(status, body), SENT, true);
+    private static FailedEvents effect(int status, String body) {
+        return FailedEvents.of(response(status, body), SENT, true);
     }
 
     private static EndpointResponse response(int status, String body) {
-        return new EndpointResponse(status, "", OptionalLong.empty(), body.getBytes(StandardCharsets.UTF_8), 1);
+        return new EndpointResponse(
+                status, "", OptionalLong.empty(), Map.of(), body.getBytes(StandardCharsets.UTF_8), 1);
     }
 }

@@ -18,6 +18,7 @@ import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.StartPosition;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -65,7 +66,8 @@ class RetryNowTest {
     private void respondToAll(int status, OptionalLong retryAfterMillis) {
         List<Sent> all = List.copyOf(sent);
         sent.clear();
-        all.forEach(one -> one.response().complete(new EndpointResponse(status, "", retryAfterMillis, new byte[0], 1)));
+        all.forEach(one ->
+                one.response().complete(new EndpointResponse(status, "", retryAfterMillis, Map.of(), new byte[0], 1)));
         webhooks.run();
     }
 

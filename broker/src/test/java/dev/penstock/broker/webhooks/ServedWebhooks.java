@@ -6,6 +6,8 @@ import dev.penstock.broker.groups.GroupService;
 import dev.penstock.broker.groups.ServedGroups;
 import dev.penstock.broker.keys.MasterKey;
 import dev.penstock.broker.ports.LocalLog;
+import dev.penstock.broker.sinks.SinkParts;
+import dev.penstock.broker.sinks.SinkTask;
 import dev.penstock.storage.kv.InMemoryStore;
 import dev.penstock.storage.machine.Machine;
 import java.nio.charset.StandardCharsets;
@@ -36,7 +38,8 @@ public final class ServedWebhooks implements AutoCloseable, EndpointClient, Webh
 
     public final GroupService groups = ServedGroups.over(log, 1_000);
     public final WebhookService service;
-    public final WebhookTask task;
+    public final WebhookSinks sinks;
+    private final SinkTask task;
 
     public ServedWebhooks() {
         this(TimeUnit.DAYS.toMillis(5));
@@ -44,27 +47,23 @@ public final class ServedWebhooks implements AutoCloseable, EndpointClient, Webh
 
     /** @param disableAfterMillis how long an endpoint may fail */
     ServedWebhooks(long disableAfterMillis) {
-        service = service("a master key of 32 characters or more", disableAfterMillis);
-        task = new WebhookTask(
-                new DeliveryParts(
-                        groups,
-                        service,
-                        log,
-                        this,
-                        new ResponseMemory(Long.MAX_VALUE, () -> {}),
-                        2_000,
-                        this,
-                        Clock.systemUTC(),
-                        () -> 0.5,
-                        WebhookTask.newLoop()),
-                log);
+        service = service("a master key of 32 characters or more");
+        sinks = new WebhookSinks(service, this, this, Clock.systemUTC());
+        SinkParts parts = new SinkParts(
+                groups,
+                log,
+                disableAfterMillis,
+                Clock.systemUTC(),
+                () -> 0.5,
+                SinkTask.newThread("penstock-sinks"),
+                SinkTask::newThread);
+        task = new SinkTask(parts, log, List.of(sinks), new ResponseMemory(Long.MAX_VALUE, () -> {}), 2_000);
         task.start();
     }
 
     /** The service of a node with another master key. */
-    WebhookService service(String masterKey, long disableAfterMillis) {
-        return new WebhookService(
-                groups, log, Optional.of(new MasterKey(masterKey)), Clock.systemUTC(), "demo", disableAfterMillis);
+    WebhookService service(String masterKey) {
+        return new WebhookService(groups, log, Optional.of(new MasterKey(masterKey)), Clock.systemUTC(), "demo");
     }
 
     @Override

@@ -1,24 +1,12 @@
 package dev.penstock.broker.webhooks;
 
-import dev.penstock.broker.deliver.ReceiptHandles;
-import dev.penstock.broker.events.ResponseMemory;
-import dev.penstock.broker.groups.SteppedGroups;
 import dev.penstock.broker.keys.MasterKey;
-import dev.penstock.broker.plan.BatchCache;
-import dev.penstock.broker.ports.LocalLog;
-import dev.penstock.broker.sim.VirtualScheduler;
-import dev.penstock.storage.command.Command;
+import dev.penstock.broker.sinks.SinkTask;
+import dev.penstock.broker.sinks.SteppedSinks;
 import dev.penstock.storage.command.CommandCodec;
-import dev.penstock.storage.kv.InMemoryStore;
-import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.model.GroupConfig;
-import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.StartPosition;
 import java.net.URI;
-import java.time.Clock;
-import java.time.Instant;
-import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,48 +15,22 @@ import java.util.OptionalLong;
 import java.util.function.DoubleSupplier;
 
 /** Webhooks over a log of their own, in virtual time and without a thread. Their task is not started yet. */
-final class SteppedWebhooks implements WebhookObserver {
+final class SteppedWebhooks extends SteppedSinks implements WebhookObserver {
 
-    final LocalLog log = new LocalLog(new Machine(new InMemoryStore()));
-    /** As in a node with the default heap. */
-    final ResponseMemory memory = new ResponseMemory(96 << 20, () -> {});
-
-    final SteppedGroups groups;
     final WebhookService service;
-    final DeliveryParts parts;
-    final WebhookTask task;
-
-    private final VirtualScheduler loop;
-    private long millis = 1_000;
+    final WebhookSinks sinks;
+    final SinkTask task;
 
     SteppedWebhooks(EndpointClient client, DoubleSupplier random) {
         this(client, random, CommandCodec.FEATURE_LEVEL, 2_000);
     }
 
     SteppedWebhooks(EndpointClient client, DoubleSupplier random, int featureLevel, int maxConnections) {
-        log.submit(List.of(new Command.RaiseFeatureLevel(featureLevel))).join();
-        Clock wallClock = clock();
-        groups = new SteppedGroups(
-                log,
-                log,
-                log,
-                new BatchCache(1 << 20),
-                new ReceiptHandles("secret"),
-                Runnable::run,
-                wallClock,
-                1_000,
-                () -> millis * 1_000_000);
-        loop = new VirtualScheduler(() -> millis * 1_000_000);
-        service = new WebhookService(
-                groups.service(),
-                log,
-                Optional.of(new MasterKey("a master key of 32 characters or more")),
-                wallClock,
-                "demo",
-                Long.MAX_VALUE);
-        parts = new DeliveryParts(
-                groups.service(), service, log, client, memory, maxConnections, this, wallClock, random, loop);
-        task = new WebhookTask(parts, log);
+        super(featureLevel);
+        MasterKey key = new MasterKey("a master key of 32 characters or more");
+        service = new WebhookService(groups.service(), log, Optional.of(key), wallClock, "demo");
+        sinks = new WebhookSinks(service, client, this, wallClock);
+        task = newTask(sinks, random, maxConnections, SinkTask::newThread);
     }
 
     /** Creates webhook {@code hook}, with a timeout of a second. */
@@ -89,53 +51,9 @@ final class SteppedWebhooks implements WebhookObserver {
                 OptionalLong.of(timeoutMillis),
                 OptionalInt.of(batchSize),
                 OptionalInt.of(concurrency),
-                Map.of());
-    }
-
-    GroupState group(String name) {
-        return groups.service().state(name).orElseThrow();
-    }
-
-    /** Lets time pass in steps, and does all that can be done. */
-    void pass(long millis) {
-        for (long passed = 0; passed < millis; passed += 500) {
-            advance(500);
-            run();
-        }
-    }
-
-    /** Does all that can be done now. */
-    void run() {
-        for (int i = 0; i < 20; i++) {
-            while (loop.runOne()) {
-                groups.round();
-            }
-            groups.round();
-        }
-    }
-
-    void advance(long more) {
-        millis += more;
-        log.advance(more);
-    }
-
-    private Clock clock() {
-        return new Clock() {
-            @Override
-            public ZoneOffset getZone() {
-                return ZoneOffset.UTC;
-            }
-
-            @Override
-            public Clock withZone(ZoneId zone) {
-                return this;
-            }
-
-            @Override
-            public Instant instant() {
-                return Instant.ofEpochMilli(millis);
-            }
-        };
+                Map.of(),
+                Optional.empty(),
+                Optional.empty());
     }
 
     @Override

@@ -112,7 +112,7 @@ final class UnreliableEndpoint implements EndpointClient {
         return switch (mood) {
             case USUAL -> usualResponse(ids, offsets);
             case HANGS -> EndpointResponse.failed("no answer", 1);
-            case ASKS_TO_WAIT -> new EndpointResponse(429, "", OptionalLong.of(15_000), new byte[0], 1);
+            case ASKS_TO_WAIT -> new EndpointResponse(429, "", OptionalLong.of(15_000), Map.of(), new byte[0], 1);
             case GONE -> response(410, "gone");
         };
     }
@@ -146,7 +146,8 @@ final class UnreliableEndpoint implements EndpointClient {
     }
 
     private static EndpointResponse response(int status, String body) {
-        return new EndpointResponse(status, "", OptionalLong.empty(), body.getBytes(StandardCharsets.UTF_8), 1);
+        return new EndpointResponse(
+                status, "", OptionalLong.empty(), Map.of(), body.getBytes(StandardCharsets.UTF_8), 1);
     }
 
     /** @param part 1 = ids, 2 = offsets */

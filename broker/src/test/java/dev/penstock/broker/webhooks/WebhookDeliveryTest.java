@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 /** Requests of one webhook in virtual time; the test responds to each. */
 class WebhookDeliveryTest {
 
+    private static final int EVENT_OVERHEAD_BYTES = 1_024;
     private static final String URL = "https://example.com/";
     private static final GroupConfig UNORDERED =
             new GroupConfig.Builder().ordering(GroupConfig.Ordering.NONE).build();
@@ -76,7 +78,8 @@ class WebhookDeliveryTest {
 
     private void respond(Sent to, int status, String body, OptionalLong retryAfterMillis) {
         to.response()
-                .complete(new EndpointResponse(status, "", retryAfterMillis, body.getBytes(StandardCharsets.UTF_8), 1));
+                .complete(new EndpointResponse(
+                        status, "", retryAfterMillis, Map.of(), body.getBytes(StandardCharsets.UTF_8), 1));
         webhooks.run();
     }
 
@@ -265,7 +268,7 @@ class WebhookDeliveryTest {
         webhooks.task.resume();
         webhooks.run();
         respondToAll();
-        assertThat(webhooks.task.attempts("hook")).allMatch(attempt -> attempt.deliveries() == 1);
+        assertThat(webhooks.sinks.attempts("hook")).allMatch(attempt -> attempt.deliveries() == 1);
         assertThat(sent).hasSize(4);
     }
 
@@ -280,7 +283,7 @@ class WebhookDeliveryTest {
         long bytes = webhooks.memory.bytes();
         webhooks.run();
 
-        assertThat(bytes).isBetween(bodyBytes(), bodyBytes() + PushMemory.EVENT_OVERHEAD_BYTES);
+        assertThat(bytes).isBetween(bodyBytes(), bodyBytes() + EVENT_OVERHEAD_BYTES);
         assertThat(webhooks.memory.bytes()).isEqualTo(bytes);
     }
 
@@ -316,10 +319,10 @@ class WebhookDeliveryTest {
     @Test
     void shouldNotDisableAWebhookThatWasChangedMeanwhile() {
         create(UNORDERED, 1, 4);
-        Endpoint before = webhooks.service.endpoint("hook");
-        webhooks.service.failingSince(before, 5).join();
+        long before = webhooks.service.endpoint("hook").revision();
+        webhooks.service.failingSince("hook", before, 5).join();
 
-        assertThat(webhooks.service.disable(before, "gone")).isCompletedExceptionally();
+        assertThat(webhooks.service.disable("hook", before, "gone")).isCompletedExceptionally();
 
         assertThat(group().paused()).isFalse();
         update(URL, 2_000, 1);
@@ -356,7 +359,7 @@ class WebhookDeliveryTest {
         pass(5_000);
 
         assertThat(sent).hasSize(1);
-        assertThat(webhooks.memory.bytes()).isBetween(bodyBytes(), bodyBytes() + PushMemory.EVENT_OVERHEAD_BYTES);
+        assertThat(webhooks.memory.bytes()).isBetween(bodyBytes(), bodyBytes() + EVENT_OVERHEAD_BYTES);
     }
 
     @Test
@@ -370,6 +373,6 @@ class WebhookDeliveryTest {
 
         new ArrayList<>(sent).forEach(one -> respond(one, 200, ""));
 
-        assertThat(webhooks.task.attempts("hook")).isNotEmpty();
+        assertThat(webhooks.sinks.attempts("hook")).isNotEmpty();
     }
 }

@@ -78,7 +78,9 @@ class WebhookLimitsTest {
                         OptionalLong.of(60_000),
                         OptionalInt.of(batchSize),
                         OptionalInt.of(concurrency),
-                        Map.of()));
+                        Map.of(),
+                        Optional.empty(),
+                        Optional.empty()));
     }
 
     private void start() {
@@ -97,7 +99,7 @@ class WebhookLimitsTest {
 
     private void respond(Sent to, int status) {
         open.remove(to);
-        to.response().complete(new EndpointResponse(status, "", OptionalLong.empty(), new byte[0], 1));
+        to.response().complete(new EndpointResponse(status, "", OptionalLong.empty(), Map.of(), new byte[0], 1));
         webhooks.run();
     }
 
@@ -228,16 +230,7 @@ class WebhookLimitsTest {
 
         assertThat(offsets(accepted)).hasSize(100);
         assertThat(accepted.stream().mapToLong(Sent::bytes).max().orElseThrow())
-                .isBetween(BatchLimit.MAX_BYTES - 32_000, BatchLimit.MAX_BYTES);
-    }
-
-    @Test
-    void shouldLetTheLimitOfBatchesGrowSlowly() {
-        BatchLimit limit = BatchLimit.FULL.refused(600_000, 0).refused(900_000, 0);
-
-        assertThat(limit.accepted(59_999).bytes()).isEqualTo(300_000);
-        assertThat(limit.accepted(60_000).accepted(60_001).bytes()).isEqualTo(600_000);
-        assertThat(limit.accepted(60_000).accepted(120_000).bytes()).isEqualTo(BatchLimit.MAX_BYTES);
+                .isBetween(WebhookSinks.MAX_BATCH_BYTES - 32_000, WebhookSinks.MAX_BATCH_BYTES);
     }
 
     @Test

@@ -42,7 +42,9 @@ class WebhookServiceTest {
             OptionalLong.empty(),
             OptionalInt.empty(),
             OptionalInt.empty(),
-            Map.of());
+            Map.of(),
+            Optional.empty(),
+            Optional.empty());
 
     private final LocalLog log = new LocalLog(new Machine(new InMemoryStore()));
     private final Events events = Events.open(log);
@@ -63,8 +65,7 @@ class WebhookServiceTest {
             log,
             Optional.of(new MasterKey("a master key of 32 characters or more")),
             Clock.systemUTC(),
-            "demo",
-            TimeUnit.DAYS.toMillis(5));
+            "demo");
 
     private void create() {
         GroupConfig config = new GroupConfig.Builder().maxDeliveries(1).build();
@@ -93,44 +94,6 @@ class WebhookServiceTest {
     }
 
     @Test
-    void shouldNotCountAQuietTimeAsAFailure() {
-        create();
-        long monday = TimeUnit.DAYS.toMillis(20_000);
-        long saturday = monday + TimeUnit.DAYS.toMillis(5);
-        EndpointHealth health = new EndpointHealth(service, service.endpoint("hook"));
-
-        assertThat(health.recordOutcome(false, false, monday)).isFalse();
-        assertThat(health.recordOutcome(false, false, monday + 90_000)).isFalse();
-        assertThat(failingSince()).isEqualTo(monday);
-        assertThat(health.recordOutcome(false, false, saturday)).isFalse();
-
-        for (int hour = 1; hour < 5 * 24; hour++) {
-            assertThat(health.recordOutcome(false, false, saturday + TimeUnit.HOURS.toMillis(hour)))
-                    .isFalse();
-        }
-        assertThat(health.recordOutcome(false, false, saturday + TimeUnit.DAYS.toMillis(5)))
-                .isTrue();
-    }
-
-    /** A later leader knows only what is recorded. */
-    @Test
-    void shouldForgetFailuresInAQuietTime() {
-        create();
-        long monday = TimeUnit.DAYS.toMillis(20_000);
-        EndpointHealth health = new EndpointHealth(service, service.endpoint("hook"));
-        health.recordOutcome(false, false, monday);
-        health.recordOutcome(false, false, monday + 90_000);
-
-        EndpointHealth later = new EndpointHealth(service, service.endpoint("hook"));
-        later.look(monday + TimeUnit.HOURS.toMillis(1));
-        later.look(monday + TimeUnit.HOURS.toMillis(13));
-        assertThat(failingSince()).isEqualTo(monday);
-        later.look(monday + TimeUnit.HOURS.toMillis(15));
-
-        assertThat(failingSince()).isZero();
-    }
-
-    @Test
     void shouldNeedFeatureLevelFiveOnlyForATransport() {
         WebhookState before = new WebhookState(1, 1, new Webhook.Builder().build(), WebhookTransport.NONE);
         GroupCommand.UpdateGroup group = new GroupCommand.UpdateGroup(1, 1, 1, new GroupChange.Builder().build());
@@ -155,8 +118,7 @@ class WebhookServiceTest {
                 log,
                 Optional.of(new MasterKey("another master key of 32 characters")),
                 Clock.systemUTC(),
-                "demo",
-                1);
+                "demo");
 
         other.rotate("hook", 0).join();
 
@@ -186,8 +148,8 @@ class WebhookServiceTest {
     @Test
     void shouldForgetWhyItWasDisabledWhenItsGroupIsResumed() {
         create();
-        service.failingSince(service.endpoint("hook"), 7).join();
-        service.disable(service.endpoint("hook"), "the endpoint answered 410 Gone")
+        service.failingSince("hook", service.endpoint("hook").revision(), 7).join();
+        service.disable("hook", service.endpoint("hook").revision(), "the endpoint answered 410 Gone")
                 .join();
 
         groups.service()

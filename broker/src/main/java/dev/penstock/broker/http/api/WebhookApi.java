@@ -15,7 +15,7 @@ import dev.penstock.broker.sources.BackfillService;
 import dev.penstock.broker.webhooks.Attempt;
 import dev.penstock.broker.webhooks.WebhookChange;
 import dev.penstock.broker.webhooks.WebhookService;
-import dev.penstock.broker.webhooks.WebhookTask;
+import dev.penstock.broker.webhooks.WebhookSinks;
 import dev.penstock.storage.model.ApiKeyState;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.StartPosition;
@@ -42,7 +42,7 @@ final class WebhookApi {
     private final GroupService groups;
     private final BackfillService backfills;
     private final WebhookService webhooks;
-    private final WebhookTask task;
+    private final WebhookSinks sinks;
     private final ReaderPool readers;
     private final String defaultStream;
 
@@ -50,13 +50,13 @@ final class WebhookApi {
             GroupService groups,
             BackfillService backfills,
             WebhookService webhooks,
-            WebhookTask task,
+            WebhookSinks sinks,
             ReaderPool readers,
             String defaultStream) {
         this.groups = groups;
         this.backfills = backfills;
         this.webhooks = webhooks;
-        this.task = task;
+        this.sinks = sinks;
         this.readers = readers;
         this.defaultStream = defaultStream;
     }
@@ -171,7 +171,7 @@ final class WebhookApi {
     /** {@code POST /v1/webhooks/{webhook}/test}: sends one made-up event now. */
     CompletableFuture<Response> test(Exchange exchange) {
         exchange.request().onlyQuery();
-        return task.test(name(exchange)).thenApply(WebhookResponses::tested);
+        return sinks.test(name(exchange)).thenApply(WebhookResponses::tested);
     }
 
     /** {@code POST /v1/webhooks/test}: the same for settings that are not saved. */
@@ -181,7 +181,7 @@ final class WebhookApi {
         members.requiredText("url");
         WebhookChange settings = WebhookMembers.change(members);
         members.end();
-        return task.test(settings).thenApply(WebhookResponses::tested);
+        return sinks.test(settings).thenApply(WebhookResponses::tested);
     }
 
     /** How long a test may take. At least a minute, because a follower may not know the webhook yet. */
@@ -195,7 +195,7 @@ final class WebhookApi {
         String name = name(exchange);
         Optional<Predicate<String>> event = exchange.request().query("event").map(WebhookApi::isEvent);
         return readers.read(() -> webhooks.describe(name)).thenApply(known -> {
-            List<Attempt> attempts = task.attempts(name);
+            List<Attempt> attempts = sinks.attempts(name);
             return WebhookResponses.attempts(
                     event.isEmpty()
                             ? attempts

@@ -9,7 +9,7 @@ import dev.penstock.broker.http.route.Route.Repeat;
 import dev.penstock.broker.http.route.RouteHandler;
 import dev.penstock.broker.sources.BackfillService;
 import dev.penstock.broker.webhooks.WebhookService;
-import dev.penstock.broker.webhooks.WebhookTask;
+import dev.penstock.broker.webhooks.WebhookSinks;
 import dev.penstock.storage.model.Webhook;
 import java.util.List;
 
@@ -23,10 +23,10 @@ public final class WebhookRoutes {
             GroupService groups,
             BackfillService backfills,
             WebhookService webhooks,
-            WebhookTask task,
+            WebhookSinks sinks,
             ReaderPool readers,
             String defaultStream) {
-        WebhookApi api = new WebhookApi(groups, backfills, webhooks, task, readers, defaultStream);
+        WebhookApi api = new WebhookApi(groups, backfills, webhooks, sinks, readers, defaultStream);
         FreshPublication fresh = new FreshPublication(backfills.filterCheck(), defaultStream);
         return List.of(
                 viewed("", ViewFilter.webhooks(api::list)).onLeader(Repeat.SAFE),

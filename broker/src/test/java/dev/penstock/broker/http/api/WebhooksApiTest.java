@@ -197,7 +197,7 @@ class WebhooksApiTest {
 
         node.webhooks.events.insert(Events.ORDERS, 1);
 
-        await().until(() -> !node.webhooks.task.attempts("hook").isEmpty());
+        await().until(() -> !node.webhooks.sinks.attempts("hook").isEmpty());
         JsonNode attempt =
                 call(200, "GET", "/hook/attempts", "").path("attempts").path(0);
         assertThat(attempt.path("status").asInt()).isEqualTo(200);
@@ -221,7 +221,7 @@ class WebhooksApiTest {
         node.webhooks.events.insert(Events.ORDERS, 2);
         await().until(() ->
                 call(200, "GET", "/hook/attempts", "").path("attempts").size() == 2);
-        String ulid = node.webhooks.task.attempts("hook").get(0).events().get(0);
+        String ulid = node.webhooks.sinks.attempts("hook").get(0).events().get(0);
         UUID id = EventId.parse(ulid).orElseThrow();
 
         for (String form : List.of(ulid, ulid.toLowerCase(Locale.ROOT), "" + id, "" + id.getLeastSignificantBits())) {

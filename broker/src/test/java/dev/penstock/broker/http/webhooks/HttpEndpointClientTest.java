@@ -9,6 +9,7 @@ import dev.penstock.broker.webhooks.AddressRule;
 import dev.penstock.broker.webhooks.EndpointProxy;
 import dev.penstock.broker.webhooks.EndpointRequest;
 import dev.penstock.broker.webhooks.EndpointResponse;
+import dev.penstock.broker.webhooks.EndpointTransport;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
@@ -78,7 +79,9 @@ class HttpEndpointClientTest {
                                     "accept-encoding",
                                     "gzip"),
                             utf8("{\"a\":\"\u00eb\"}"),
-                            10_000))
+                            10_000,
+                            false,
+                            EndpointTransport.DEFAULT))
                     .get(20, SECONDS);
             EndpointResponse second = post(url, 10_000).get(20, SECONDS);
 
@@ -361,8 +364,8 @@ class HttpEndpointClientTest {
         try (LoopbackServer server = LoopbackServer.start(peer -> peer.answerAll(OK))) {
 
             // when
-            EndpointResponse response = client.send(
-                            new EndpointRequest(server.url("/"), "POST", headers, new byte[0], 1_000))
+            EndpointResponse response = client.send(new EndpointRequest(
+                            server.url("/"), "POST", headers, new byte[0], 1_000, false, EndpointTransport.DEFAULT))
                     .join();
 
             // then
@@ -405,7 +408,8 @@ class HttpEndpointClientTest {
     }
 
     private static CompletableFuture<EndpointResponse> post(HttpEndpointClient by, URI url, long timeoutMillis) {
-        return by.send(new EndpointRequest(url, "POST", Map.of(), utf8("{}"), timeoutMillis));
+        return by.send(new EndpointRequest(
+                url, "POST", Map.of(), utf8("{}"), timeoutMillis, false, EndpointTransport.DEFAULT));
     }
 
     private static byte[] utf8(String text) {

@@ -1,8 +1,7 @@
-package dev.penstock.broker.webhooks;
+package dev.penstock.broker.sinks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,14 +18,14 @@ class RetryDelayTest {
         "2147483647, 1800000, 3600000"
     })
     void shouldDoubleUpToAnHour(int deliveries, long least, long most) {
-        assertThat(RetryDelay.millis(deliveries, OptionalLong.empty(), 0)).isEqualTo(least);
-        assertThat(RetryDelay.millis(deliveries, OptionalLong.empty(), 1)).isEqualTo(most);
+        assertThat(Pace.retryDelayMillis(deliveries, 0, 0)).isEqualTo(least);
+        assertThat(Pace.retryDelayMillis(deliveries, 0, 1)).isEqualTo(most);
     }
 
     @Test
     void shouldWaitAsLongAsTheEndpointAsks() {
-        assertThat(RetryDelay.millis(1, OptionalLong.of(120_000), 0)).isEqualTo(120_000);
-        assertThat(RetryDelay.millis(5, OptionalLong.of(120), 0)).isEqualTo(8_000);
-        assertThat(RetryDelay.millis(1, OptionalLong.of(Long.MAX_VALUE), 0)).isEqualTo(12 * 3_600_000L);
+        assertThat(Pace.retryDelayMillis(1, 120_000, 0)).isEqualTo(120_000);
+        assertThat(Pace.retryDelayMillis(5, 120, 0)).isEqualTo(8_000);
+        assertThat(Pace.retryDelayMillis(1, Long.MAX_VALUE, 0)).isEqualTo(12 * 3_600_000L);
     }
 }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-class WebhookTaskTest {
+class WebhookSinksTest {
 
     private final ServedWebhooks webhooks = new ServedWebhooks();
 
@@ -45,7 +45,9 @@ class WebhookTaskTest {
                 OptionalLong.empty(),
                 OptionalInt.of(batchSize),
                 OptionalInt.empty(),
-                Map.of("authorization", "Bearer t0ken"));
+                Map.of("authorization", "Bearer t0ken"),
+                Optional.empty(),
+                Optional.empty());
         return webhooks.service
                 .create("hook", "main", new StartPosition.Earliest(), GroupConfig.defaults(), settings)
                 .join();
@@ -62,7 +64,7 @@ class WebhookTaskTest {
     }
 
     private static String signature(EndpointRequest request, SigningSecret secret) {
-        Map<String, String> signed = RequestSignature.headers(
+        Map<String, String> signed = SigningSecret.headers(
                 header(request, "webhook-id"),
                 Long.parseLong(header(request, "webhook-timestamp")),
                 request.body(),
@@ -89,7 +91,7 @@ class WebhookTaskTest {
         assertThat(signatures(request)).containsExactly(signature(request, secret));
         await().atMost(Duration.ofSeconds(30))
                 .until(() -> webhooks.service.describe("hook").group().lowWatermark() == 1);
-        assertThat(webhooks.task.attempts("hook"))
+        assertThat(webhooks.sinks.attempts("hook"))
                 .singleElement()
                 .satisfies(attempt -> assertThat(attempt.status()).isEqualTo(200));
     }
@@ -108,7 +110,7 @@ class WebhookTaskTest {
     }
 
     private EndpointRequest tested() {
-        assertThat(webhooks.task.test("hook").join().status()).isEqualTo(200);
+        assertThat(webhooks.sinks.test("hook").join().status()).isEqualTo(200);
         return next();
     }
 
@@ -161,7 +163,7 @@ class WebhookTaskTest {
     @Test
     void shouldBeUsableAgainAfterAChangeOfTheMasterKey() {
         create(Webhook.Format.NATIVE, 1);
-        WebhookService changed = webhooks.service("another master key of 32 characters", Long.MAX_VALUE);
+        WebhookService changed = webhooks.service("another master key of 32 characters");
 
         assertThat(changed.list()).singleElement().satisfies(shown -> {
             assertThat(shown.headers()).isEmpty();
@@ -184,7 +186,9 @@ class WebhookTaskTest {
                 OptionalLong.empty(),
                 OptionalInt.empty(),
                 OptionalInt.empty(),
-                Map.of("authorization", "Bearer t0ken"));
+                Map.of("authorization", "Bearer t0ken"),
+                Optional.empty(),
+                Optional.empty());
         changed.update("hook", headers).join();
         assertThat(changed.current().active())
                 .singleElement()

@@ -1,17 +1,16 @@
-package dev.penstock.broker.webhooks;
+package dev.penstock.broker.sinks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
-class EndpointPaceTest {
+class PaceTest {
 
-    private static final OptionalLong NONE = OptionalLong.empty();
+    private static final long NONE = 0;
 
     @Test
     void shouldKeepThePaceWhileOnlySomeRequestsFail() {
-        EndpointPace pace = EndpointPace.full(16);
+        Pace pace = Pace.full(16);
         for (int i = 0; i < 9; i++) {
             pace = pace.failed(false, NONE, 0);
         }
@@ -24,7 +23,7 @@ class EndpointPaceTest {
 
     @Test
     void shouldHalveForAnOverloadedEndpointAndGrowBack() {
-        EndpointPace pace = EndpointPace.full(4).failed(true, NONE, 0);
+        Pace pace = Pace.full(4).failed(true, NONE, 0);
         assertThat(pace.window()).isEqualTo(2);
 
         assertThat(pace.succeeded(4).succeeded(4).succeeded(4).window()).isEqualTo(4);
@@ -32,14 +31,14 @@ class EndpointPaceTest {
 
     @Test
     void shouldPauseLongerEachTimeButNotForRequestsFromBefore() {
-        EndpointPace one = EndpointPace.full(1);
+        Pace one = Pace.full(1);
 
-        EndpointPace first = one.failed(true, NONE, 0);
+        Pace first = one.failed(true, NONE, 0);
         assertThat(first.pausedUntilMillis()).isEqualTo(250);
         assertThat(first.failed(true, NONE, 100).pausedUntilMillis()).isEqualTo(250);
         assertThat(first.failed(true, NONE, 250).pausedUntilMillis()).isEqualTo(750);
 
-        EndpointPace pace = first;
+        Pace pace = first;
         for (int i = 0; i < 40; i++) {
             pace = pace.failed(true, NONE, pace.pausedUntilMillis());
         }
@@ -50,9 +49,18 @@ class EndpointPaceTest {
 
     @Test
     void shouldLeaveAnEndpointAloneForAsLongAsItAsks() {
-        EndpointPace pace = EndpointPace.full(16).failed(true, OptionalLong.of(60_000), 1_000);
+        Pace pace = Pace.full(16).failed(true, 60_000, 1_000);
 
         assertThat(pace.isPaused(60_999)).isTrue();
         assertThat(pace.isPaused(61_000)).isFalse();
+    }
+
+    @Test
+    void shouldLetTheLimitOfBatchesGrowSlowly() {
+        BatchLimit limit = BatchLimit.full(1 << 20).refused(600_000, 0).refused(900_000, 0);
+
+        assertThat(limit.accepted(59_999).bytes()).isEqualTo(300_000);
+        assertThat(limit.accepted(60_000).accepted(60_001).bytes()).isEqualTo(600_000);
+        assertThat(limit.accepted(60_000).accepted(120_000).bytes()).isEqualTo(1 << 20);
     }
 }

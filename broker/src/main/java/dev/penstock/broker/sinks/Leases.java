@@ -1,0 +1,80 @@
+package dev.penstock.broker.sinks;
+
+import dev.penstock.broker.deliver.DeliveredMessage;
+import dev.penstock.broker.deliver.ReceiveResult;
+import dev.penstock.broker.events.RenderedEvent;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+
+/** Leased messages of one receive, in order, with the memory that is claimed for them. */
+final class Leases {
+
+    /** A lease is this much longer than a batch's timeout. Half of it is for waiting, and half for the acknowledgement. */
+    static final long MARGIN_MILLIS = 10_000;
+
+    final SinkSpec spec;
+    final ArrayDeque<DeliveredMessage> messages;
+    final PushMemory.Claim memory;
+    /** The receive is kept without its messages, because their JSON must not outlive their batches. */
+    final ReceiveResult receive;
+
+    /** For a batch in flight, this is its size as the sink measures it. */
+    long batchBytes;
+
+    private long jsonBytes;
+
+    Leases(SinkSpec spec, ReceiveResult of, List<DeliveredMessage> messages, PushMemory.Claim memory) {
+        this.spec = spec;
+        this.receive = new ReceiveResult(of.logIndex(), of.plannedNanos(), of.deadlineMillis(), List.of());
+        this.messages = new ArrayDeque<>(messages);
+        this.memory = memory;
+        this.jsonBytes = jsonBytes(messages);
+    }
+
+    /** Takes the first message, and as many more as fit. Each takes its JSON and an even part of the other memory along. */
+    Leases take(long maxBytes) {
+        SinkSpec.Limits limits = spec.limits();
+        List<DeliveredMessage> taken = new ArrayList<>();
+        long bytes = 0;
+        while (taken.size() < limits.events() && !messages.isEmpty()) {
+            long more = limits.events() == 1 ? 0 : nextBytes();
+            if (bytes + more >= maxBytes && !taken.isEmpty()) {
+                break;
+            }
+            bytes += more;
+            taken.add(messages.remove());
+        }
+        long json = jsonBytes(taken);
+        long overhead = Math.max(0, memory.bytes - jsonBytes) * taken.size() / (taken.size() + messages.size());
+        jsonBytes -= json;
+        Leases batch = new Leases(spec, receive, taken, memory.split(json + overhead));
+        batch.batchBytes = bytes;
+        return batch;
+    }
+
+    /** Hands the events over to a sink, and keeps only what is needed to settle their messages. */
+    SinkBatch handOver() {
+        List<DeliveredMessage> all = List.copyOf(messages);
+        messages.clear();
+        all.forEach(message -> messages.add(message.withoutJson()));
+        List<RenderedEvent> events = all.stream().map(DeliveredMessage::event).toList();
+        return new SinkBatch(events, all.get(0).lease().generation(), all.get(0).deliveryCount());
+    }
+
+    long nextBytes() {
+        return spec.limits().size().applyAsLong(messages.element().event());
+    }
+
+    /** Gives back all the memory, and returns the receive with only the given messages, so that they can be released. */
+    ReceiveResult end(Collection<DeliveredMessage> some) {
+        memory.giveBack();
+        return new ReceiveResult(
+                receive.logIndex(), receive.plannedNanos(), receive.deadlineMillis(), List.copyOf(some));
+    }
+
+    private static long jsonBytes(List<DeliveredMessage> messages) {
+        return messages.stream().mapToLong(one -> one.event().json().length).sum();
+    }
+}

@@ -1,0 +1,48 @@
+package dev.penstock.broker.sinks;
+
+/**
+ * What became of one event at the destination.
+ *
+ * @param reason is shown to users, so it must contain neither secrets nor values of rows
+ * @param counts whether the event has used up one of its {@code max_deliveries}
+ * @param retryAfterMillis how long the destination asks to be left alone, or 0
+ */
+public record Outcome(Fault fault, String reason, boolean counts, long retryAfterMillis) {
+
+    /** Says whose fault a failure is. The gravest fault of a batch, which is the last one here, sets the sink's pace. */
+    public enum Fault {
+        NONE,
+        EVENT,
+        BATCH_SIZE,
+        /** Either the event or the destination is at fault. The runner slows down after ten such batches in a row. */
+        UNKNOWN,
+        DESTINATION,
+        CONFIGURATION
+    }
+
+    public static final Outcome ACCEPTED = new Outcome(Fault.NONE, "", false, 0);
+
+    /** The destination works, but refuses this event. It becomes a dead letter when its deliveries are used up. */
+    public static Outcome rejected(String reason) {
+        return new Outcome(Fault.EVENT, reason, true, 0);
+    }
+
+    /** The events are sent again in smaller batches. If the batch had only one event, that event is rejected. */
+    public static Outcome tooLarge(String reason) {
+        return new Outcome(Fault.BATCH_SIZE, reason, false, 0);
+    }
+
+    /** The destination is down or overloaded. The runner slows down, and sends the event again. */
+    public static Outcome unavailable(String reason) {
+        return new Outcome(Fault.DESTINATION, reason, false, 0);
+    }
+
+    /** Nothing can succeed until an operator acts. The sink is disabled with this reason, and its events wait. */
+    public static Outcome misconfigured(String reason) {
+        return new Outcome(Fault.CONFIGURATION, reason, false, 0);
+    }
+
+    public boolean isAccepted() {
+        return fault == Fault.NONE;
+    }
+}

@@ -1,0 +1,68 @@
+package dev.penstock.broker.sinks;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Calls the sinks of one group. It opens one when a batch needs it, and turns its exceptions into outcomes. */
+final class SinkCalls {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SinkCalls.class);
+
+    private @Nullable Sink sink;
+    /** A future of the sink sets this on any thread. */
+    private volatile boolean broken;
+
+    /** The future never fails, and has an outcome at least for the first event. */
+    CompletableFuture<List<Outcome>> send(SinkSpec spec, long term, SinkBatch batch) {
+        int events = batch.events().size();
+        CompletableFuture<List<Outcome>> outcomes;
+        try {
+            outcomes = openAndSend(spec, term, batch);
+        } catch (Exception | LinkageError | AssertionError | VirtualMachineError e) {
+            outcomes = CompletableFuture.failedFuture(e);
+        }
+        return outcomes.thenApply(all -> checked(all, events)).exceptionally(failure -> {
+            Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+            LOG.warn("Sink {} failed, and is opened again for its next batch: {}", spec.group(), String.valueOf(cause));
+            broken = true;
+            return List.of(Outcome.unavailable(String.valueOf(cause)));
+        });
+    }
+
+    private CompletableFuture<List<Outcome>> openAndSend(SinkSpec spec, long term, SinkBatch batch) throws Exception {
+        if (sink == null || broken) {
+            close();
+            sink = spec.sinks().get();
+            Outcome opened = sink.open(term);
+            broken = !opened.isAccepted();
+            if (broken) {
+                return CompletableFuture.completedFuture(List.of(opened));
+            }
+        }
+        return sink.send(batch);
+    }
+
+    private static List<Outcome> checked(List<Outcome> all, int events) {
+        if (all.isEmpty()
+                || all.size() > events
+                || (all.size() < events && all.get(all.size() - 1).isAccepted())) {
+            throw new IllegalStateException("expected " + events + " outcomes from the sink, but got " + all.size());
+        }
+        return List.copyOf(all);
+    }
+
+    void close() {
+        try {
+            if (sink != null) {
+                sink.close();
+            }
+        } catch (Exception e) {
+            LOG.warn("Cannot close a sink: {}", e.toString());
+        }
+        sink = null;
+    }
+}

@@ -1,0 +1,40 @@
+package dev.penstock.broker.sinks;
+
+import dev.penstock.broker.events.RenderedEvent;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+
+/**
+ * One revision of a stored sink, as the runner needs it.
+ *
+ * @param destination is equal for two revisions that send to the same place
+ * @param failingSinceWallMillis the value last given to {@link SinkCatalog#recordFailingSince}, or 0
+ * @param sinks makes a sink that is not open yet
+ */
+public record SinkSpec(
+        String group,
+        long revision,
+        Object destination,
+        boolean ordered,
+        long failingSinceWallMillis,
+        Limits limits,
+        Supplier<Sink> sinks) {
+
+    /**
+     * @param events the most events in a batch, up to 1,000
+     * @param bytes the largest size of a batch with several events, as the sum of {@code size}
+     * @param concurrency the most batches in flight
+     * @param timeoutMillis the time that a batch may take
+     * @param blocks whether calls of the sink may block, so that it needs a thread of its own
+     */
+    public record Limits(
+            int events,
+            long bytes,
+            ToLongFunction<RenderedEvent> size,
+            int concurrency,
+            long timeoutMillis,
+            boolean blocks) {
+
+        public static final Limits DEFAULT = new Limits(1_000, 4 << 20, event -> event.json().length, 1, 30_000, true);
+    }
+}

@@ -1,0 +1,54 @@
+package dev.penstock.broker.sinks;
+
+import static java.nio.file.StandardOpenOption.APPEND;
+import static java.nio.file.StandardOpenOption.CREATE;
+
+import dev.penstock.broker.events.RenderedEvent;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** Appends each event to a file as one line. It is the example of docs/writing-a-sink.md. */
+final class FileSink implements Sink {
+
+    private final Path file;
+
+    FileSink(Path file) {
+        this.file = file;
+    }
+
+    @Override
+    public Outcome open(long term) {
+        return check().join();
+    }
+
+    @Override
+    public CompletableFuture<Outcome> check() {
+        return CompletableFuture.completedFuture(
+                Files.isDirectory(file) ? Outcome.misconfigured(file + " is a directory") : Outcome.ACCEPTED);
+    }
+
+    @Override
+    public CompletableFuture<List<Outcome>> send(SinkBatch batch) throws IOException {
+        try (FileChannel out = FileChannel.open(file, CREATE, APPEND)) {
+            for (RenderedEvent event : batch.events()) {
+                ByteBuffer line = ByteBuffer.allocate(event.json().length + 1);
+                line.put(event.json()).put((byte) '\n').flip();
+                while (line.hasRemaining()) {
+                    out.write(line);
+                }
+            }
+            out.force(false);
+        }
+        return CompletableFuture.completedFuture(
+                Collections.nCopies(batch.events().size(), Outcome.ACCEPTED));
+    }
+
+    @Override
+    public void close() {}
+}
