@@ -21,12 +21,10 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
@@ -63,28 +61,8 @@ class OpenApiIT {
     private static final String HOOK =
             "{\"name\":\"orders-hook\",\"url\":\"" + HOOK_URL + "\",\"headers\":{\"authorization\":\"Bearer token\"}}";
 
-    private static final Set<String> LIVE = Set.of("text/event-stream", "application/x-ndjson");
-
     private static final String GROUP = "{\"name\":\"orders-worker\",\"stream\":\"main\",\"start\":\"earliest\","
             + "\"max_deliveries\":1,\"filter\":{\"tables\":[\"public.orders\"]}}";
-
-    /** @param content its type and what is said of it; empty if the answer has none */
-    private record Example(
-            Operation operation,
-            String name,
-            int status,
-            JsonNode answer,
-            Optional<Map.Entry<String, JsonNode>> content) {
-        /** Whether the answer does not end. */
-        boolean isLive() {
-            return content.filter(one -> LIVE.contains(one.getKey())).isPresent();
-        }
-
-        @Override
-        public String toString() {
-            return operation + " " + name + " -> " + status;
-        }
-    }
 
     private final HttpClient http = HttpClient.newHttpClient();
     private final Map<String, String> live = new LinkedHashMap<>();
@@ -125,7 +103,7 @@ class OpenApiIT {
     List<DynamicTest> shouldAnswerEveryExampleAsDocumented() {
         List<DynamicTest> tests = new ArrayList<>();
         for (Operation operation : document.operations()) {
-            List<Example> examples = examples(operation);
+            List<Example> examples = Example.of(document, operation);
             assertThat(examples)
                     .as(operation + " has an example that succeeds")
                     .anyMatch(example -> example.status() < 300);
@@ -165,58 +143,9 @@ class OpenApiIT {
         send("DELETE", "/v1/groups/counted", ADMIN, "");
     }
 
-    private List<Example> examples(Operation operation) {
-        Map<String, JsonNode> responses = document.responses(operation);
-        Set<String> names = new LinkedHashSet<>();
-        operation.parameters().stream()
-                .filter(parameter -> !parameter.get("in").asText().equals("path"))
-                .forEach(parameter ->
-                        names.addAll(ApiDocument.examples(parameter).keySet()));
-        names.addAll(bodies(operation).keySet());
-        Set<String> answered = new LinkedHashSet<>();
-        List<Example> examples = new ArrayList<>();
-        Optional<Map.Entry<String, JsonNode>> bare = Optional.empty();
-        for (Map.Entry<String, JsonNode> response : responses.entrySet()) {
-            if (!response.getValue().has("content")) {
-                bare = Optional.of(response);
-                names.add("usual");
-                continue;
-            }
-            for (Map.Entry<String, JsonNode> content :
-                    response.getValue().get("content").properties()) {
-                for (String name : ApiDocument.examples(content.getValue()).keySet()) {
-                    assertThat(answered.add(name))
-                            .as(operation + ": one answer has the example " + name)
-                            .isTrue();
-                    int status = Integer.parseInt(response.getKey());
-                    examples.add(new Example(operation, name, status, response.getValue(), Optional.of(content)));
-                }
-            }
-        }
-        names.removeAll(answered);
-        for (String name : names) {
-            assertThat(bare)
-                    .as(operation + ": an answer has the example " + name)
-                    .isPresent();
-            examples.add(new Example(
-                    operation,
-                    name,
-                    Integer.parseInt(bare.get().getKey()),
-                    bare.get().getValue(),
-                    Optional.empty()));
-        }
-        return examples;
-    }
-
-    private Map<String, JsonNode> bodies(Operation operation) {
-        return ApiDocument.content(document.resolve(operation.node().path("requestBody")))
-                .map(content -> ApiDocument.examples(content.getValue()))
-                .orElse(Map.of());
-    }
-
     private void run(Example example) throws Exception {
         prepare(example);
-        Optional<JsonNode> body = body(example);
+        Optional<JsonNode> body = example.body(document);
         if (body.isPresent() && example.status() < 300) {
             JsonNode schema = ApiDocument.content(
                             document.resolve(example.operation().node().get("requestBody")))
@@ -236,14 +165,7 @@ class OpenApiIT {
                 living(body.map(JsonNode::toString).orElse("")));
 
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(example.status());
-        checkHeaders(example, answer);
-        checkBody(example, answer);
-    }
-
-    private Optional<JsonNode> body(Example example) {
-        Map<String, JsonNode> bodies = bodies(example.operation());
-        return Optional.ofNullable(bodies.get(example.name()))
-                .or(() -> bodies.values().stream().findFirst());
+        new ResponseCheck(document).check(example, answer);
     }
 
     private String path(Example example) {
@@ -271,91 +193,6 @@ class OpenApiIT {
             living = living.replace(one.getKey(), one.getValue());
         }
         return living;
-    }
-
-    private void checkHeaders(Example example, HttpResponse<String> answer) {
-        JsonNode headers = example.answer().path("headers");
-        headers.properties().forEach(header -> {
-            Optional<String> value = answer.headers().firstValue(header.getKey());
-            JsonNode described = document.resolve(header.getValue());
-            if (value.isEmpty() && !described.path("required").asBoolean()) {
-                return;
-            }
-            assertThat(value).as(header.getKey()).isPresent();
-            assertThat(document.faults(
-                            described.get("schema"), JSON.getNodeFactory().textNode(value.get())))
-                    .as(header.getKey())
-                    .isEmpty();
-        });
-        if (example.status() < 300) {
-            assertThat(headers.has("penstock-log-index"))
-                    .as("penstock-log-index is documented where it is sent")
-                    .isEqualTo(answer.headers().firstValue("penstock-log-index").isPresent());
-        }
-    }
-
-    private void checkBody(Example example, HttpResponse<String> answer) throws Exception {
-        if (example.content().isEmpty()) {
-            assertThat(answer.body()).isEmpty();
-            return;
-        }
-        Map.Entry<String, JsonNode> content = example.content().get();
-        String type = answer.headers().firstValue("content-type").orElse("");
-        assertThat(type.split(";", 2)[0]).isEqualTo(content.getKey());
-        if (example.isLive()) {
-            checkEvents(answer.body());
-        }
-        boolean json = content.getKey().endsWith("json") && !example.isLive();
-        JsonNode body =
-                json ? JSON.readTree(answer.body()) : JSON.getNodeFactory().textNode(answer.body());
-
-        assertThat(document.faults(content.getValue().get("schema"), body))
-                .as(answer.body())
-                .isEmpty();
-        if (json) {
-            JsonNode shown = Objects.requireNonNull(
-                    ApiDocument.examples(content.getValue()).get(example.name()));
-            List<String> missing = new ArrayList<>();
-            missing(shown, body, "", missing);
-            assertThat(missing)
-                    .as("shown in the example, but not in " + answer.body())
-                    .isEmpty();
-        }
-    }
-
-    /** Of server-sent events those of the name data, which are arrays; else a line for each event. */
-    private void checkEvents(String live) throws Exception {
-        List<String> events = live.lines()
-                .filter(line -> line.startsWith("data: [") || line.startsWith("{"))
-                .map(line -> line.startsWith("{") ? "[" + line + "]" : line.substring("data: ".length()))
-                .toList();
-        assertThat(events).isNotEmpty();
-        for (String some : events) {
-            assertThat(document.faults(document.component("schemas/Events"), JSON.readTree(some)))
-                    .as(some)
-                    .isEmpty();
-        }
-    }
-
-    /** What the example shows must be there: its members, and something in its lists. Contents of rows are the table's own. */
-    private static void missing(JsonNode shown, JsonNode there, String at, List<String> missing) {
-        if (shown.isArray() && !shown.isEmpty() && !at.endsWith("/unchanged")) {
-            if (there.isEmpty()) {
-                missing.add(at + "/0");
-            } else {
-                missing(shown.get(0), there.get(0), at + "/0", missing);
-            }
-        }
-        boolean row = at.endsWith("/record") || at.endsWith("/changes") || at.endsWith("/key");
-        if (shown.isObject() && !row && !there.isNull()) {
-            shown.properties().forEach(member -> {
-                if (!there.has(member.getKey())) {
-                    missing.add(at + "/" + member.getKey());
-                } else {
-                    missing(member.getValue(), there.get(member.getKey()), at + "/" + member.getKey(), missing);
-                }
-            });
-        }
     }
 
     /** What an example finds: a group with a lease, and what else its operation is about. */
@@ -506,7 +343,8 @@ class OpenApiIT {
         }
         return http.send(
                 request.build(),
-                head -> LIVE.contains(head.headers().firstValue("content-type").orElse(""))
+                head -> Example.LIVE.contains(
+                                head.headers().firstValue("content-type").orElse(""))
                         ? BodySubscribers.mapping(BodySubscribers.ofInputStream(), OpenApiIT::beginning)
                         : BodySubscribers.ofString(StandardCharsets.UTF_8));
     }
