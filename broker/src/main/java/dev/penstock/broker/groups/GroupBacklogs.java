@@ -47,6 +47,10 @@ final class GroupBacklogs {
         }
     }
 
+    CompiledFilters filters() {
+        return filters;
+    }
+
     /** Drops the counts of deleted groups. */
     synchronized void keepOnly(Set<Integer> groupIds) {
         counts.keySet().retainAll(groupIds);

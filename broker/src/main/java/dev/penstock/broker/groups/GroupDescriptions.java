@@ -2,6 +2,7 @@ package dev.penstock.broker.groups;
 
 import dev.penstock.broker.deliver.FilterFailures;
 import dev.penstock.broker.plan.BatchCache;
+import dev.penstock.broker.plan.CompiledFilters;
 import dev.penstock.broker.ports.AppliedState;
 import dev.penstock.broker.ports.GroupCommandExecutor;
 import dev.penstock.storage.machine.MachineView;
@@ -44,6 +45,11 @@ final class GroupDescriptions {
         this.filterFailures = filterFailures;
         this.wallClock = wallClock;
         this.nanoTime = nanoTime;
+    }
+
+    /** Returns the filters of the groups, which the count of their backlogs keeps compiled. */
+    CompiledFilters filters() {
+        return backlogs.filters();
     }
 
     /** All groups, in order of name. */

@@ -117,7 +117,7 @@ public final class GroupService implements AutoCloseable {
         this.descriptions = new GroupDescriptions(state, batches, delivery.filterFailures(), wallClock, nanoTime);
         this.catalog = new GroupCatalog(state, leader, descriptions, nanoTime);
         this.inspection = new GroupInspection(leader, state, batches, wallClock, nanoTime);
-        this.trace = new EventTrace(leader, state, batches, wallClock, nanoTime);
+        this.trace = new EventTrace(leader, state, batches, descriptions.filters(), wallClock, nanoTime);
         this.deadLetters = new DeadLetterService(commands, leader, state, new Readers(readers), nanoTime);
         this.retries = new RetryService(commands, state, new Readers(readers));
         StartLookup lookup = new StartLookup(batches);

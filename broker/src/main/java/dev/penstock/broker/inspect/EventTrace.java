@@ -5,6 +5,7 @@ import dev.penstock.broker.events.RenderedEvent;
 import dev.penstock.broker.events.StreamScan;
 import dev.penstock.broker.inspect.GroupInspection.Unsettled;
 import dev.penstock.broker.plan.BatchCache;
+import dev.penstock.broker.plan.CompiledFilters;
 import dev.penstock.broker.plan.GroupEvent;
 import dev.penstock.broker.plan.LogBatch;
 import dev.penstock.broker.ports.AppliedState;
@@ -130,14 +131,21 @@ public final class EventTrace {
     private final LeaderView leader;
     private final AppliedState state;
     private final BatchCache batches;
+    private final CompiledFilters filters;
     private final Clock wallClock;
     private final LongSupplier nanoTime;
 
     public EventTrace(
-            LeaderView leader, AppliedState state, BatchCache batches, Clock wallClock, LongSupplier nanoTime) {
+            LeaderView leader,
+            AppliedState state,
+            BatchCache batches,
+            CompiledFilters filters,
+            Clock wallClock,
+            LongSupplier nanoTime) {
         this.leader = leader;
         this.state = state;
         this.batches = batches;
+        this.filters = filters;
         this.wallClock = wallClock;
         this.nanoTime = nanoTime;
     }
@@ -154,7 +162,7 @@ public final class EventTrace {
         try (StreamScan scan = StreamScan.open(state, stream, time::isOver)) {
             MachineView view = scan.view();
             GroupEvent found = scan.event(event);
-            GroupVerdicts verdicts = new GroupVerdicts(found, time);
+            GroupVerdicts verdicts = new GroupVerdicts(found, filters, time);
             // All groups share the time, so those with the most dead letters to search come last.
             List<InGroup> groups = view.groups().stream()
                     .filter(group -> group.streamId() == scan.stream().id() && wanted.test(group.name()))

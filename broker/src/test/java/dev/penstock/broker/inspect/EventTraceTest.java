@@ -13,6 +13,7 @@ import dev.penstock.broker.inspect.EventTrace.InGroup;
 import dev.penstock.broker.inspect.EventTrace.Standing;
 import dev.penstock.broker.inspect.EventTrace.Trace;
 import dev.penstock.broker.plan.BatchCache;
+import dev.penstock.broker.plan.CompiledFilters;
 import dev.penstock.broker.ports.ErrorCode;
 import dev.penstock.broker.ports.LocalLog;
 import dev.penstock.broker.ports.Refused;
@@ -176,8 +177,13 @@ class EventTraceTest {
                 .get(40, TimeUnit.SECONDS);
         events.append(Action.UPDATE, 1, 0);
         AtomicLong nanos = new AtomicLong();
-        EventTrace late =
-                new EventTrace(log, log, new BatchCache(0), Clock.systemUTC(), () -> nanos.addAndGet(1_000_000_000L));
+        EventTrace late = new EventTrace(
+                log,
+                log,
+                new BatchCache(0),
+                new CompiledFilters(),
+                Clock.systemUTC(),
+                () -> nanos.addAndGet(1_000_000_000L));
 
         // then
         assertThat(late.of("main", "0", any -> true).groups())
