@@ -16,7 +16,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,6 +53,15 @@ public final class GroupCatalog {
 
     private record Summaries(Map<Integer, Summary> byId, long endNanos, long tookNanos) {}
 
+    private record Ranking(List<Name> names, Map<Integer, Summary> summaries, List<Name> largestFirst) {
+
+        /** Both are replaced whenever they change, and comparing their contents would take as long as sorting. */
+        @SuppressWarnings("ReferenceEquality")
+        boolean isOf(List<Name> otherNames, Map<Integer, Summary> otherSummaries) {
+            return names == otherNames && summaries == otherSummaries;
+        }
+    }
+
     private final AppliedState state;
     private final LeaderView leader;
     private final GroupDescriptions descriptions;
@@ -62,6 +70,7 @@ public final class GroupCatalog {
     private final Object summarizing = new Object();
     private volatile Names names = new Names(List.of(), List.of());
     private volatile @Nullable Summaries summaries;
+    private volatile @Nullable Ranking ranking;
 
     GroupCatalog(AppliedState state, LeaderView leader, GroupDescriptions descriptions, LongSupplier nanoTime) {
         this.state = state;
@@ -82,14 +91,16 @@ public final class GroupCatalog {
             Optional<Integer> stream =
                     query.stream().map(name -> Streams.named(name, state, view).id());
             String search = query.search().toLowerCase(Locale.ROOT);
-            List<Name> matching = names(view, deleted).stream()
-                    .filter(group ->
-                            group.lowerCase().contains(search) && stream.orElse(group.streamId()) == group.streamId())
-                    .filter(group -> visible.test(group.name()))
-                    .filter(group ->
-                            query.delivery().isEmpty() || query.delivery().equals(delivery(view, known, group.id())))
-                    .toList();
-            List<Integer> ids = (query.byBacklog() ? largestFirst(matching, known) : matching.stream())
+            List<Name> all = names(view, deleted);
+            List<Name> matching = (query.byBacklog() ? largestFirst(all, known) : all)
+                    .stream()
+                            .filter(group -> group.lowerCase().contains(search)
+                                    && stream.orElse(group.streamId()) == group.streamId())
+                            .filter(group -> visible.test(group.name()))
+                            .filter(group -> query.delivery().isEmpty()
+                                    || query.delivery().equals(delivery(view, known, group.id())))
+                            .toList();
+            List<Integer> ids = matching.stream()
                     .skip(query.skip())
                     .limit(query.limit())
                     .map(Name::id)
@@ -111,16 +122,18 @@ public final class GroupCatalog {
         }
     }
 
-    private static Stream<Name> largestFirst(List<Name> groups, Map<Integer, Summary> known) {
-        record Ranked(Name group, long backlog) {}
-        return groups.stream()
-                .map(group -> new Ranked(
-                        group,
-                        Optional.ofNullable(known.get(group.id()))
-                                .map(Summary::backlog)
-                                .orElse(0L)))
-                .sorted((one, other) -> Long.compare(other.backlog(), one.backlog()))
-                .map(Ranked::group);
+    /** Sorts once for all requests that see the same names and the same summary. */
+    private List<Name> largestFirst(List<Name> groups, Map<Integer, Summary> known) {
+        Ranking last = ranking;
+        if (last == null || !last.isOf(groups, known)) {
+            Comparator<Name> byBacklog = Comparator.comparingLong(group -> Optional.ofNullable(known.get(group.id()))
+                    .map(Summary::backlog)
+                    .orElse(0L));
+            last = new Ranking(
+                    groups, known, groups.stream().sorted(byBacklog.reversed()).toList());
+            ranking = last;
+        }
+        return last.largestFirst();
     }
 
     private static Optional<GroupDelivery> delivery(MachineView view, Map<Integer, Summary> known, int id) {
