@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Description of a group. {@link #json} also has members that this version does not know.
@@ -157,6 +158,13 @@ public record GroupInfo(@JsonValue ObjectNode json) {
     /** {@code active} or {@code paused}. */
     public String state() {
         return json.path("state").asText("");
+    }
+
+    /** Empty if the response has none, as that of an earlier version. */
+    public Optional<GroupActivity> activity() {
+        return json.get("activity") instanceof ObjectNode activity
+                ? Optional.of(new GroupActivity(activity))
+                : Optional.empty();
     }
 
     private static List<String> texts(JsonNode member) {

@@ -44,6 +44,11 @@ public record KeyInfo(@JsonValue ObjectNode json) {
         return json.path("created_at").asText("");
     }
 
+    /** ISO 8601; empty if no node that answered has seen the key since its start, or if the node does not say it. */
+    public String lastUsedAt() {
+        return json.path("last_used_at").asText("");
+    }
+
     /** Time for which the old secret stays valid after a rotation, such as {@code 43200s}; empty if there is none. */
     public String previousValidFor() {
         return json.path("previous_valid_for").asText("");

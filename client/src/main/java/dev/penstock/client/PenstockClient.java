@@ -388,6 +388,10 @@ public final class PenstockClient {
         return new Alerts(this);
     }
 
+    public Audit audit() {
+        return new Audit(this, Map.of());
+    }
+
     /** Members of the cluster, to list and to change. */
     public Members members() {
         return new Members(this);
