@@ -73,6 +73,11 @@ public final class SourceDoctor {
 
     private static List<String> runnable(Report report, List<String> named) {
         List<String> runnable = report.statements(Fix::runnable);
+        if (report.server().isEmpty() && !runnable.containsAll(named)) {
+            throw new Refused(
+                    ErrorCode.SOURCE_UNAVAILABLE,
+                    "cannot connect to the database, so nothing was run; check it again to see the cause");
+        }
         for (int i = 0; i < named.size(); i++) {
             if (!runnable.contains(named.get(i))) {
                 throw new Refused(

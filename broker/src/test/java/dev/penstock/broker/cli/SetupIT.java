@@ -8,6 +8,7 @@ import dev.penstock.broker.FreePorts;
 import dev.penstock.broker.boot.Node;
 import dev.penstock.broker.config.ConfigLoader;
 import dev.penstock.broker.config.NodeConfig;
+import dev.penstock.client.Audit;
 import dev.penstock.client.DatabaseReport;
 import dev.penstock.client.DatabaseReport.Finding;
 import dev.penstock.client.DatabaseTables;
@@ -23,6 +24,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
@@ -119,6 +121,12 @@ class SetupIT {
             assertThatThrownBy(() -> databases.fix(shop, List.of(full, sql), OWNER))
                     .hasMessageContaining("statement 2 is not one of them");
         }
+        String missing = "postgresql://shop@localhost:" + postgres.getPort() + "/missing";
+        assertThatThrownBy(() -> databases.fix(
+                        new Sources.NewSource("shop", missing, null, null, null, null, List.of()),
+                        List.of(full),
+                        OWNER))
+                .hasMessageContaining("cannot connect to the database, so nothing was run");
 
         // then: the others are run on request, by a role that may
         assertThat(databases.fix(shop, List.of(full), null).refused())
@@ -156,7 +164,18 @@ class SetupIT {
         sql("shop", "insert into items values (42)");
         await().atMost(Duration.ofSeconds(60))
                 .until(() -> client.json("/v1/streams/shop/events").contains("\"id\":42"));
-        assertThat(client.json("/v1/audit")).contains("POST /v1/databases/fix", "POST /v1/sources/{source}/tables");
+        Audit changes = client.audit().administrative().outcome("allowed").since(Instant.EPOCH);
+        List<Audit.Entry> entries = changes.list(1_000).entries();
+        assertThat(entries)
+                .extracting(Audit.Entry::operation)
+                .contains("POST /v1/databases/fix", "POST /v1/sources/{source}/tables");
+        Audit.Page first = changes.key(entries.get(0).key()).list(1);
+        assertThat(first.entries().get(0).requestId()).isNotEmpty();
+        assertThat(changes.after(first.next()).list(1_000).entries())
+                .contains(entries.get(1))
+                .doesNotContain(first.entries().get(0));
+        assertThat(changes.until(Instant.EPOCH.plusSeconds(1)).list(1).entries())
+                .isEmpty();
     }
 
     @Test
