@@ -1,12 +1,11 @@
 // The figures, charts and settings of one consumer.
-import {useQuery} from '../api/hooks.js';
 import * as queries from '../api/queries.js';
 import {me} from '../api/session.js';
 import {href} from '../logic/address.js';
 import {filterText, waiting} from '../logic/consumers.js';
 import {count, counted, duration, seconds, UNKNOWN} from '../logic/format.js';
 import {allows} from '../logic/scopes.js';
-import {ageChart, backlogChart, latencyChart, NO_STATS, SAMPLES, throughputChart} from '../overview/charts.js';
+import {ageChart, backlogChart, latencyChart, throughputChart, useStats} from '../overview/charts.js';
 import {component, h} from '../ui/h.js';
 import {card, facts, figures} from '../ui/layout.js';
 import {rangeOf} from '../ui/range.js';
@@ -44,7 +43,7 @@ export const groupFigures = (group) => figures([
 /** @type {Component<{route: Route, group: Api.Group}>} */
 export const Charts = component(({route, group}) => {
     const mayLook = allows(me().scopes, 'monitor');
-    const stats = useQuery(mayLook && queries.stats(rangeOf(route), group.name), SAMPLES).data ?? NO_STATS;
+    const stats = useStats(mayLook && queries.stats(rangeOf(route), group.name));
     return mayLook && h('div.columns', backlogChart(stats), throughputChart(stats, 'delivered'), ageChart(stats), latencyChart(stats));
 });
 
@@ -64,6 +63,7 @@ export function settingsCard(group, actions) {
         ['After failures', most > 0 ? `a dead letter after delivery ${count(most)}` : 'retried without a limit'],
         sink !== undefined && ['Dead letters go to', nameLink(href(['consumers', sink]), sink)],
         ['Retention', group.retention === 'hold' ? 'keeps what this consumer has not acknowledged' : 'does not wait for this consumer'],
+        Boolean(group.lost_at_most) && ['Lost to retention', `at most ${counted(group.lost_at_most ?? 0, 'message')}`],
         group.delivery === 'pull' && group.sqs_queue !== undefined && ['SQS queue', mono(group.sqs_queue)],
         ['Created', Time({at: group.created_at})],
     ]));

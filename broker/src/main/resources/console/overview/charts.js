@@ -1,12 +1,21 @@
 // The charts that the cluster and each consumer have in common.
+import {useMemo} from 'preact/hooks';
+import {useQuery} from '../api/hooks.js';
 import {compact, rate, seconds} from '../logic/format.js';
+import {sinceFirstSample} from '../logic/stats.js';
 import {Chart} from '../ui/chart.js';
 
 /** The leader takes a sample every five seconds. */
 export const SAMPLES = {everyMillis: 5000, keep: true};
 
 /** @type {Api.Stats} */
-export const NO_STATS = {step_seconds: 5, times: [], leaders: [], series: {}};
+const NO_STATS = {step_seconds: 5, times: [], leaders: [], series: {}};
+
+/** @param {Api.Query<Api.Stats> | false} query */
+export function useStats(query) {
+    const stats = useQuery(query, SAMPLES).data ?? NO_STATS;
+    return useMemo(() => sinceFirstSample(stats), [stats]);
+}
 
 /** @param {Api.Stats} stats @param {'events' | 'delivered'} inflow */
 export const throughputChart = ({times, series}, inflow) => Chart({

@@ -20,7 +20,7 @@ import {table} from '../ui/table.js';
 import {isolated, mark, nameLink} from '../ui/text.js';
 import {STEPS} from '../walk/steps.js';
 import {Alerts} from './alerts.js';
-import {latencyChart, NO_STATS, SAMPLES, throughputChart} from './charts.js';
+import {latencyChart, SAMPLES, throughputChart, useStats} from './charts.js';
 
 const LISTED = 5;
 
@@ -81,7 +81,7 @@ const Backlogs = component(() => {
 /** @type {Page} */
 const Overview = component(({route}) => {
     const {cluster, alerts, log} = useStore(watched);
-    const stats = useQuery(queries.stats(rangeOf(route)), SAMPLES).data ?? NO_STATS;
+    const stats = useStats(queries.stats(rangeOf(route)));
     useLayoutEffect(() => {
         document.title = 'Overview · Penstock';
     }, []);

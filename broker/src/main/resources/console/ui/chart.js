@@ -8,7 +8,6 @@ import {preferences} from './preferences.js';
 import {table} from './table.js';
 
 const HEIGHT = 164;
-const LEAST_SAMPLES = 24;
 const FONT = '11px "Plex Sans", sans-serif';
 
 /** The lines differ in their dashes too, as their samples in the legend do. */
@@ -55,13 +54,8 @@ function lonePoints(plot, series) {
     return values.flatMap((value, index) => (value != null && values[index - 1] == null && values[index + 1] == null ? [index] : []));
 }
 
-/** The time before the first sample is left out, so that a young cluster fills its charts. @param {Props} props */
-function dataOf({times, lines}) {
-    const columns = lines.map(({values}) => values ?? times.map(() => null));
-    const first = times.findIndex((_, index) => columns.some((column) => column[index] != null));
-    const start = Math.max(0, Math.min(first, times.length - LEAST_SAMPLES));
-    return /** @type {Plot.AlignedData} */ ([times, ...columns].map((column) => column.slice(start)));
-}
+/** @param {Props} props */
+const dataOf = ({times, lines}) => /** @type {Plot.AlignedData} */ ([times, ...lines.map(({values}) => values ?? times.map(() => null))]);
 
 /** Draws the lines into the element of the returned reference. @param {Props} props @param {(index: number | undefined) => void} onPoint */
 function usePlot(props, onPoint) {

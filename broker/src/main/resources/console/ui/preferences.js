@@ -10,6 +10,9 @@ preferences.subscribe(() => {
     document.documentElement.dataset.theme = preferences.get().theme;
 });
 
+// Charts keep their colours until they are drawn again.
+matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => preferences.set({...preferences.get()}));
+
 /** @param {{theme?: string, utc?: boolean}} change */
 export function prefer(change) {
     preferences.set({...preferences.get(), ...change});
