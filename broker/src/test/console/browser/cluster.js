@@ -7,10 +7,15 @@ import {assertAccessible, play, press, sees} from './tab.js';
 /** @param {import('./tab.js').Tab} tab */
 const changes = (tab) => tab.getByRole('list', {name: 'Changes of the cluster'});
 
+/** The steps of which something is known. @param {Api.Stats} stats */
+const samples = ({times, series}) =>
+    times.map((time, index) => ({time, events: series.events?.[index]})).filter(({events}) => events !== null);
+
 /** @type {Scene} */
 async function replaceTheLeader(tab, demo) {
     await sees(tab, 'All 3 nodes are in step');
-    const {leader} = await api(demo, 'GET', 'cluster');
+    const {leader, term} = await api(demo, 'GET', 'cluster');
+    const before = await until('a sample', async () => samples(await api(demo, 'GET', 'stats')).at(-3));
     const victim = demo.nodes.find(({id}) => id === leader);
     assert.ok(victim && !demo.console_url.startsWith(victim.http), 'the link leads to a follower');
 
@@ -22,6 +27,11 @@ async function replaceTheLeader(tab, demo) {
     await sees(changes(tab), `${leader} is back.`);
     await sql(demo.postgres, 'insert into orders (id) select generate_series(1001, 1050)');
     await until('traffic in the chart', async () => /^Captured\s+(?!0\/s|–)/.test(await tab.locator('.legend').first().innerText()));
+    const stats = await api(demo, 'GET', 'stats');
+    assert.deepEqual(samples(stats).find(({time}) => time === before.time), before, 'the samples of the killed leader stay');
+    assert.ok(stats.leaders[0].term <= term && stats.leaders.at(-1).term > term, 'the history names both leaders');
+    const since = samples(stats).filter(({time}) => time > Date.parse(stats.leaders.at(-1).since) / 1000);
+    assert.ok(since.every(({events}) => Number(events) >= 0 && Number(events) <= 50), 'the next leader counts no old event again');
     await assertAccessible(tab);
 }
 

@@ -18,6 +18,8 @@ const ENVIRONMENT = {...process.env, PENSTOCK_NO_BUILD: '1', PENSTOCK_JAVA_OPTS:
 
 /** @typedef {{postgres: string, token: string, console_url: string, nodes: {id: string, http: string, pid: number}[]}} DemoInfo */
 
+/** @typedef {Pick<DemoInfo, 'console_url' | 'token'>} Address */
+
 /** Asks until there is an answer. @template T @param {string} what @param {() => T | Promise<T>} look */
 export async function until(what, look) {
     for (const end = Date.now() + PATIENCE_MILLIS; Date.now() < end; await setTimeout(100)) {
@@ -107,7 +109,7 @@ export async function sql(url, ...statements) {
     }
 }
 
-/** @param {DemoInfo} demo @param {string} method @param {string} path @param {object} [body] @returns {Promise<any>} */
+/** @param {Address} demo @param {string} method @param {string} path @param {object} [body] @returns {Promise<any>} */
 export async function api(demo, method, path, body) {
     const response = await fetch(new URL(`../v1/${path}`, demo.console_url),
         {method, body: body && JSON.stringify(body), headers: {Authorization: `Bearer ${demo.token}`}});

@@ -4,6 +4,7 @@ import {execFile} from 'node:child_process';
 import {createServer} from 'node:http';
 import {after, before, it} from 'node:test';
 import {promisify} from 'node:util';
+import {acceptLoss, crossAGap, edit, limitRetention, rotateKey} from './operate.js';
 import {listen, sql, startNode, until} from './programs.js';
 import {assertAccessible, inTab, press, sees, tick, type, visit} from './tab.js';
 
@@ -12,6 +13,10 @@ import {assertAccessible, inTab, press, sees, tick, type, visit} from './tab.js'
 /** Steps 1 and 2, with a role that owns its tables and lacks REPLICATION. @param {Tab} tab @param {string} url */
 async function connect(tab, url) {
     await press(tab, 'Connect a database');
+    await type(tab, 'Connection string', `${url}_misspelt`);
+    await press(tab, 'Check the database');
+    await sees(tab, 'Penstock cannot connect.');
+    assert.equal(await tab.getByRole('button', {name: 'Choose tables'}).count(), 0);
     await type(tab, 'Connection string', `psql '${url}?sslmode=prefer&channel_binding=prefer'`);
     await press(tab, 'Check the database');
     await sees(tab, /ALTER ROLE "?walker"? .*REPLICATION/);
@@ -99,10 +104,12 @@ export function walkSuite(world) {
     /** @type {Awaited<ReturnType<typeof startNode>>} */
     let node;
     const url = () => world.demo().postgres.replace('postgres@', 'walker:hunter2@').replace(/\w+$/, 'walk');
+    const address = async () => ({console_url: await node.link(), token: /PENSTOCK_TOKEN='?([^'\s]*)/.exec(node.clientEnv)?.[1] ?? ''});
     /** @param {(tab: Tab) => Promise<void>} use */
     const signedIn = async (use) => inTab(world.browser, await node.link(), async (tab) => {
         await type(tab, 'Key', /PENSTOCK_TOKEN=.*/.exec(node.clientEnv)?.[0] ?? '');
         await press(tab, 'Sign in');
+        await tab.getByRole('navigation', {name: 'Sections'}).waitFor();
         await use(tab);
     });
 
@@ -133,4 +140,14 @@ export function walkSuite(world) {
     });
 
     it('should add a table and backfill it', () => signedIn(addTable));
+
+    // These share a tab, and the alert about the loss is raised while the others run, because that saves time.
+    it('should limit the retention, edit consumers, rotate a key, resync after a gap and accept a loss', () => signedIn(async (tab) => {
+        const own = await address();
+        await limitRetention(tab, own, url());
+        await edit(tab, own);
+        await rotateKey(tab, own);
+        await crossAGap(tab, url());
+        await acceptLoss(tab, own);
+    }));
 }

@@ -33,7 +33,8 @@ const EXAMPLES = [
     actions.receive('billing'), actions.testFilter('crm', filter), actions.testEndpoint(endpoint), actions.testWebhook('hook'),
     actions.updateWebhook('hook', {...endpoint, headers: {'X-Token': SECRET, 'X-Old': null}}), actions.rotateSecret('hook', '24h'),
     actions.createKey('app', ['consume:a-*', 'view']), actions.rotateKey('app', '12h'), actions.revokeKey('app'),
-    actions.transferLeadership('n2'), actions.finalizeUpgrade(),
+    actions.transferLeadership('n2'), actions.finalizeUpgrade(), actions.acceptLoss('billing'), actions.retain('crm', null),
+    actions.retain('crm', {disk_share: 70, time: '7d', bytes: '20GiB', hold_bytes: '50GiB'}),
 ];
 
 it('should show the commands of commands.txt', () => {

@@ -90,6 +90,12 @@ export const controlSource = (source, verb) => post(['sources', source, verb], w
 export const deleteSource = (source, drop) =>
     ({method: 'DELETE', path: path(['v1', 'sources', source], {drop}), command: words('sources rm', [source], {drop})});
 
+/** @type {(stream: string, retention: Api.Retention | null) => Api.Action<unknown>} */
+export const retain = (stream, retention) => request('PATCH', ['streams', stream], words('streams retention', [stream], {
+    'disk-share': retention?.disk_share, 'time': retention?.time, 'bytes': retention?.bytes, 'hold-bytes': retention?.hold_bytes,
+    'unlimited': retention === null,
+}), {retention});
+
 /** @type {(stream: string, table: string) => Api.Action<{recipients: Api.Recipients}>} */
 export const previewBackfill = (stream, table) => post(['backfills', 'preview'], [], {stream, table});
 
@@ -131,6 +137,9 @@ export const retryNow = (group, offset) =>
 
 /** @type {(group: Api.Group) => Api.Action<unknown>} */
 export const deleteGroup = (group) => request('DELETE', [nounOf(group), group.name], words(`${nounOf(group)} rm`, [group.name]));
+
+/** @type {(group: string) => Api.Action<unknown>} */
+export const acceptLoss = (group) => post(['groups', group, 'accept-loss'], words('groups accept-loss', [group]));
 
 /** @type {(group: string, offset: string) => Api.Action<unknown>} */
 export const discard = (group, offset) => post(['groups', group, 'discard'], words('groups discard', [group, offset]), {offset});

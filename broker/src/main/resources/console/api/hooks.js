@@ -39,8 +39,8 @@ export function useTask(task, inputs) {
  * Sends a request that changes nothing, and repeats it through an election or a restart, during which the last data stay.
  * @template T
  * @param {Api.Query<T> | Api.Action<T> | false | undefined} request
- * @param {{everyMillis?: number, timeoutMillis?: number, keep?: boolean}} [options] `keep` leaves the data of the previous
- *     request until those of a new one arrive
+ * @param {{everyMillis?: number | ((data: T | undefined) => number), timeoutMillis?: number, keep?: boolean}} [options] `keep` leaves
+ *     the data of the previous request until those of a new one arrive
  * @returns {Loaded<T>}
  */
 export function useQuery(request, {everyMillis, timeoutMillis, keep = false} = {}) {
@@ -59,7 +59,7 @@ export function useQuery(request, {everyMillis, timeoutMillis, keep = false} = {
             if (!passes && everyMillis === undefined) {
                 return;
             }
-            await pause(passes ? RETRY_MILLIS : everyMillis ?? 0);
+            await pause(passes ? RETRY_MILLIS : typeof everyMillis === 'function' ? everyMillis(outcome.data) : everyMillis ?? 0);
         }
     }, [id, request && 'method' in request ? 0 : changed]);
     return state.id === id ? {data: state.data, error: state.error} : {data: keep && request ? state.data : undefined, error: undefined};

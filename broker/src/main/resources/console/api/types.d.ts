@@ -66,8 +66,9 @@ declare namespace Api {
     interface Recipients { groups: string[]; webhooks: string[] }
     interface Stream {
         name: string; earliest: string; latest: string; events: number; bytes: number;
-        retention: { time?: string; bytes?: number; disk_share?: number } | null;
+        retention: { time?: string; bytes?: number; hold_bytes?: number; disk_share?: number } | null;
     }
+    interface Retention { time?: string; bytes?: string; hold_bytes?: string; disk_share?: number }
 
     interface Event {
         id: string; offset: string; action: string; record: Row | null; changes: Row; unchanged: string[];
@@ -93,7 +94,7 @@ declare namespace Api {
     }
     interface Trace { groups: Fate[]; counts?: Record<string, number>; next?: string | null }
     interface FilterTest {
-        matched: number; not_matched: number; failed: number; warnings?: string[];
+        matched: number; not_matched: number; failed: number; complete: boolean; warnings?: string[];
         matches: { offset: string; filter_error?: string; event: Event }[];
     }
 

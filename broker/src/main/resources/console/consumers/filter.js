@@ -52,14 +52,16 @@ export function filterFields(stream, filter, onChange) {
 /** @type {Component<{stream: string, filter: Api.Filter}>} */
 export const FilterTrial = component(({stream, filter}) => {
     const state = useQuery(actions.testFilter(stream, useSettled(tidy(filter))), {everyMillis: 5000, keep: true});
-    return h('div.stack', {'aria-live': 'polite'}, loaded(state, ({matched, not_matched: others, failed, warnings = [], matches}) => {
+    return h('div.stack', {'aria-live': 'polite'}, loaded(state, (trial) => {
+        const {matched, not_matched: others, failed, complete, warnings = [], matches} = trial;
         const all = matched + others + failed;
         return [
             all === 0
-                ? h('p.muted', 'The stream has no events yet. Change a row, and the filter is tried on it.')
-                : h('div', h('p', h('strong', `${count(matched)} of the newest ${counted(all, 'event')}`),
+                ? complete && h('p.muted', 'The stream has no events yet. Change a row, and the filter is tried on it.')
+                : h('div', h('p', h('strong', `${count(matched)} of ${complete ? 'the newest ' : ''}${counted(all, 'event')}`),
                     matched === 1 ? ' matches.' : ' match.'),
                     meter(matched / all, 'Events that match')),
+            !complete && h('p.hint', 'The node ran out of time before it reached the newest events. The page asks again.'),
             failed > 0 && notice('warn', `The expression fails on ${counted(failed, 'event')}, which would be delivered: `,
                 isolated(matches.find((match) => match.filter_error)?.filter_error ?? '')),
             warnings.map((warning) => notice('warn', prose(warning))),

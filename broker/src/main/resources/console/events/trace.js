@@ -13,6 +13,9 @@ import {eventLink} from './parts.js';
 
 const LISTED = 10;
 
+/** The leader looks at every consumer for a trace, so with more than these the page asks less often. */
+const MANY = 500;
+
 /** @param {string} stream @param {Api.Message} blocker */
 export const blockedBy = (stream, blocker) => ['It waits for event ', eventLink(stream, blocker.offset),
     `, which is ${messageStatus(blocker.state ?? '').word.toLowerCase()} after ${deliveries(blocker.delivery_count ?? 0)}.`];
@@ -40,14 +43,17 @@ const fateList = (stream, fates) => h('ul.fates', fates.map((fate) => h('li', {k
         badge(messageStatus(fate.state))),
     explanation(stream, fate))));
 
+/** @param {Api.Trace | undefined} trace */
+const consumersIn = (trace) => Object.values(trace?.counts ?? {}).reduce((sum, number) => sum + number, 0);
+
 /** @type {Component<{stream: string, event: string}>} */
 export const Trace = component(({stream, event}) => {
     const [{search, state, after}, set] = useForm({search: '', state: '', after: ''});
     const query = queries.trace(stream, event, {search: useSettled(search), state, after, limit: LISTED});
-    const trace = useQuery(query, {everyMillis: 5000, keep: true});
+    const trace = useQuery(query, {everyMillis: (data) => (consumersIn(data) > MANY ? 60_000 : 5000), keep: true});
     return card({title: 'What became of it', lead: `Event ${offset(event)} in each consumer of its stream.`}, loaded(trace, (data) => {
         const counts = Object.entries(data.counts ?? {});
-        const all = counts.reduce((sum, [, number]) => sum + number, 0);
+        const all = consumersIn(data);
         const hasFields = all > LISTED || search !== '' || state !== '';
         return [
             hasFields && fieldRow(
@@ -57,6 +63,7 @@ export const Trace = component(({stream, event}) => {
                     ...counts.map(([word, number]) =>
                         /** @type {[string, string]} */ ([word, `${messageStatus(word).word}: ${count(number)}`])),
                 ]})),
+            all > MANY && h('p.hint', 'With this many consumers the list is read once a minute. Search for one to follow it closely.'),
             data.groups.length > 0 ? fateList(stream, data.groups) : hasFields
                 ? empty('consumer', 'No consumer matches', 'Try another name or state.')
                 : empty('consumer', 'This stream has no consumer', 'One that starts with the stored events gets this event too.'),

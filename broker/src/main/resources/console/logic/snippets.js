@@ -72,16 +72,17 @@ export const pulseName = ({name, delivery}) => (delivery === 'pulse' ? name : `$
 /** @param {Target} target */
 function pulse({base, group, token}) {
     const table = /\.([A-Za-z]\w*)$/.exec(group.filter.tables?.[0] ?? '')?.[1] ?? 'yourModel';
-    return `// npm install @prisma/extension-pulse
+    return `// npm install @prisma/extension-pulse @prisma/adapter-pg, in a project with a generated Prisma Client
+import {PrismaPg} from "@prisma/adapter-pg";
 import {PrismaClient} from "@prisma/client";
 import {withPulse} from "@prisma/extension-pulse";
 
-// Pass PrismaClient your own options, such as its adapter.
-const prisma = new PrismaClient().$extends(withPulse({
+const adapter = new PrismaPg({connectionString: process.env.DATABASE_URL});
+const prisma = new PrismaClient({adapter}).$extends(withPulse({
   endpoint: ${text(base)},
   apiKey: ${text(token)},
 }));
-// The name is a consumer of its own, which follows one model.
+// Use your own model of the table. The name is a consumer of its own, which follows that model.
 const stream = await prisma.${table.charAt(0).toLowerCase()}${table.slice(1)}.stream({name: ${text(pulseName(group))}});
 for await (const event of stream) {
   console.log(event.action, event); // your work

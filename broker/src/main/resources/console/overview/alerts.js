@@ -1,8 +1,10 @@
 // The alerts of the cluster, each with its fix.
+import * as actions from '../api/actions.js';
 import {useStore} from '../api/hooks.js';
 import {href} from '../logic/address.js';
 import {count} from '../logic/format.js';
 import {watched} from '../shell/watch.js';
+import {confirmButton} from '../ui/action.js';
 import {component, h} from '../ui/h.js';
 import {card, disclosure} from '../ui/layout.js';
 import {badge, mono, nameLink, prose, Time} from '../ui/text.js';
@@ -25,13 +27,22 @@ function subjectLink({subject, subject_kind: kind}) {
     return segments && [nameLink(href(segments), `${kind} ${subject}`), ' · '];
 }
 
+/** @param {string} group */
+const acceptLoss = (group) => confirmButton({label: 'Accept the loss', about: `of ${group}`, small: true}, {
+    question: `Accept that ${group} has lost messages?`,
+    consequence: 'This ends the alert until the consumer loses another message. The lost ones do not come back, '
+        + 'but a backfill brings the current rows.',
+    action: actions.acceptLoss(group), done: () => `The loss of ${group} is accepted.`,
+});
+
 /** @param {Api.Alert[]} alerts */
 const list = (alerts) => h('ul.findings', alerts.map((alert) => h('li', {key: `${alert.code} ${alert.subject_kind} ${alert.subject}`},
     badge(SEVERITIES[alert.severity]),
     h('div',
         h('p.summary', prose(alert.summary)),
         h('p.muted', prose(alert.fix)),
-        h('p.hint', subjectLink(alert), mono(alert.code), ' · since ', Time({at: alert.since}))))));
+        h('p.hint', subjectLink(alert), mono(alert.code), ' · since ', Time({at: alert.since})),
+        alert.code === 'messages_lost' && h('div.actions', acceptLoss(alert.subject))))));
 
 /** Shows nothing if there are none. @type {Component<{title?: string, about: (alert: Api.Alert) => boolean}>} */
 export const Alerts = component(({title = 'Alerts', about}) => {

@@ -60,15 +60,15 @@ const list = (findings, fixer) => h('ul.findings', findings.map(({status, title,
             'Run this in your database?', RunFix({fix, fixer})))))));
 
 /** What is missing comes first; advice and passed checks are folded. @param {Api.Report} report @param {Fixer} fixer */
-export function reportView({database, server, reachable, findings, notes = []}, fixer) {
+export function reportView({database, server, findings, notes = []}, fixer) {
     const having = (/** @type {string[]} */ ...statuses) => findings.filter(({status}) => statuses.includes(status));
     const [failed, advice, rest] = [having('fail'), having('warn'), having('ok', 'skipped')];
     const verdict = failed.length > 0 ? `${counted(failed.length, 'thing')} must be fixed first.` : 'The database is ready.';
     return [
-        notice(failed.length > 0 ? 'bad' : 'good', h('strong', reachable ? verdict : 'Penstock cannot connect.'),
+        notice(failed.length > 0 ? 'bad' : 'good', h('strong', server ? verdict : 'Penstock cannot connect.'),
             h('p', server && `${server} at `, mono(database)), notes.map((note) => h('p', prose(sentence(note))))),
         failed.length > 0 && list(failed, fixer),
         advice.length > 0 && disclosure(`Show ${counted(advice.length, 'piece')} of advice`, list(advice, fixer)),
-        reachable && rest.length > 0 && disclosure(`Show the other ${counted(rest.length, 'check')}`, list(rest, fixer)),
+        server && rest.length > 0 && disclosure(`Show the other ${counted(rest.length, 'check')}`, list(rest, fixer)),
     ];
 }

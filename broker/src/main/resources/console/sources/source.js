@@ -5,11 +5,12 @@ import {useQuery} from '../api/hooks.js';
 import * as queries from '../api/queries.js';
 import {me} from '../api/session.js';
 import {href} from '../logic/address.js';
-import {bytes, count, duration, listed, offset, rate, sentence, UNKNOWN} from '../logic/format.js';
+import {bytes, count, offset, rate, sentence, UNKNOWN} from '../logic/format.js';
 import {sourceStatus} from '../logic/health.js';
+import {retentionText} from '../logic/retention.js';
 import {refusal} from '../logic/scopes.js';
 import {Alerts} from '../overview/alerts.js';
-import {NO_STATS, SAMPLES} from '../overview/charts.js';
+import {useStats} from '../overview/charts.js';
 import {go} from '../shell/router.js';
 import {actionButton, actionForm, confirmButton, dialogButton} from '../ui/action.js';
 import {button} from '../ui/button.js';
@@ -22,6 +23,7 @@ import {rangeOf, rangeSwitch} from '../ui/range.js';
 import {badge, isolated, mono} from '../ui/text.js';
 import {Backfills} from './backfills.js';
 import {reportView} from './report.js';
+import {retentionButton} from './retention.js';
 import {addressOf, lagOf, trouble, walMeter} from './state.js';
 import {Tables} from './tables.js';
 
@@ -38,10 +40,10 @@ const Delete = component(({source: {name, slot, publication}}) => {
 
 /** @param {Api.Source} source */
 function buttons(source) {
-    const {name, code, origin} = source;
+    const {name, state, origin} = source;
     return [
         button({label: 'Events', href: href(['events'], {stream: source.stream})}),
-        code === 'paused'
+        state === 'paused'
             ? actionButton({label: 'Resume', icon: 'play', look: 'primary'}, actions.controlSource(name, 'resume'),
                 () => `${name} runs again.`)
             : confirmButton({label: 'Pause', icon: 'pause'}, {
@@ -54,16 +56,9 @@ function buttons(source) {
     ];
 }
 
-/** @param {Api.Stream} stream */
-function retentionText({retention}) {
-    const {time, bytes: size, disk_share: share} = retention ?? {};
-    const limits = [time && duration(time), size && bytes(size), share && `${share} % of the disk`].flatMap((limit) => limit || []);
-    return limits.length > 0 ? `limited to ${listed(limits)}` : 'keeps all events';
-}
-
 /** @type {Component<{route: Route, source: Api.Source, stream: Api.Stream | undefined}>} */
 const Summary = component(({route, source, stream}) => {
-    const {times, sources} = useQuery(queries.stats(rangeOf(route)), SAMPLES).data ?? NO_STATS;
+    const {times, sources} = useStats(queries.stats(rangeOf(route)));
     const own = sources?.find(({name}) => name === source.name);
     return h('div.columns',
         Chart({title: 'Events', times, format: rate, lines: [{title: 'Captured', values: own?.events}]}),
@@ -73,10 +68,10 @@ const Summary = component(({route, source, stream}) => {
             ['Address', mono(addressOf(source))], ['Role', isolated(source.role ?? UNKNOWN)], ['Slot', mono(source.slot)],
             ['Publication', mono(source.publication)], ['Confirmed LSN', mono(source.confirmed_lsn)],
         ])),
-        card({title: 'Stream'}, facts([
+        card({title: 'Stream', actions: stream && retentionButton(stream)}, facts([
             ['Name', isolated(source.stream)],
             stream && ['Offsets', stream.events > 0 ? `${offset(stream.earliest)} to ${Number(stream.latest) - 1}` : 'none yet'],
-            stream && ['Retention', retentionText(stream)],
+            stream && ['Retention', retentionText(stream.retention)],
             ['Gaps so far', count(source.epoch - 1)],
         ])));
 });
@@ -107,7 +102,8 @@ export const page = component(({route}) => {
             lead: state.data && isolated(addressOf(state.data)), actions: state.data && buttons(state.data)}),
         loaded(state, (source) => [
             trouble(source),
-            Alerts({about: ({code, subject, subject_kind: kind}) => kind === 'source' && subject === name && !code.startsWith('source_')}),
+            Alerts({about: ({code, subject, subject_kind: kind}) =>
+                (kind === 'stream' ? subject === source.stream : kind === 'source' && subject === name && !code.startsWith('source_'))}),
             figures([['Lag', lagOf(source)], ['Retained WAL', bytes(source.retained_wal_bytes), walMeter(source)],
                 ['Stored events', count(stream?.events)], ['Size on each node', bytes(stream?.bytes)]]),
             h('div.tab-row', tabs('Views of the source', links), tab === '' && rangeSwitch(route)),

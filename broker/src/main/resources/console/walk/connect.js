@@ -47,11 +47,11 @@ const Connection = component(({first, onNext}) => {
                 hint: taken.includes(fields.name) ? 'A source has this name already.' : 'Its stream gets the same name.'}),
             problem(error),
             h('div.actions', adminButton({label: report ? 'Check again' : 'Check the database',
-                look: report?.reachable ? undefined : 'primary', busy}),
+                look: report?.server ? undefined : 'primary', busy}),
                 h('span.hint', 'Checking changes nothing in your database.')))),
         report && card({title: 'The doctor’s checks'}, reportView(report, fixer(database, show)),
             disclosure('Show the equivalent command', equivalent(action)),
-            report.reachable && h('div.actions',
+            report.server && h('div.actions',
                 button({label: 'Choose tables', look: 'primary', icon: 'arrow', onClick: () => onNext(database)}))),
     ];
 });
@@ -124,7 +124,8 @@ export const page = component(() => {
         stepper(step),
         database && step === 1
             ? [PageHead({title: 'Choose tables', takesFocus: true,
-                lead: 'Penstock creates a publication for them, and a replication slot. You can add more tables later.'}),
+                lead: 'Penstock creates a publication for them and a replication slot, unless you name your own. '
+                    + 'You can add more tables later.'}),
             TableChoice({database, onBack: () => set({step: 0})})]
             : [PageHead({title: 'Connect a database', takesFocus: database !== undefined,
                 lead: 'Penstock reads Postgres 14 or later through logical replication.'}),
