@@ -5,7 +5,6 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Runs the checks and tests of the console, which are in {@code broker/src/test/console}. */
 @Tag("browser")
@@ -24,7 +23,6 @@ class ConsoleIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "console", matches = "true", disabledReason = "it runs with -Dconsole=true")
     void shouldWorkInChromium() throws Exception {
         NpmProject.runIn(PROJECT, "npm", "test");
     }
