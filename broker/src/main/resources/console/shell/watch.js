@@ -10,6 +10,9 @@ import {toast} from '../ui/toasts.js';
 
 const CALM_MILLIS = 2000;
 const TROUBLED_MILLIS = 700;
+
+/** Alerts change slowly, and all open consoles together should cost a node little. */
+const ROUNDS_FOR_ALERTS = 3;
 const TIMEOUT_MILLIS = 6000;
 const KEPT_HAPPENINGS = 20;
 
@@ -36,13 +39,13 @@ function seen(cluster, alerts) {
     watched.set({cluster, alerts, log: [...news.map((item) => ({...item, at})).reverse(), ...before.log].slice(0, KEPT_HAPPENINGS)});
 }
 
-/** @param {AbortSignal} signal */
-async function look(signal) {
+/** @param {AbortSignal} signal @param {boolean} withAlerts */
+async function look(signal, withAlerts) {
     const options = {signal, timeoutMillis: TIMEOUT_MILLIS};
     try {
         const [cluster, alerts] = await Promise.all([
             allows(me().scopes, 'monitor') ? send(queries.cluster(), options) : send(queries.me(), options).then(() => undefined),
-            send(queries.alerts(), options).then((response) => response.alerts, () => undefined),
+            withAlerts ? send(queries.alerts(), options).then((response) => response.alerts, () => undefined) : watched.get().alerts,
         ]);
         seen(cluster, alerts);
     } catch (thrown) {
@@ -55,10 +58,12 @@ async function look(signal) {
 export function useClusterWatch() {
     useTask(async (signal) => {
         watched.set({log: []});
-        while (!signal.aborted) {
-            await look(signal);
+        for (let calmRounds = 0; !signal.aborted;) {
+            await look(signal, calmRounds % ROUNDS_FOR_ALERTS === 0);
             const {cluster, lostAt} = watched.get();
-            await pause(lostAt || (cluster && !leaderOf(cluster)) ? TROUBLED_MILLIS : CALM_MILLIS);
+            const isTroubled = lostAt || (cluster && !leaderOf(cluster));
+            calmRounds = isTroubled ? 0 : calmRounds + 1;
+            await pause(isTroubled ? TROUBLED_MILLIS : CALM_MILLIS);
         }
     }, []);
 }
