@@ -1,5 +1,6 @@
 package dev.penstock.broker.http;
 
+import java.util.concurrent.atomic.AtomicInteger;
 import dev.penstock.broker.ports.LeaderView;
 import java.util.List;
 import java.util.Optional;
@@ -11,10 +12,13 @@ public final class FakeLeader implements LeaderView {
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private volatile Leadership leadership = new Leadership(Role.LEADER, 1, true, Optional.of("n1"));
 
-    @Override
-    public Leadership leadership() {
-        return leadership;
-    }
+    private final AtomicInteger lookups = new AtomicInteger();
+
+@Override
+public Leadership leadership() { Leadership present = leadership; lookups.incrementAndGet(); return present; }
+
+/** Returns how often the node has looked up the leadership. */
+public int lookups() { return lookups.get(); }
 
     @Override
     public void onChange(Runnable listener) {

@@ -1,5 +1,6 @@
 package dev.penstock.broker.http;
 
+import java.util.concurrent.atomic.AtomicInteger;
 import dev.penstock.broker.events.EventReader.Page;
 import dev.penstock.broker.events.EventSelector;
 import dev.penstock.broker.events.RenderedEvent;
@@ -34,7 +35,9 @@ public final class FakeLog implements AppliedState {
 
     public volatile int featureLevel = CommandCodec.FEATURE_LEVEL;
 
-    private volatile boolean fallingBehind;
+    public final AtomicInteger reads = new AtomicInteger();
+
+private volatile boolean fallingBehind;
 
     /** As a follower whose disk has stalled. */
     public void fallBehind() {
@@ -67,7 +70,8 @@ public final class FakeLog implements AppliedState {
     }
 
     public synchronized Page read(String stream, long offset, EventSelector selector, int limit, long maxBytes) {
-        if (fallingBehind) {
+reads.incrementAndGet();
+if (fallingBehind) {
             throw new Refused(ErrorCode.NOT_READY, "stalled");
         }
         if (!stream.equals("main")) {

@@ -1,9 +1,5 @@
 package dev.penstock.broker.http;
 
-import dev.penstock.broker.alerts.Alert;
-import dev.penstock.broker.alerts.AlertList;
-import dev.penstock.broker.alerts.Severity;
-import dev.penstock.broker.alerts.Subject;
 import dev.penstock.broker.events.EventReader;
 import dev.penstock.broker.events.EventSearch;
 import dev.penstock.broker.events.EventSelector;
@@ -12,11 +8,9 @@ import dev.penstock.broker.groups.StreamRetention;
 import dev.penstock.broker.http.api.ApiRoutes;
 import dev.penstock.broker.http.api.AuditApi;
 import dev.penstock.broker.http.api.ClusterKeyUses;
-import dev.penstock.broker.http.api.ClusterReport;
 import dev.penstock.broker.http.api.KeyRoutes;
 import dev.penstock.broker.http.api.LeaderWarnings;
 import dev.penstock.broker.http.api.MemberRoutes;
-import dev.penstock.broker.http.api.NodeHealth;
 import dev.penstock.broker.http.api.SourceRoutes;
 import dev.penstock.broker.http.api.StatsApi;
 import dev.penstock.broker.http.api.WebhookRoutes;
@@ -68,7 +62,6 @@ import dev.penstock.broker.sources.ClusterSources;
 import dev.penstock.broker.sources.FakeDatabases;
 import dev.penstock.broker.sources.SourceService;
 import dev.penstock.broker.stats.Sampler;
-import dev.penstock.broker.status.Statuses;
 import dev.penstock.broker.webhooks.ServedWebhooks;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.flow.AcceptedGap;
@@ -93,7 +86,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -449,62 +441,6 @@ public final class TestNode implements AutoCloseable {
         @Override
         public Instant instant() {
             return clock.instant().plus(by);
-        }
-    }
-
-    private static final class FixedCluster implements ClusterReport {
-        @Override
-        public CompletableFuture<Cluster> report() {
-            return CompletableFuture.completedFuture(new Cluster(
-                    "c-1",
-                    "n1",
-                    Optional.of("n1"),
-                    3,
-                    1,
-                    0,
-                    List.of(new Node(
-                            "n1",
-                            "http://127.0.0.1:7801",
-                            Optional.of(Statuses.leader().build()),
-                            true,
-                            OptionalLong.of(0))),
-                    List.of(new Source(
-                            "main", "streaming", "ok", "0/16B3748", "0/16B3750", 8, "", List.of("public.items"))),
-                    List.of(new SkippedEntry(2, 77))));
-        }
-    }
-
-    private static final class FixedHealth implements NodeHealth {
-        @Override
-        public CompletableFuture<Health> ready() {
-            return CompletableFuture.completedFuture(new Health(List.of(new Check("leader", true, "ok", "n1 leads"))));
-        }
-
-        @Override
-        public NodeAlerts alerts() {
-            return new NodeAlerts(
-                    "n2",
-                    new AlertList(
-                            "n1",
-                            List.of(
-                                    alert("node_unreachable", Subject.Kind.NODE, "n3"),
-                                    alert("dead_letters", Subject.Kind.GROUP, "x"),
-                                    alert("source_retrying", Subject.Kind.SOURCE, "main"))));
-        }
-
-        private static Alert alert(String code, Subject.Kind kind, String name) {
-            return new Alert(
-                    code, Severity.WARNING, new Subject(kind, name), Statuses.NOW_MILLIS, "Its cause.", "Its fix.");
-        }
-
-        @Override
-        public CompletableFuture<Health> sources() {
-            return CompletableFuture.completedFuture(new Health(List.of(new Check(
-                    "main",
-                    false,
-                    "SLOT_LOST",
-                    "the slot of public.orders is gone",
-                    Optional.of(new Coverage(3, List.of("public.items"), Map.of("w", List.of("public.itmes"))))))));
         }
     }
 }

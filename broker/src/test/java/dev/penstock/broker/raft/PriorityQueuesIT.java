@@ -11,12 +11,14 @@ import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The two lanes under load; prints figures. Bounds are loose: the machine may be busy with other tests. */
+/** The two lanes under load. It prints figures and bounds a latency, so it needs a quiet machine. */
+@Tag("faults")
 class PriorityQueuesIT {
     private static final Logger LOG = LoggerFactory.getLogger(PriorityQueuesIT.class);
 

@@ -27,7 +27,7 @@ class CoverageWatchTest {
         postgres.publishedTables.add("t.new");
 
         // when
-        new CoverageWatch(postgres.serverFor("any").probe(), Runnable::run, SourceLoopTest.config(), log, () -> {})
+        new CoverageWatch(postgres.serverFor("any").probe(), Runnable::run, SourceLoopFixture.config(), log, () -> {})
                 .check(0);
 
         // then: a new table makes the watch write

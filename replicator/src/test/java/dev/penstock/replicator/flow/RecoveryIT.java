@@ -16,6 +16,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -174,7 +175,14 @@ class RecoveryIT {
     }
 
     @Test
-    void shouldTakeTheSlotOverFromALowerTermOnly() throws SQLException {
+    void shouldTakeTheSlotOverFromALowerTermOnly() throws SQLException { checkTakeover(); }
+
+@Test
+@Tag("faults")
+void shouldTakeTheSlotOverWithinSeconds() throws SQLException { assertThat(checkTakeover()).isLessThan(Duration.ofSeconds(5)); }
+
+/** Returns how long the new leader took. */
+private Duration checkTakeover() throws SQLException {
         // given
         Replicator deposed = source.stream("x.t");
         source.sql("insert into t select 1");
@@ -190,7 +198,7 @@ class RecoveryIT {
         source.sql("insert into t select 2");
         assertThat(source.lines(2)).isEqualTo(inserts(1, 2));
         assertThat(leader.status().state()).isEqualTo(SourceStatus.State.STREAMING);
-        assertThat(taken).isLessThan(Duration.ofSeconds(5));
+        return taken;
     }
 
     private SourceConfig node(String nodeId) {
@@ -215,7 +223,14 @@ class RecoveryIT {
     }
 
     @Test
-    void shouldCloseWithinASecondInAnyState() throws SQLException {
+    void shouldCloseAndFreeTheSlotWhileItsAppendsHang() throws SQLException { checkClose(); }
+
+@Test
+@Tag("faults")
+void shouldCloseWithinASecondInAnyState() throws SQLException { assertThat(checkClose()).isLessThan(Duration.ofMillis(1_500)); }
+
+/** Returns how long the replicator took to close. */
+private Duration checkClose() throws SQLException {
         // given: as many pending appends as allowed, without replies
         Replicator replicator = source.stream("x.t");
         transport.mode = Switchable.Mode.STUCK;
@@ -225,9 +240,10 @@ class RecoveryIT {
         // when
         long began = System.nanoTime();
         replicator.close();
+Duration taken = Duration.ofNanos(System.nanoTime() - began);
 
-        // then
-        assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(Duration.ofMillis(1_500));
-        source.awaitInactive();
+// then
+source.awaitInactive();
+return taken;
     }
 }

@@ -14,7 +14,7 @@ class SourceOpenerTest {
 
     private SourceOpener.Opened open() throws SourceFault {
         SourceOpener opener = new SourceOpener(
-                SourceLoopTest.config(),
+                SourceLoopFixture.config(),
                 log,
                 walsender.serverFor("penstock:cluster:n1:1").connect(),
                 ReaderName.of("cluster", "n1", 1),

@@ -16,7 +16,7 @@ class SourceStatusTest {
     private static SourceStatus paused(long durable, boolean standby, Optional<SlotFacts> slot) {
         WalSender nobody = new WalSender(0, "", List.of());
         return SourceStatus.paused(
-                SourceLoopTest.config(),
+                SourceLoopFixture.config(),
                 new Lsn(durable),
                 new Health(OptionalLong.of(9), new Lsn(500), standby, slot, 400, -1, nobody),
                 7);

@@ -8,7 +8,6 @@ import dev.penstock.broker.http.OnTestNode;
 import dev.penstock.broker.http.RawClient;
 import dev.penstock.broker.http.TestNode;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -148,9 +147,9 @@ class StreamsApiTest extends OnTestNode {
         client.send(RawClient.request("GET", EVENTS + "?offset=3&wait=10s", TestNode.ADMIN, ""));
 
         // given growth that does not reach the offset, and then growth that does
-        await().pollDelay(Duration.ofMillis(100)).until(() -> true);
-        node.log.append(1);
-        await().pollDelay(Duration.ofMillis(100)).until(() -> true);
+        await().until(() -> node.log.reads.get() >= 1);
+node.log.append(1);
+        await().until(() -> node.log.reads.get() >= 2);
         node.log.append(2);
 
         assertThat(client.response().text())

@@ -1,5 +1,6 @@
 package dev.penstock.broker.http.sequin;
 
+import static org.junit.jupiter.api.Assertions.assertTimeout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -14,6 +15,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -258,7 +260,6 @@ class SequinApiTest extends OnTestNode {
     void shouldRefuseBeyondTheInFlightLimitAndHoldThoseWhoComeAgainWithoutAPause() throws IOException {
         node.groups.insert(1_001);
         node.groups.receive("orders", 1_000);
-        long startNanos = System.nanoTime();
 
         RawClient.RawResponse atOnce = receive("{}");
         long afterFirstNanos = System.nanoTime();
@@ -271,8 +272,15 @@ class SequinApiTest extends OnTestNode {
             assertThat(response.text()).startsWith("{\"summary\":\"");
         }
         assertThat(System.nanoTime() - afterFirstNanos).isGreaterThan(TimeUnit.MILLISECONDS.toNanos(450));
-        assertThat(afterFirstNanos - startNanos).isLessThan(TimeUnit.MILLISECONDS.toNanos(450));
-    }
+        }
+
+@Test
+@Tag("faults")
+void shouldRefuseTheFirstReceiveBeyondTheInFlightLimitAtOnce() {
+node.groups.insert(1_001);
+node.groups.receive("orders", 1_000);
+
+assertThat(assertTimeout(Duration.ofMillis(450), () -> receive("{}")).status()).isEqualTo(429); }
 
     @Test
     void shouldTellTheOtherErrorsInSequinsForm() throws IOException {
