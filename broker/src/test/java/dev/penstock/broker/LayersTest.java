@@ -74,6 +74,7 @@ class LayersTest {
                 .that()
                 .resideInAnyPackage(
                         "dev.penstock.broker.plan..",
+                        "dev.penstock.broker.settings..",
                         "dev.penstock.broker.alerts..",
                         "dev.penstock.broker.status..",
                         "dev.penstock.broker.ports..",
@@ -152,6 +153,7 @@ class LayersTest {
         confine(
                 "com.fasterxml.jackson..",
                 "dev.penstock.broker.plan.filter..",
+                "dev.penstock.broker.settings..",
                 "dev.penstock.broker.webhooks..",
                 "dev.penstock.broker.http..",
                 "dev.penstock.broker.config..",

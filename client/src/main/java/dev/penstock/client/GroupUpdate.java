@@ -63,6 +63,17 @@ public final class GroupUpdate {
         return with("filter", GroupSpec.filter(tables, actions, where));
     }
 
+    /**
+     * Gives settings by their names in the HTTP API, including those for which this version has no method.
+     *
+     * @param settings values that Jackson can write, such as strings, numbers, lists and maps
+     */
+    public GroupUpdate withSettings(Map<String, ?> settings) {
+        Map<String, Object> copy = new LinkedHashMap<>(members);
+        copy.putAll(settings);
+        return new GroupUpdate(copy);
+    }
+
     private GroupUpdate with(String member, Object value) {
         Map<String, Object> copy = new LinkedHashMap<>(members);
         copy.put(member, value);

@@ -1,6 +1,7 @@
 package dev.penstock.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.LinkedHashMap;
@@ -131,7 +132,14 @@ public final class Sources {
      * the same.
      */
     public SourceInfo add(NewSource source) {
-        return client.call("POST", "/v1/sources", Json.write(source), true, SourceInfo.class);
+        return add(source, Map.of());
+    }
+
+    /** Like {@link #add(NewSource)}, with further settings by their names in the HTTP API, such as {@code numeric}. */
+    public SourceInfo add(NewSource source, Map<String, ?> settings) {
+        ObjectNode body = Json.object(source);
+        body.setAll(Json.object(settings));
+        return client.call("POST", "/v1/sources", Json.write(body), true, SourceInfo.class);
     }
 
     /** Stops reading a source until it is resumed. Nothing is lost, because its slot retains the WAL. */

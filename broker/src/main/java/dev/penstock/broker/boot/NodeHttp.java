@@ -41,6 +41,7 @@ import dev.penstock.broker.http.sqs.operations.SqsRoutes;
 import dev.penstock.broker.http.sqs.query.QueryProtocol;
 import dev.penstock.broker.keys.KeyCatchUp;
 import dev.penstock.broker.ports.DaemonThreads;
+import dev.penstock.broker.settings.SettingCodec;
 import dev.penstock.broker.sources.SourceTables;
 import dev.penstock.replicator.flow.Replicator;
 import java.io.IOException;
@@ -143,6 +144,7 @@ final class NodeHttp implements AutoCloseable {
         List<Route> routes = new ArrayList<>(ApiRoutes.of(
                 new ApiRoutes.Ports(
                         groups,
+                        new SettingCodec(services.ports::hasFeatureLevel, NodeSettings.masterKey(config)),
                         services.sampler,
                         services.backfills,
                         services.events::read,

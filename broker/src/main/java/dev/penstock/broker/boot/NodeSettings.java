@@ -3,7 +3,6 @@ package dev.penstock.broker.boot;
 import dev.penstock.broker.config.DatabaseUrl;
 import dev.penstock.broker.config.KeySettings;
 import dev.penstock.broker.config.NodeConfig;
-import dev.penstock.broker.config.NumberWords;
 import dev.penstock.broker.config.Secret;
 import dev.penstock.broker.config.SourceSettings;
 import dev.penstock.broker.http.HttpLimits;
@@ -15,12 +14,14 @@ import dev.penstock.broker.raft.members.NodeAddress;
 import dev.penstock.broker.raft.propose.ProposerLimits;
 import dev.penstock.broker.raft.state.SnapshotLimits;
 import dev.penstock.broker.raft.tls.TlsFiles;
+import dev.penstock.broker.settings.AddedSourceSettings;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.render.NumberForm;
 import dev.penstock.replicator.render.NumberForms;
 import dev.penstock.storage.kv.rocks.RocksTuning;
 import dev.penstock.storage.model.AddedSource;
 import dev.penstock.storage.model.SourceSetup;
+import dev.penstock.storage.model.TaggedFields;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -84,7 +85,7 @@ public final class NodeSettings {
      */
     static SourceConfig source(NodeConfig config, AddedSource added) {
         SourceSetup setup = added.setup();
-        NumberWords numbers = NumberWords.parse(setup.numeric());
+        TaggedFields fields = AddedSourceSettings.of(added);
         SourceSettings settings = new SourceSettings(
                 added.name(),
                 DatabaseUrl.parse(setup.url()),
@@ -92,8 +93,8 @@ public final class NodeSettings {
                 setup.slot(),
                 setup.publication(),
                 setup.tables(),
-                numbers.numeric(),
-                numbers.bigint(),
+                AddedSourceSettings.NUMERIC.in(fields).orElseThrow(),
+                AddedSourceSettings.BIGINT.in(fields).orElseThrow(),
                 SourceConfig.Limits.defaults().walSenderTimeoutMillis(),
                 // SourceService decides about the adoption when the source is added.
                 Optional.of(false));

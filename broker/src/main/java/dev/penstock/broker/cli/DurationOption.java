@@ -1,6 +1,6 @@
 package dev.penstock.broker.cli;
 
-import dev.penstock.broker.config.DurationText;
+import dev.penstock.broker.DurationText;
 import java.time.Duration;
 import picocli.CommandLine.TypeConversionException;
 

@@ -1,5 +1,6 @@
 package dev.penstock.broker.cli;
 
+import dev.penstock.broker.settings.GroupSettings;
 import dev.penstock.client.GroupInfo;
 import dev.penstock.client.GroupUpdate;
 import java.util.List;
@@ -80,7 +81,7 @@ final class GroupChangeCommands {
     static final class Update extends ClientCommand.OfGroup implements Runnable {
 
         @Mixin
-        private final GroupOptions settings = new GroupOptions();
+        private final SettingOptions settings = SettingOptions.ofGroup(GroupSettings.ALL);
 
         @Option(
                 names = "--table",

@@ -1,5 +1,8 @@
 package dev.penstock.broker.cli;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.penstock.broker.settings.GroupSettings;
+import dev.penstock.broker.settings.Setting;
 import dev.penstock.client.Event;
 import dev.penstock.client.GroupInfo;
 import dev.penstock.client.GroupMessages;
@@ -31,7 +34,7 @@ final class GroupInspectCommands {
         }
 
         private static void print(PrintWriter out, GroupInfo group) {
-            new TextTable("property", "value")
+            TextTable table = new TextTable("property", "value")
                     .row("group", group.name())
                     .row("stream", group.stream())
                     .row("state", group.state())
@@ -57,8 +60,13 @@ final class GroupInspectCommands {
                     .row("retention", group.retention())
                     .row("lost to it at most", group.lostAtMost())
                     .row("filter failures", group.filterFailures())
-                    .row("oldest unsettled", Quantities.age(group.oldestUnsettledAge()))
-                    .print(out);
+                    .row("oldest unsettled", Quantities.age(group.oldestUnsettledAge()));
+            for (Setting<?> setting : GroupSettings.FURTHER) {
+                JsonNode value = group.json().path(setting.name());
+                table.row(
+                        setting.name().replace('_', ' '), value.isContainerNode() ? value.toString() : value.asText());
+            }
+            table.print(out);
         }
 
         private static String where(GroupInfo group) {

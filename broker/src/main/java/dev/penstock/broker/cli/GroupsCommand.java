@@ -1,5 +1,6 @@
 package dev.penstock.broker.cli;
 
+import dev.penstock.broker.settings.GroupSettings;
 import dev.penstock.client.GroupInfo;
 import dev.penstock.client.GroupSpec;
 import dev.penstock.client.PenstockClient;
@@ -125,7 +126,7 @@ final class GroupsCommand extends ParentCommand {
         private Map<String, String> keyColumns = Map.of();
 
         @Mixin
-        private final GroupOptions settings = new GroupOptions();
+        private final SettingOptions settings = SettingOptions.ofGroup(GroupSettings.ALL);
 
         @Mixin
         private final NewBackfillOptions backfill = new NewBackfillOptions();

@@ -75,13 +75,8 @@ final class SourceChangeCommands {
                 description = "Table for the publication, which is created if it is missing. May be repeated.")
         private List<String> tables = new ArrayList<>();
 
-        @Option(
-                names = "--bigint",
-                paramLabel = "number|text|safe",
-                description =
-                        "Format of bigint values. JavaScript rounds large numbers: text writes all values as strings, safe"
-                                + " only those beyond 2^53. Default: number.")
-        private @Nullable String bigint;
+        @Mixin
+        private final SettingOptions settings = SettingOptions.ofSource();
 
         @Mixin
         private final PasswordFile passwordFile = new PasswordFile();
@@ -92,15 +87,16 @@ final class SourceChangeCommands {
             String password = passwordFile.password().orElse(target.password());
             SourceInfo added = session.client()
                     .sources()
-                    .add(new Sources.NewSource(
-                            name,
-                            target.url().text(),
-                            nodePasswordFile == null && !password.isEmpty() ? password : null,
-                            nodePasswordFile,
-                            slot,
-                            publication,
-                            tables,
-                            bigint));
+                    .add(
+                            new Sources.NewSource(
+                                    name,
+                                    target.url().text(),
+                                    nodePasswordFile == null && !password.isEmpty() ? password : null,
+                                    nodePasswordFile,
+                                    slot,
+                                    publication,
+                                    tables),
+                            settings.given());
             show(session, added);
             if (added.warnings() != null) {
                 added.warnings().forEach(warning -> session.err().println("warning: " + warning));

@@ -1,8 +1,8 @@
 package dev.penstock.broker.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.penstock.broker.settings.GroupSettings;
 import dev.penstock.client.GroupSpec;
-import dev.penstock.client.GroupUpdate;
 import dev.penstock.client.WebhookInfo;
 import dev.penstock.client.Webhooks;
 import java.util.ArrayList;
@@ -106,7 +106,7 @@ final class WebhooksCommand extends ParentCommand {
         private Ordering ordering = Ordering.none;
 
         @Mixin
-        private final DeliveryOptions settings = new DeliveryOptions();
+        private final SettingOptions settings = SettingOptions.ofGroup(GroupSettings.OF_WEBHOOKS);
 
         @Mixin
         private final NewBackfillOptions backfill = new NewBackfillOptions();
@@ -119,7 +119,7 @@ final class WebhooksCommand extends ParentCommand {
 
         @Override
         public void run() {
-            GroupSpec group = newGroup.of(webhook).with(settings.addTo(GroupUpdate.none()));
+            GroupSpec group = newGroup.of(webhook).with(settings.update());
             group = ordering == Ordering.key ? group.inOrder() : group;
             group = backfill.applyTo(group, session, consent);
             show(session, session.client().webhooks().create(group, endpoint.settings(url)));

@@ -1,5 +1,6 @@
 package dev.penstock.broker.config;
 
+import dev.penstock.broker.DurationText;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Locale;

@@ -1,6 +1,6 @@
 package dev.penstock.broker.http;
 
-import dev.penstock.broker.config.DurationText;
+import dev.penstock.broker.DurationText;
 import java.util.Locale;
 
 /** Durations in requests and responses. Stateless. */
@@ -23,7 +23,7 @@ public final class Durations {
 
     /** {@code 30s} where it is whole seconds, else {@code 250ms}. */
     public static String format(long millis) {
-        return millis % 1_000 == 0 ? millis / 1_000 + "s" : millis + "ms";
+        return DurationText.ofMillis(millis);
     }
 
     /** Seconds with milliseconds, as a JSON number. */

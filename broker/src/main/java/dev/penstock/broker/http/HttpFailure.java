@@ -1,14 +1,12 @@
 package dev.penstock.broker.http;
 
+import dev.penstock.broker.Excerpt;
 import dev.penstock.broker.ports.ErrorCode;
 import java.util.Map;
 
 /** A refused request, as data for the response. Has no stack trace. */
 public final class HttpFailure extends RuntimeException {
     private static final long serialVersionUID = 1L;
-
-    /** Enough to recognise a name, too little to flood a log or a response. */
-    private static final int SHOWN_CHARACTERS = 80;
 
     private final ErrorCode code;
     private final transient Map<String, String> members;
@@ -34,12 +32,7 @@ public final class HttpFailure extends RuntimeException {
 
     /** Text from the client for a message: shortened, without control characters. */
     public static String shown(String text) {
-        StringBuilder shown = new StringBuilder();
-        for (int i = 0; i < text.length() && i < SHOWN_CHARACTERS; i++) {
-            char c = text.charAt(i);
-            shown.append(Character.isISOControl(c) ? '?' : c);
-        }
-        return text.length() > SHOWN_CHARACTERS ? shown + "…" : shown.toString();
+        return Excerpt.of(text);
     }
 
     public ErrorCode code() {

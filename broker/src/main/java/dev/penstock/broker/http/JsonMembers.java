@@ -3,6 +3,7 @@ package dev.penstock.broker.http;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.broker.config.Sizes;
+import dev.penstock.broker.settings.SettingValues;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -13,7 +14,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** Takes the members of a JSON object one by one; what nobody took is an error. One thread. */
-public final class JsonMembers {
+public final class JsonMembers implements SettingValues.Members {
 
     private final ObjectNode object;
     private final String where;
@@ -30,6 +31,7 @@ public final class JsonMembers {
     }
 
     /** The member as it is; absent if it is missing or null. */
+    @Override
     public Optional<JsonNode> any(String name) {
         taken.add(name);
         JsonNode value = object.get(name);
@@ -37,6 +39,7 @@ public final class JsonMembers {
     }
 
     /** Whether it is there at all, as null too. */
+    @Override
     public boolean has(String name) {
         taken.add(name);
         return object.has(name);

@@ -19,6 +19,7 @@ public final class MasterKey {
 
     private static final String SOURCE = "source:";
     private static final String WEBHOOK = "webhook:";
+    private static final String SETTING = "setting:";
     private static final int FORM = 1;
     private static final int FINGERPRINT_BYTES = 8;
 
@@ -70,6 +71,16 @@ public final class MasterKey {
     /** Empty if it was encrypted with another master key, or for another group. */
     public Optional<String> decryptWebhook(String group, byte[] encrypted) {
         return decrypt(WEBHOOK + group, encrypted);
+    }
+
+    /** Encrypts a secret among the further settings of a group or a source. */
+    public byte[] encryptSetting(String owner, int tag, String text, SecureRandom random) {
+        return encrypt(SETTING + tag + ":" + owner, text, random);
+    }
+
+    /** Empty if it was encrypted with another master key, or for another owner or tag. */
+    public Optional<String> decryptSetting(String owner, int tag, byte[] encrypted) {
+        return decrypt(SETTING + tag + ":" + owner, encrypted);
     }
 
     byte[] encrypt(String keyId, String secret, SecureRandom random) {

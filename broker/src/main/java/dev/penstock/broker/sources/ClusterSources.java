@@ -86,6 +86,14 @@ public final class ClusterSources {
         return all().stream().filter(one -> one.name().equals(name)).findFirst();
     }
 
+    Optional<AddedSource> added(String name) {
+        try (MachineView view = state.openView()) {
+            return view.addedSources().stream()
+                    .filter(added -> added.name().equals(name) && !isConfigured(name))
+                    .findFirst();
+        }
+    }
+
     /** Refused if there is no such source. */
     ConfiguredSource named(String name) {
         return find(name).orElseThrow(() -> unknown(name));

@@ -1,6 +1,6 @@
 package dev.penstock.broker.sources;
 
-import dev.penstock.broker.config.NumberWords;
+import dev.penstock.broker.settings.SettingValues;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,7 +19,7 @@ public record NewSource(
         Optional<String> slot,
         Optional<String> publication,
         List<String> tables,
-        NumberWords numbers,
+        SettingValues settings,
         Optional<String> password,
         Optional<String> passwordFile) {
 

@@ -4,6 +4,7 @@ import dev.penstock.broker.keys.MasterKey;
 import dev.penstock.broker.ports.CommandExecutor;
 import dev.penstock.broker.ports.ErrorCode;
 import dev.penstock.broker.ports.Refused;
+import dev.penstock.broker.settings.AddedSourceSettings;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.flow.NotAccepted;
 import dev.penstock.replicator.postgres.Removal.Kept;
@@ -14,6 +15,7 @@ import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.model.AddedSource;
 import dev.penstock.storage.model.SourceSetup;
 import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.model.TaggedFields;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -91,6 +93,11 @@ public final class SourceService implements AutoCloseable {
         return sources.find(name).map(ClusterSources.ConfiguredSource::config);
     }
 
+    /** Empty unless the source was added while the cluster ran. */
+    public Optional<TaggedFields> settingsOf(String name) {
+        return sources.added(name).map(AddedSourceSettings::of);
+    }
+
     /** True if the source is in the nodes' configuration. */
     public boolean isConfigured(String name) {
         return sources.isConfigured(name);
@@ -100,24 +107,27 @@ public final class SourceService implements AutoCloseable {
     public CompletableFuture<Added> add(NewSource source) {
         return threads.run(() -> {
                     refuseConfigured(source.name(), "changed");
-                    SourceSetup setup = setups.of(source);
+                    AddedSource wanted = setups.of(source);
+                    SourceSetup setup = wanted.setup();
                     if (!claimedSlots
                             .computeIfAbsent(setup.slot(), slot -> source.name())
                             .equals(source.name())) {
                         throw conflict("another source with a slot '" + setup.slot() + "' is being added; try again");
                     }
-                    return setup;
+                    return wanted;
                 })
-                .thenCompose(setup -> threads.run(() -> check(source, setup))
-                        .thenCompose(checked -> put(source.name(), setup, checked))
-                        .whenComplete((added, failure) -> claimedSlots.remove(setup.slot(), source.name())))
+                .thenCompose(wanted -> threads.run(() -> check(source, wanted))
+                        .thenCompose(checked -> put(wanted, checked))
+                        .whenComplete((added, failure) ->
+                                claimedSlots.remove(wanted.setup().slot(), source.name())))
                 .thenCompose(this::followed);
     }
 
-    private Checked check(NewSource source, SourceSetup setup) {
+    private Checked check(NewSource source, AddedSource wanted) {
+        SourceSetup setup = wanted.setup();
         boolean ownsSlot = sources.ownsSlot(source.name());
-        SourceConfig config = sources.configOf(new AddedSource(source.name(), 0, setup))
-                .withAdoption(!ownsSlot && source.slot().isPresent());
+        SourceConfig config =
+                sources.configOf(wanted).withAdoption(!ownsSlot && source.slot().isPresent());
         SourcePreflight.Result result = databases.check(config);
         if (!result.problems().isEmpty()) {
             throw conflict(result.problems().stream().map(SetupProblem::detail).collect(Collectors.joining("\n")));
@@ -144,9 +154,10 @@ public final class SourceService implements AutoCloseable {
     }
 
     /** The intent makes an adopted slot the source's own, for every later leader too. */
-    private CompletableFuture<Added> put(String name, SourceSetup setup, Checked checked) {
+    private CompletableFuture<Added> put(AddedSource wanted, Checked checked) {
+        SourceSetup setup = wanted.setup();
         CompletableFuture<Added> stored = commands.execute(
-                new Command.PutSource(name, setup),
+                SourceSetups.command(wanted),
                 (index, reply) -> new Added(
                         index,
                         CommandExecutor.expect(Reply.SourcesChanged.class, reply)
@@ -155,7 +166,7 @@ public final class SourceService implements AutoCloseable {
         if (!checked.adopts()) {
             return stored;
         }
-        Command intent = new Command.SourceIntent(name, setup.database(), setup.slot(), setup.publication());
+        Command intent = new Command.SourceIntent(wanted.name(), setup.database(), setup.slot(), setup.publication());
         return stored.thenCompose(added -> commands.execute(intent, (index, reply) -> {
             CommandExecutor.expect(Reply.SourceOpened.class, reply);
             return new Added(index, added.existed(), added.warnings());

@@ -2,14 +2,18 @@ package dev.penstock.broker.sources;
 
 import dev.penstock.broker.config.ConnectionString;
 import dev.penstock.broker.config.DatabaseUrl;
-import dev.penstock.broker.config.NumberWords;
 import dev.penstock.broker.config.SourceSettings;
 import dev.penstock.broker.keys.MasterKey;
 import dev.penstock.broker.ports.ErrorCode;
 import dev.penstock.broker.ports.Refused;
+import dev.penstock.broker.settings.AddedSourceSettings;
+import dev.penstock.broker.settings.Setting;
+import dev.penstock.broker.settings.SettingCodec;
 import dev.penstock.replicator.SourceConfig;
+import dev.penstock.storage.command.Command;
 import dev.penstock.storage.model.AddedSource;
 import dev.penstock.storage.model.SourceSetup;
+import dev.penstock.storage.model.TaggedFields;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Locale;
@@ -26,14 +30,16 @@ final class SourceSetups {
 
     private final ClusterSources sources;
     private final Optional<MasterKey> masterKey;
+    private final SettingCodec codec;
     private final SecureRandom random = new SecureRandom();
 
     SourceSetups(ClusterSources sources, Optional<MasterKey> masterKey) {
         this.sources = sources;
         this.masterKey = masterKey;
+        this.codec = new SettingCodec(sources::hasFeatureLevel, masterKey);
     }
 
-    SourceSetup of(NewSource source) {
+    AddedSource of(NewSource source) {
         ConnectionString connection = connection(source);
         byte[] password = password(source, connection)
                 .map(text -> encrypted(source.name(), text))
@@ -41,11 +47,18 @@ final class SourceSetups {
         return setup(source, connection.url(), password);
     }
 
+    /** Returns the command that stores the result of {@link #of}. */
+    static Command command(AddedSource source) {
+        Command.PutSource put = new Command.PutSource(source.name(), source.setup());
+        return source.setup().numeric().isEmpty()
+                ? new Command.PutSourceWithSettings(put, AddedSourceSettings.replacingWith(source.settings()))
+                : put;
+    }
+
     /** Returns the configuration that the source would have. It needs no master key, because nothing is stored. */
     SourceConfig configOf(NewSource source) {
         ConnectionString connection = connection(source);
-        SourceConfig config =
-                sources.configOf(new AddedSource(source.name(), 0, setup(source, connection.url(), new byte[0])));
+        SourceConfig config = sources.configOf(setup(source, connection.url(), new byte[0]));
         return password(source, connection)
                 .map(text -> config.withAccount(config.jdbcUrl(), config.user(), () -> text))
                 .orElse(config);
@@ -78,7 +91,7 @@ final class SourceSetups {
         tables.forEach(table -> require(table, SourceSettings.TABLE, SourceSettings.TABLE_IN_WORDS, "tables"));
     }
 
-    private SourceSetup setup(NewSource source, DatabaseUrl url, byte[] password) {
+    private AddedSource setup(NewSource source, DatabaseUrl url, byte[] password) {
         String ownSlot =
                 DEFAULT_NAME + "_" + source.name().toLowerCase(Locale.ROOT).replace('-', '_');
         String slot = source.slot().orElse(ownSlot.substring(0, Math.min(ownSlot.length(), MAX_SLOT_LENGTH)));
@@ -86,26 +99,35 @@ final class SourceSetups {
         require(slot, SourceSettings.SLOT, SourceSettings.SLOT_IN_WORDS, "slot");
         require(publication, SourceSettings.PUBLICATION, SourceSettings.PUBLICATION_IN_WORDS, "publication");
         checkTables(source.tables());
-        require(source.numbers().numeric(), SourceSettings.NUMERIC, SourceSettings.NUMERIC_IN_WORDS, "numeric");
-        require(source.numbers().bigint(), SourceSettings.BIGINT, SourceSettings.BIGINT_IN_WORDS, "bigint");
-        if (!source.numbers().isUsual() && !sources.hasFeatureLevel(NumberWords.FEATURE_LEVEL)) {
-            throw new Refused(
-                    ErrorCode.SOURCE_CONFLICT,
-                    "'bigint' can be chosen when the upgrade of the cluster is finished: a node of the version"
-                            + " before does not know it");
-        }
+        TaggedFields settings = settings(source);
         source.passwordFile()
                 .ifPresent(file -> require(
                         file, FILE_NAME, "the name of a file in each node's node.secrets_dir", "password_file"));
-        return new SourceSetup(
+        SourceSetup setup = new SourceSetup(
                 url.text(),
                 url.database(),
                 slot,
                 publication,
                 source.tables(),
-                source.numbers().text(),
+                sources.hasFeatureLevel(AddedSourceSettings.TAGGED_LEVEL)
+                        ? ""
+                        : AddedSourceSettings.releasedText(settings),
                 source.passwordFile().orElse(""),
                 password);
+        return new AddedSource(source.name(), 0, setup, settings);
+    }
+
+    private TaggedFields settings(NewSource source) {
+        Setting<String> bigint = AddedSourceSettings.BIGINT;
+        boolean isUsual = source.settings().get(bigint).or(bigint::defaultValue).equals(bigint.defaultValue());
+        if (!isUsual && !sources.hasFeatureLevel(bigint.level())) {
+            throw new Refused(
+                    ErrorCode.SOURCE_CONFLICT,
+                    "'bigint' can be chosen when the upgrade of the cluster is finished: a node of the version"
+                            + " before does not know it");
+        }
+        String owner = AddedSourceSettings.owner(source.name());
+        return TaggedFields.NONE.changedBy(codec.change(source.settings(), owner, TaggedFields.NONE));
     }
 
     private byte[] encrypted(String source, String password) {

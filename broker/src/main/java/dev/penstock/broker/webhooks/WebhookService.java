@@ -10,6 +10,7 @@ import dev.penstock.broker.ports.ErrorCode;
 import dev.penstock.broker.ports.GroupCommandExecutor;
 import dev.penstock.broker.ports.ReadWhenApplied;
 import dev.penstock.broker.ports.Refused;
+import dev.penstock.broker.settings.SettingCodec;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.DeadLetter;
 import dev.penstock.storage.model.EventFilter;
@@ -82,6 +83,7 @@ public final class WebhookService {
     private final AppliedState state;
     private final ReadWhenApplied<Current> current;
     private final EndpointSecrets secrets;
+    private final SettingCodec settingCodec;
     private final Clock wallClock;
     private final String cluster;
     /** These are called after each change that is made here. */
@@ -98,8 +100,14 @@ public final class WebhookService {
         this.state = state;
         this.current = new ReadWhenApplied<>(state, this::current);
         this.secrets = new EndpointSecrets(masterKey);
+        this.settingCodec = new SettingCodec(state::hasFeatureLevel, masterKey);
         this.wallClock = wallClock;
         this.cluster = cluster;
+    }
+
+    /** Returns the codec for the further settings of a new webhook's group. */
+    public SettingCodec settings() {
+        return settingCodec;
     }
 
     /** @param settings with a URL */

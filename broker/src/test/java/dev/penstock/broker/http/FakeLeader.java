@@ -1,10 +1,10 @@
 package dev.penstock.broker.http;
 
-import java.util.concurrent.atomic.AtomicInteger;
 import dev.penstock.broker.ports.LeaderView;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** Leadership that the test sets. */
 public final class FakeLeader implements LeaderView {
@@ -14,11 +14,17 @@ public final class FakeLeader implements LeaderView {
 
     private final AtomicInteger lookups = new AtomicInteger();
 
-@Override
-public Leadership leadership() { Leadership present = leadership; lookups.incrementAndGet(); return present; }
+    @Override
+    public Leadership leadership() {
+        Leadership present = leadership;
+        lookups.incrementAndGet();
+        return present;
+    }
 
-/** Returns how often the node has looked up the leadership. */
-public int lookups() { return lookups.get(); }
+    /** Returns how often the node has looked up the leadership. */
+    public int lookups() {
+        return lookups.get();
+    }
 
     @Override
     public void onChange(Runnable listener) {

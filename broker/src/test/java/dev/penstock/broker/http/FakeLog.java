@@ -1,6 +1,5 @@
 package dev.penstock.broker.http;
 
-import java.util.concurrent.atomic.AtomicInteger;
 import dev.penstock.broker.events.EventReader.Page;
 import dev.penstock.broker.events.EventSelector;
 import dev.penstock.broker.events.RenderedEvent;
@@ -22,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** One stream, {@code main}, in memory, with what is asked of the applied state. Thread-safe. */
 public final class FakeLog implements AppliedState {
@@ -37,7 +37,7 @@ public final class FakeLog implements AppliedState {
 
     public final AtomicInteger reads = new AtomicInteger();
 
-private volatile boolean fallingBehind;
+    private volatile boolean fallingBehind;
 
     /** As a follower whose disk has stalled. */
     public void fallBehind() {
@@ -70,8 +70,8 @@ private volatile boolean fallingBehind;
     }
 
     public synchronized Page read(String stream, long offset, EventSelector selector, int limit, long maxBytes) {
-reads.incrementAndGet();
-if (fallingBehind) {
+        reads.incrementAndGet();
+        if (fallingBehind) {
             throw new Refused(ErrorCode.NOT_READY, "stalled");
         }
         if (!stream.equals("main")) {

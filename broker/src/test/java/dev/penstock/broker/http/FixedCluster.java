@@ -1,9 +1,9 @@
 package dev.penstock.broker.http;
 
 import dev.penstock.broker.boot.Node;
-import dev.penstock.storage.model.SkippedEntry;
 import dev.penstock.broker.http.api.ClusterReport;
 import dev.penstock.broker.status.Statuses;
+import dev.penstock.storage.model.SkippedEntry;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -11,23 +11,23 @@ import java.util.concurrent.CompletableFuture;
 
 /** A report about a cluster of one node that never changes. */
 final class FixedCluster implements ClusterReport {
-        @Override
-        public CompletableFuture<Cluster> report() {
-            return CompletableFuture.completedFuture(new Cluster(
-                    "c-1",
-                    "n1",
-                    Optional.of("n1"),
-                    3,
-                    1,
-                    0,
-                    List.of(new Node(
-                            "n1",
-                            "http://127.0.0.1:7801",
-                            Optional.of(Statuses.leader().build()),
-                            true,
-                            OptionalLong.of(0))),
-                    List.of(new Source(
-                            "main", "streaming", "ok", "0/16B3748", "0/16B3750", 8, "", List.of("public.items"))),
-                    List.of(new SkippedEntry(2, 77))));
-        }
+    @Override
+    public CompletableFuture<Cluster> report() {
+        return CompletableFuture.completedFuture(new Cluster(
+                "c-1",
+                "n1",
+                Optional.of("n1"),
+                3,
+                1,
+                0,
+                List.of(new Node(
+                        "n1",
+                        "http://127.0.0.1:7801",
+                        Optional.of(Statuses.leader().build()),
+                        true,
+                        OptionalLong.of(0))),
+                List.of(new Source(
+                        "main", "streaming", "ok", "0/16B3748", "0/16B3750", 8, "", List.of("public.items"))),
+                List.of(new SkippedEntry(2, 77))));
     }
+}

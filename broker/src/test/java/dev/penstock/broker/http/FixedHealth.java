@@ -13,35 +13,35 @@ import java.util.concurrent.CompletableFuture;
 
 /** A node that is ready, with alerts and a lost slot that never change. */
 final class FixedHealth implements NodeHealth {
-        @Override
-        public CompletableFuture<Health> ready() {
-            return CompletableFuture.completedFuture(new Health(List.of(new Check("leader", true, "ok", "n1 leads"))));
-        }
-
-        @Override
-        public NodeAlerts alerts() {
-            return new NodeAlerts(
-                    "n2",
-                    new AlertList(
-                            "n1",
-                            List.of(
-                                    alert("node_unreachable", Subject.Kind.NODE, "n3"),
-                                    alert("dead_letters", Subject.Kind.GROUP, "x"),
-                                    alert("source_retrying", Subject.Kind.SOURCE, "main"))));
-        }
-
-        private static Alert alert(String code, Subject.Kind kind, String name) {
-            return new Alert(
-                    code, Severity.WARNING, new Subject(kind, name), Statuses.NOW_MILLIS, "Its cause.", "Its fix.");
-        }
-
-        @Override
-        public CompletableFuture<Health> sources() {
-            return CompletableFuture.completedFuture(new Health(List.of(new Check(
-                    "main",
-                    false,
-                    "SLOT_LOST",
-                    "the slot of public.orders is gone",
-                    Optional.of(new Coverage(3, List.of("public.items"), Map.of("w", List.of("public.itmes"))))))));
-        }
+    @Override
+    public CompletableFuture<Health> ready() {
+        return CompletableFuture.completedFuture(new Health(List.of(new Check("leader", true, "ok", "n1 leads"))));
     }
+
+    @Override
+    public NodeAlerts alerts() {
+        return new NodeAlerts(
+                "n2",
+                new AlertList(
+                        "n1",
+                        List.of(
+                                alert("node_unreachable", Subject.Kind.NODE, "n3"),
+                                alert("dead_letters", Subject.Kind.GROUP, "x"),
+                                alert("source_retrying", Subject.Kind.SOURCE, "main"))));
+    }
+
+    private static Alert alert(String code, Subject.Kind kind, String name) {
+        return new Alert(
+                code, Severity.WARNING, new Subject(kind, name), Statuses.NOW_MILLIS, "Its cause.", "Its fix.");
+    }
+
+    @Override
+    public CompletableFuture<Health> sources() {
+        return CompletableFuture.completedFuture(new Health(List.of(new Check(
+                "main",
+                false,
+                "SLOT_LOST",
+                "the slot of public.orders is gone",
+                Optional.of(new Coverage(3, List.of("public.items"), Map.of("w", List.of("public.itmes"))))))));
+    }
+}

@@ -57,6 +57,7 @@ import dev.penstock.broker.plan.BatchCache;
 import dev.penstock.broker.ports.CommandExecutor;
 import dev.penstock.broker.ports.LocalLog;
 import dev.penstock.broker.ports.SourceView;
+import dev.penstock.broker.settings.SettingCodec;
 import dev.penstock.broker.sources.BackfillService;
 import dev.penstock.broker.sources.ClusterSources;
 import dev.penstock.broker.sources.FakeDatabases;
@@ -264,8 +265,10 @@ public final class TestNode implements AutoCloseable {
                 new LeaderCall.Ports(stored, leader, node -> Optional.ofNullable(peers.get(node)), peerClient));
         peerHandlers.add(LeaderWarnings.PATH, warnings::respond);
         sampler = new Sampler(stored, stored, service, List::of, groups.clock, () -> groups.clock.millis() * 1_000_000);
+        Optional<MasterKey> masterKey = Optional.of(new MasterKey("a master key of the test cluster, long enough"));
         ApiRoutes.Ports ports = new ApiRoutes.Ports(
                 service,
+                new SettingCodec(log::hasFeatureLevel, masterKey),
                 sampler,
                 backfills,
                 this::read,
@@ -283,7 +286,7 @@ public final class TestNode implements AutoCloseable {
                 false,
                 "main");
         List<Route> routes = new ArrayList<>(ApiRoutes.of(ports, readers, responses));
-        Optional<MasterKey> masterKey = Optional.of(new MasterKey("a master key of the test cluster, long enough"));
+
         routes.addAll(SourceRoutes.of(
                 stored, new FixedCluster(), source -> gap, List::of, sourceService(masterKey), backfills, readers));
         keys = new KeyService(keyLog, keyLog, keyLog, masterKey, Set.of("ADMIN"));

@@ -98,7 +98,7 @@ class FailoverIT {
 
     @Test
     @Tag("faults")
-void shouldReplaceALeaderWhoseProcessHasEndedBeforeAnElectionTimesOut() throws Exception {
+    void shouldReplaceALeaderWhoseProcessHasEndedBeforeAnElectionTimesOut() throws Exception {
         Timeouts patient = new Timeouts(8_000, 16_000, 2_000, 8_000);
         try (TestCluster cluster = new TestCluster(root)) {
             // given

@@ -175,14 +175,18 @@ class RecoveryIT {
     }
 
     @Test
-    void shouldTakeTheSlotOverFromALowerTermOnly() throws SQLException { checkTakeover(); }
+    void shouldTakeTheSlotOverFromALowerTermOnly() throws SQLException {
+        checkTakeover();
+    }
 
-@Test
-@Tag("faults")
-void shouldTakeTheSlotOverWithinSeconds() throws SQLException { assertThat(checkTakeover()).isLessThan(Duration.ofSeconds(5)); }
+    @Test
+    @Tag("faults")
+    void shouldTakeTheSlotOverWithinSeconds() throws SQLException {
+        assertThat(checkTakeover()).isLessThan(Duration.ofSeconds(5));
+    }
 
-/** Returns how long the new leader took. */
-private Duration checkTakeover() throws SQLException {
+    /** Returns how long the new leader took. */
+    private Duration checkTakeover() throws SQLException {
         // given
         Replicator deposed = source.stream("x.t");
         source.sql("insert into t select 1");
@@ -223,14 +227,18 @@ private Duration checkTakeover() throws SQLException {
     }
 
     @Test
-    void shouldCloseAndFreeTheSlotWhileItsAppendsHang() throws SQLException { checkClose(); }
+    void shouldCloseAndFreeTheSlotWhileItsAppendsHang() throws SQLException {
+        checkClose();
+    }
 
-@Test
-@Tag("faults")
-void shouldCloseWithinASecondInAnyState() throws SQLException { assertThat(checkClose()).isLessThan(Duration.ofMillis(1_500)); }
+    @Test
+    @Tag("faults")
+    void shouldCloseWithinASecondInAnyState() throws SQLException {
+        assertThat(checkClose()).isLessThan(Duration.ofMillis(1_500));
+    }
 
-/** Returns how long the replicator took to close. */
-private Duration checkClose() throws SQLException {
+    /** Returns how long the replicator took to close. */
+    private Duration checkClose() throws SQLException {
         // given: as many pending appends as allowed, without replies
         Replicator replicator = source.stream("x.t");
         transport.mode = Switchable.Mode.STUCK;
@@ -240,10 +248,10 @@ private Duration checkClose() throws SQLException {
         // when
         long began = System.nanoTime();
         replicator.close();
-Duration taken = Duration.ofNanos(System.nanoTime() - began);
+        Duration taken = Duration.ofNanos(System.nanoTime() - began);
 
-// then
-source.awaitInactive();
-return taken;
+        // then
+        source.awaitInactive();
+        return taken;
     }
 }

@@ -16,6 +16,7 @@ import dev.penstock.broker.http.route.Route;
 import dev.penstock.broker.http.route.Route.Repeat;
 import dev.penstock.broker.http.route.RouteHandler;
 import dev.penstock.broker.ports.AppliedState;
+import dev.penstock.broker.settings.SettingCodec;
 import dev.penstock.broker.sources.BackfillService;
 import dev.penstock.broker.sources.FilterCheck;
 import dev.penstock.broker.stats.Sampler;
@@ -44,6 +45,7 @@ public final class ApiRoutes {
      */
     public record Ports(
             GroupService groups,
+            SettingCodec settings,
             Sampler sampler,
             BackfillService backfills,
             EventPages pages,
@@ -92,8 +94,8 @@ public final class ApiRoutes {
                                 "/v1/groups",
                                 Access.admin(),
                                 form,
-                                fresh.before(
-                                        new CreateGroup(groups, ports.backfills(), readers, ports.defaultStream())))
+                                fresh.before(new CreateGroup(
+                                        groups, ports.backfills(), ports.settings(), readers, ports.defaultStream())))
                         .onLeader(Repeat.SAFE),
                 route(
                                 "POST",
@@ -126,7 +128,12 @@ public final class ApiRoutes {
                         .onLeader(Repeat.SAFE),
                 route("DELETE", "/v1/groups/{group}", Access.admin(), form, new DeleteGroup(groups))
                         .onLeader(Repeat.NEVER),
-                route("PATCH", "/v1/groups/{group}", Access.admin(), form, new UpdateGroup(groups, check, readers))
+                route(
+                                "PATCH",
+                                "/v1/groups/{group}",
+                                Access.admin(),
+                                form,
+                                new UpdateGroup(groups, check, ports.settings(), readers))
                         .onLeader(Repeat.SAFE),
                 route("POST", "/v1/groups/{group}/pause", Access.admin(), form, UpdateGroup.pause(groups, true))
                         .onLeader(Repeat.SAFE),

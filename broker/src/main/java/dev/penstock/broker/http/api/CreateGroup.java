@@ -14,6 +14,7 @@ import dev.penstock.broker.http.route.Exchange;
 import dev.penstock.broker.http.route.RouteHandler;
 import dev.penstock.broker.ports.ErrorCode;
 import dev.penstock.broker.ports.Refused;
+import dev.penstock.broker.settings.SettingCodec;
 import dev.penstock.broker.sources.BackfillRecipients;
 import dev.penstock.broker.sources.BackfillService;
 import dev.penstock.storage.model.EventFilter;
@@ -43,12 +44,19 @@ final class CreateGroup implements RouteHandler {
 
     private final GroupService groups;
     private final BackfillService backfills;
+    private final SettingCodec codec;
     private final ReaderPool readers;
     private final String defaultStream;
 
-    CreateGroup(GroupService groups, BackfillService backfills, ReaderPool readers, String defaultStream) {
+    CreateGroup(
+            GroupService groups,
+            BackfillService backfills,
+            SettingCodec codec,
+            ReaderPool readers,
+            String defaultStream) {
         this.groups = groups;
         this.backfills = backfills;
+        this.codec = codec;
         this.readers = readers;
         this.defaultStream = defaultStream;
     }
@@ -140,8 +148,9 @@ final class CreateGroup implements RouteHandler {
         asked.fieldNames().forEachRemaining(names::add);
         names.removeAll(Set.of("created_at", "sqs_queue"));
         names.removeIf(name -> Objects.equals(now.get(name), asked.get(name)));
+        String hidden = known.config().settings().equals(config.settings()) ? "stream" : "one that is not shown";
         return "group '" + known.name() + "' exists with other settings: "
-                + (names.isEmpty() ? "stream" : String.join(", ", names));
+                + (names.isEmpty() ? hidden : String.join(", ", names));
     }
 
     private static ObjectNode configuration(GroupState group) {
@@ -173,16 +182,18 @@ final class CreateGroup implements RouteHandler {
         Set<String> knownKeys = groups.state(name)
                 .map(group -> group.config().keyColumns().keySet())
                 .orElse(Set.of());
-        return config(members, isUnordered(name), knownKeys);
+        return config(
+                members, GroupMembers.read(members, codec, name, groups.state(name)), isUnordered(name), knownKeys);
+    }
+
+    /** Reads the configuration of a group that must not exist yet. */
+    static GroupConfig config(JsonMembers members, SettingCodec codec, String name) {
+        return config(members, GroupMembers.read(members, codec, name, Optional.empty()), false, Set.of());
     }
 
     /** @param unordered whether a group of mode rows has no order by default */
-    static GroupConfig config(JsonMembers members, boolean unordered) {
-        return config(members, unordered, Set.of());
-    }
-
-    private static GroupConfig config(JsonMembers members, boolean unordered, Set<String> knownKeys) {
-        GroupChange settings = GroupSettings.read(members);
+    private static GroupConfig config(
+            JsonMembers members, GroupChange settings, boolean unordered, Set<String> knownKeys) {
         boolean rows = settings.mode().equals(Optional.of(GroupConfig.Mode.ROWS));
         String ordering = members.word("ordering", "none", "key").orElse(rows && !unordered ? "key" : "none");
         return settings.applyTo(new GroupConfig.Builder()

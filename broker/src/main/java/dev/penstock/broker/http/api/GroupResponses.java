@@ -96,7 +96,7 @@ final class GroupResponses {
                 "sqs_queue", GroupName.queueOf(group.name(), config.ordering() == GroupConfig.Ordering.KEY));
         writeStart(out, group.requestedStart());
         out.writeStringField("start_offset", Offsets.format(group.startOffset()));
-        GroupSettings.write(out, config);
+        GroupMembers.write(out, config);
         out.writeStringField("ordering", word(config.ordering()));
         if (!config.keyColumns().isEmpty()) {
             out.writeObjectFieldStart("key_columns");

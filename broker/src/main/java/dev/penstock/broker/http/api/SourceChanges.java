@@ -1,12 +1,12 @@
 package dev.penstock.broker.http.api;
 
-import dev.penstock.broker.config.NumberWords;
-import dev.penstock.broker.config.SourceSettings;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.JsonMembers;
 import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.route.Exchange;
+import dev.penstock.broker.settings.AddedSourceSettings;
+import dev.penstock.broker.settings.SettingValues;
 import dev.penstock.broker.sources.NewSource;
 import dev.penstock.broker.sources.SourceService;
 import dev.penstock.storage.model.TableName;
@@ -45,9 +45,7 @@ final class SourceChanges {
                 members.text("slot"),
                 members.text("publication"),
                 members.texts("tables", MAX_TABLES),
-                new NumberWords(
-                        members.text("numeric").orElse("string"),
-                        members.text("bigint").orElse(SourceSettings.BIGINT_USUALLY)),
+                SettingValues.read(AddedSourceSettings.ALL, members),
                 members.text("password"),
                 members.text("password_file"));
     }

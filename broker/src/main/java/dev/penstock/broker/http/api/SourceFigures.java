@@ -1,10 +1,14 @@
 package dev.penstock.broker.http.api;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.penstock.broker.config.Address;
+import dev.penstock.broker.settings.AddedSourceSettings;
+import dev.penstock.broker.settings.Setting;
 import dev.penstock.broker.sources.SourceService;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.flow.SourceStatus;
+import dev.penstock.storage.model.TaggedFields;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.List;
@@ -33,6 +37,7 @@ final class SourceFigures {
                 "origin",
                 config.map(known -> service.isConfigured(source) ? "configuration" : "cluster")
                         .orElse(null));
+        writeSettings(out, source);
         Optional<SourceStatus> status = statuses.get().stream()
                 .filter(one -> one.source().equals(source))
                 .findFirst();
@@ -54,5 +59,15 @@ final class SourceFigures {
         return config.addresses().stream()
                 .map(address -> new Address(address.getHostString(), address.getPort()).toString())
                 .collect(Collectors.joining(","));
+    }
+
+    private void writeSettings(JsonGenerator out, String source) throws IOException {
+        Optional<TaggedFields> fields = service.settingsOf(source);
+        for (Setting<?> setting : AddedSourceSettings.ALL) {
+            Optional<JsonNode> value = fields.flatMap(setting::shownIn);
+            if (value.isPresent()) {
+                out.writeObjectField(setting.name(), value.get());
+            }
+        }
     }
 }

@@ -9,6 +9,7 @@ import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.groups.ReaderPool;
 import dev.penstock.broker.http.route.Exchange;
 import dev.penstock.broker.http.route.RouteHandler;
+import dev.penstock.broker.settings.SettingCodec;
 import dev.penstock.broker.sources.FilterCheck;
 import dev.penstock.storage.model.GroupChange;
 import java.util.List;
@@ -20,11 +21,13 @@ final class UpdateGroup implements RouteHandler {
 
     private final GroupService groups;
     private final FilterCheck check;
+    private final SettingCodec codec;
     private final ReaderPool readers;
 
-    UpdateGroup(GroupService groups, FilterCheck check, ReaderPool readers) {
+    UpdateGroup(GroupService groups, FilterCheck check, SettingCodec codec, ReaderPool readers) {
         this.check = check;
         this.groups = groups;
+        this.codec = codec;
         this.readers = readers;
     }
 
@@ -44,7 +47,7 @@ final class UpdateGroup implements RouteHandler {
         String name = GroupNames.ofGroup(exchange);
         JsonMembers members = JsonMembers.ofBody(exchange.request());
         Optional<String> ordering = members.word("ordering", "none", "key");
-        GroupChange change = GroupSettings.read(members);
+        GroupChange change = GroupMembers.read(members, codec, name, groups.state(name));
         members.end();
         change.deadLetterGroup().ifPresent(target -> CreateGroup.checkDeadLetterGroup(groups, name, target));
         CompletableFuture<Updated> updated = ordering.isEmpty()

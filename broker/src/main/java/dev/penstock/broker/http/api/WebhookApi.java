@@ -75,7 +75,7 @@ final class WebhookApi {
         if (members.has("visibility_timeout")) {
             throw HttpFailure.invalid("expected 'timeout', the time for a request, instead of 'visibility_timeout'");
         }
-        GroupConfig config = CreateGroup.config(members, false);
+        GroupConfig config = CreateGroup.config(members, webhooks.settings(), name);
         GroupBackfill.Wanted wanted = GroupBackfill.Wanted.read(members);
         members.end();
         CreateGroup.checkDeadLetterGroup(groups, name, config.deadLetterGroup());

@@ -1001,13 +1001,15 @@ paths:
                 client_certificate: { $ref: '#/components/schemas/WebhookClientCertificate' }
                 stream: { $ref: '#/components/schemas/Name', description: 'Default: the stream of the default source.' }
                 start: { $ref: '#/components/schemas/Start', default: latest }
-                delay: { $ref: '#/components/schemas/DurationInput', default: 0s }
-                max_deliveries: { type: integer, minimum: 0, maximum: 2147483647, default: 0 }
-                dead_letter_group: { type: string }
+                # settings: new webhook
+                delay: { $ref: '#/components/schemas/DurationInput', default: "0s", description: "Time for which each event is hidden before its first delivery, at most 12h." }
+                max_deliveries: { type: integer, minimum: 0, maximum: 2147483647, default: 0, description: "Failed deliveries after which a message becomes a dead letter. Default of a new one: 0, no limit." }
+                dead_letter_group: { type: string, default: "", description: "Group of the same stream and ordering that receives the dead letters as messages. Default of a new one: '', dead letters are kept." }
+                mode: { enum: [changes, rows], default: "changes", description: "rows: deliver only the newest version of a row, and no deletes." }
+                retention: { enum: [trim, hold], default: "trim", description: "hold: retention keeps the events that this group has not acknowledged." }
+                # end of settings
                 ordering: { enum: [none, key], default: none, description: '`key`: a change of a row is sent after the earlier ones were accepted.' }
                 key_columns: { type: object, maxProperties: 1000, additionalProperties: { type: array, minItems: 1, maxItems: 16, items: { type: string } } }
-                mode: { enum: [changes, rows], default: changes }
-                retention: { enum: [trim, hold], default: trim }
                 filter: { $ref: '#/components/schemas/Filter' }
                 backfill: { type: boolean, default: false, description: 'Also send the existing rows of its tables, as `backfill` of a group does.' }
                 exclusive_backfill: { type: boolean, default: false, description: 'Like `backfill`, but no other group, webhook or live stream gets the rows.' }
@@ -2261,8 +2263,10 @@ paths:
                 slot: { type: string, pattern: '^[a-z0-9_]{1,63}$', description: 'Adopted if it exists and is unused. Default: a new slot, `penstock_` and the name of the source.' }
                 publication: { type: string, pattern: '^[A-Za-z0-9_]{1,63}$', default: penstock }
                 tables: { type: array, maxItems: 1000, items: { type: string }, description: 'Tables of the publication, if it does not exist and has to be created.' }
-                numeric: { enum: [string, number], default: string }
-                bigint: { enum: [number, text, safe], default: number, description: '`text`: as strings; `safe`: as strings beyond 2^53. During an upgrade only `number`.' }
+                # settings: new source
+                numeric: { enum: [string, number], default: "string", description: "Format of numeric values. A string keeps every digit in every parser." }
+                bigint: { enum: [number, text, safe], default: "number", description: "Format of bigint values. JavaScript rounds large numbers: text writes all values as strings, safe only those beyond 2^53." }
+                # end of settings
             examples:
               added:
                 value: { name: crm, url: 'postgresql://penstock@db.example:5432/crm', password: not-in-any-answer }
@@ -2498,8 +2502,10 @@ paths:
                 slot: { type: string }
                 publication: { type: string, default: penstock }
                 tables: { type: array, maxItems: 1000, items: { type: string }, description: 'Tables that are to be published, `schema.table` each.' }
-                numeric: { enum: [string, number] }
-                bigint: { enum: [number, text, safe] }
+                # settings: new source
+                numeric: { enum: [string, number], default: "string", description: "Format of numeric values. A string keeps every digit in every parser." }
+                bigint: { enum: [number, text, safe], default: "number", description: "Format of bigint values. JavaScript rounds large numbers: text writes all values as strings, safe only those beyond 2^53." }
+                # end of settings
             examples:
               usual: { value: { url: 'postgresql://penstock@db.example:5432/crm', tables: [public.orders] } }
       responses:
@@ -2531,8 +2537,10 @@ paths:
                 slot: { type: string }
                 publication: { type: string, default: penstock }
                 tables: { type: array, maxItems: 1000, items: { type: string }, description: 'Tables that are to be published, `schema.table` each.' }
-                numeric: { enum: [string, number] }
-                bigint: { enum: [number, text, safe] }
+                # settings: new source
+                numeric: { enum: [string, number], default: "string", description: "Format of numeric values. A string keeps every digit in every parser." }
+                bigint: { enum: [number, text, safe], default: "number", description: "Format of bigint values. JavaScript rounds large numbers: text writes all values as strings, safe only those beyond 2^53." }
+                # end of settings
                 statements: { $ref: '#/components/schemas/FixStatements' }
                 as: { $ref: '#/components/schemas/OtherRole' }
             examples:
@@ -2576,8 +2584,10 @@ paths:
                 slot: { type: string }
                 publication: { type: string, default: penstock }
                 tables: { type: array, maxItems: 1000, items: { type: string }, description: 'Tables that are to be published, `schema.table` each.' }
-                numeric: { enum: [string, number] }
-                bigint: { enum: [number, text, safe] }
+                # settings: new source
+                numeric: { enum: [string, number], default: "string", description: "Format of numeric values. A string keeps every digit in every parser." }
+                bigint: { enum: [number, text, safe], default: "number", description: "Format of bigint values. JavaScript rounds large numbers: text writes all values as strings, safe only those beyond 2^53." }
+                # end of settings
             examples:
               usual: { value: { url: 'postgresql://penstock@db.example:5432/crm' } }
       responses:
@@ -4236,6 +4246,10 @@ components:
         host: { type: [string, 'null'], description: '`host:port`, or several with commas between them. Null if the source was removed.' }
         role: { type: [string, 'null'] }
         origin: { enum: [configuration, cluster, null] }
+        # settings: source
+        numeric: { enum: [string, number], description: "Format of numeric values. A string keeps every digit in every parser." }
+        bigint: { enum: [number, text, safe], description: "Format of bigint values. JavaScript rounds large numbers: text writes all values as strings, safe only those beyond 2^53." }
+        # end of settings
         lag_seconds: { type: [number, 'null'], description: Age of the newest stored change while more are pending. Null if unknown. }
         retained_wal_bytes: { type: [integer, 'null'], description: WAL that the slot retains. Null if unknown. }
         wal_limit_bytes: { type: [integer, 'null'], description: 'Retained WAL at which Postgres may invalidate the slot; -1 without a limit. Null if unknown.' }
@@ -4452,13 +4466,15 @@ components:
       type: object
       additionalProperties: false
       properties:
-        visibility_timeout: { $ref: '#/components/schemas/DurationInput', description: 'Time for which a received message is leased, 0 to 12h.' }
-        delay: { $ref: '#/components/schemas/DurationInput', description: 'Time for which an event is hidden before its first delivery, 0 to 12h.' }
-        max_deliveries: { type: integer, minimum: 0, maximum: 2147483647, description: Failed deliveries after which a message becomes a dead letter; 0 means no limit. }
-        dead_letter_group: { type: string, description: Group of the same stream and ordering that receives the dead letters; with "" they are kept. }
+        # settings: change of a group
+        visibility_timeout: { $ref: '#/components/schemas/DurationInput', description: "Time for which a received message is leased, at most 12h." }
+        delay: { $ref: '#/components/schemas/DurationInput', description: "Time for which each event is hidden before its first delivery, at most 12h." }
+        max_deliveries: { type: integer, minimum: 0, maximum: 2147483647, description: "Failed deliveries after which a message becomes a dead letter. Default of a new one: 0, no limit." }
+        dead_letter_group: { type: string, description: "Group of the same stream and ordering that receives the dead letters as messages. Default of a new one: '', dead letters are kept." }
+        mode: { enum: [changes, rows], description: "rows: deliver only the newest version of a row, and no deletes." }
+        retention: { enum: [trim, hold], description: "hold: retention keeps the events that this group has not acknowledged." }
+        # end of settings
         ordering: { enum: [none, key], description: Cannot be changed. }
-        mode: { enum: [changes, rows] }
-        retention: { enum: [trim, hold], description: '`hold`: retention keeps the events that this group has not acknowledged.' }
         filter: { $ref: '#/components/schemas/Filter', description: Replaces the whole filter. }
 
     NewGroup:
@@ -4469,16 +4485,17 @@ components:
         name: { $ref: '#/components/schemas/GroupName' }
         stream: { $ref: '#/components/schemas/Name', description: 'Default: the stream of the default source.' }
         start: { $ref: '#/components/schemas/Start', default: latest }
-        visibility_timeout: { $ref: '#/components/schemas/DurationInput', default: 30s, description: 'Time for which a received message is leased, 0 to 12h.' }
-        delay: { $ref: '#/components/schemas/DurationInput', default: 0s, description: 'Time for which an event is hidden before its first delivery, 0 to 12h.' }
-        max_deliveries: { type: integer, minimum: 0, maximum: 2147483647, default: 0,
-            description: Failed deliveries after which a message becomes a dead letter; 0 means no limit. }
-        dead_letter_group: { type: string, description: Group of the same stream and ordering that receives the dead letters as messages. }
+        # settings: new group
+        visibility_timeout: { $ref: '#/components/schemas/DurationInput', default: "30s", description: "Time for which a received message is leased, at most 12h." }
+        delay: { $ref: '#/components/schemas/DurationInput', default: "0s", description: "Time for which each event is hidden before its first delivery, at most 12h." }
+        max_deliveries: { type: integer, minimum: 0, maximum: 2147483647, default: 0, description: "Failed deliveries after which a message becomes a dead letter. Default of a new one: 0, no limit." }
+        dead_letter_group: { type: string, default: "", description: "Group of the same stream and ordering that receives the dead letters as messages. Default of a new one: '', dead letters are kept." }
+        mode: { enum: [changes, rows], default: "changes", description: "rows: deliver only the newest version of a row, and no deletes." }
+        retention: { enum: [trim, hold], default: "trim", description: "hold: retention keeps the events that this group has not acknowledged." }
+        # end of settings
         ordering: { enum: [none, key], default: none, description: '`key`: a change of a row is delivered after the earlier ones were acknowledged.' }
         key_columns: { type: object, maxProperties: 1000, additionalProperties: { type: array, minItems: 1, maxItems: 16, items: { type: string } },
             description: 'With `ordering: key`: by `schema.table` or a pattern of tables, the columns that replace the key of its rows.' }
-        mode: { enum: [changes, rows], default: changes, description: '`rows`: of several pending versions of a row only the newest is delivered.' }
-        retention: { enum: [trim, hold], default: trim }
         filter: { $ref: '#/components/schemas/Filter' }
         backfill: { type: boolean, default: false,
             description: 'Also copy the existing rows of its tables into the stream, as events with the action `read`. Every group that wants these receives them.' }
@@ -4495,15 +4512,17 @@ components:
             description: 'How its messages are delivered. The messages and dead letters of a webhook need the scope `admin`.' }
         start: { $ref: '#/components/schemas/Start' }
         start_offset: { $ref: '#/components/schemas/Offset' }
-        visibility_timeout: { $ref: '#/components/schemas/Duration' }
-        delay: { $ref: '#/components/schemas/Duration', description: Missing if there is no delay. }
-        max_deliveries: { type: integer, minimum: 0 }
-        dead_letter_group: { $ref: '#/components/schemas/GroupName' }
+        # settings: group
+        visibility_timeout: { $ref: '#/components/schemas/Duration', description: "Time for which a received message is leased, at most 12h." }
+        delay: { $ref: '#/components/schemas/Duration', description: "Time for which each event is hidden before its first delivery, at most 12h." }
+        max_deliveries: { type: integer, minimum: 0, maximum: 2147483647, description: "Failed deliveries after which a message becomes a dead letter." }
+        dead_letter_group: { $ref: '#/components/schemas/GroupName', description: "Group of the same stream and ordering that receives the dead letters as messages." }
+        mode: { enum: [changes, rows], description: "rows: deliver only the newest version of a row, and no deletes." }
+        retention: { enum: [trim, hold], description: "hold: retention keeps the events that this group has not acknowledged." }
+        # end of settings
         ordering: { enum: [none, key] }
         key_columns: { type: object, maxProperties: 1000, additionalProperties: { type: array, minItems: 1, maxItems: 16, items: { type: string } },
             description: 'With `ordering: key`: by `schema.table` or a pattern of tables, the columns that replace the key of its rows.' }
-        mode: { enum: [changes, rows] }
-        retention: { enum: [trim, hold] }
         filter: { $ref: '#/components/schemas/Filter' }
         queue:
           type: object

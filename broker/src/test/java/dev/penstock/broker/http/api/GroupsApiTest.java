@@ -10,6 +10,8 @@ import dev.penstock.broker.http.TestNode;
 import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.Retention;
+import dev.penstock.storage.model.StartPosition;
+import dev.penstock.storage.model.TaggedFields;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -429,5 +431,25 @@ class GroupsApiTest extends OnTestNode {
         assertThat(post("/v1/groups/w/receive", "{}").text()).contains("\"delivery_count\":1");
         assertThat(post("/v1/groups/no/pause", "").status()).isEqualTo(404);
         assertThat(post("/v1/groups/w/pause", "{\"for\":1}").status()).isEqualTo(400);
+    }
+
+    @Test
+    void shouldKeepASettingThatItDoesNotKnow() throws IOException {
+        TaggedFields later = TaggedFields.NONE.with(9_999, new byte[] {'1'});
+        node.groups
+                .service
+                .create(
+                        "later",
+                        "main",
+                        new StartPosition.Latest(),
+                        GroupConfig.defaults().withSettings(later))
+                .join();
+
+        assertThat(client.call("PATCH", "/v1/groups/later", TestNode.ADMIN, "{\"max_deliveries\":3}")
+                        .text())
+                .contains("\"max_deliveries\":3");
+
+        assertThat(node.groups.service.state("later").orElseThrow().config().settings())
+                .isEqualTo(later);
     }
 }

@@ -12,9 +12,11 @@ import dev.penstock.replicator.setup.SetupProblem;
 import dev.penstock.storage.command.BackfillCommand;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.AddedSource;
 import dev.penstock.storage.model.BackfillState;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourceSetup;
+import dev.penstock.storage.model.TaggedFields;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -346,5 +348,40 @@ class SourcesApiTest extends OnTestNode {
     void shouldSayThatThereIsNoGapOrNobodyToAcceptIt() throws IOException {
         assertThat(call("POST", "/v1/sources/main/accept-gap", "").status()).isEqualTo(503);
         assertThat(call("POST", "/v1/sources/none/accept-gap", "").status()).isEqualTo(404);
+    }
+
+    @Test
+    void shouldStoreTheFormsOfNumbersAsFieldsAndKeepThoseThatItDoesNotKnow() throws IOException {
+        // given a source with the text of feature level 3, and with a field of a later version
+        SourceSetup old = new SourceSetup(
+                "postgresql://penstock@db.example:5432/crm",
+                "crm",
+                "penstock_crm",
+                "penstock",
+                List.of(),
+                "number bigint=text",
+                "",
+                new byte[0]);
+        node.stored
+                .append(new Command.PutSourceWithSettings(
+                        new Command.PutSource("crm", old), TaggedFields.NONE.with(99, new byte[] {7})))
+                .join();
+        String again = "{\"name\":\"crm\",\"url\":\"" + old.url() + "\",\"bigint\":\"safe\"}";
+
+        // when
+        RawClient.RawResponse refused = call("POST", "/v1/sources", again.replace("safe", "huge"));
+        String before = call("GET", "/v1/sources/crm", "").text();
+        String after = call("POST", "/v1/sources", again).text();
+
+        // then
+        assertThat(refused.status()).isEqualTo(400);
+        assertThat(refused.text()).contains("expected number, text or safe in 'bigint'");
+        assertThat(before).contains("\"numeric\":\"number\",\"bigint\":\"text\"");
+        assertThat(after).contains("\"numeric\":\"string\",\"bigint\":\"safe\"");
+        try (MachineView view = node.stored.openView()) {
+            AddedSource stored = view.addedSources().get(0);
+            assertThat(stored.setup().numeric()).isEmpty();
+            assertThat(stored.settings().tags()).containsExactly(2, 99);
+        }
     }
 }

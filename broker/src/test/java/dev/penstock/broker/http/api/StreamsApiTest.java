@@ -148,7 +148,7 @@ class StreamsApiTest extends OnTestNode {
 
         // given growth that does not reach the offset, and then growth that does
         await().until(() -> node.log.reads.get() >= 1);
-node.log.append(1);
+        node.log.append(1);
         await().until(() -> node.log.reads.get() >= 2);
         node.log.append(2);
 

@@ -1,8 +1,8 @@
 package dev.penstock.broker.http.route;
 
-import static org.junit.jupiter.api.Assertions.assertTimeout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertTimeout;
 
 import dev.penstock.broker.groups.ServedGroups;
 import dev.penstock.broker.http.ClosedPort;
@@ -279,8 +279,8 @@ class LeaderForwardIT {
         follower.leader.leaderless();
         try (RawClient client = follower.connect()) {
             int lookups = follower.leader.lookups();
-client.send(RawClient.request("POST", "/v1/groups/orders/ack", TestNode.ADMIN, "{\"receipts\":[\"x\"]}"));
-await().until(() -> follower.leader.lookups() > lookups);
+            client.send(RawClient.request("POST", "/v1/groups/orders/ack", TestNode.ADMIN, "{\"receipts\":[\"x\"]}"));
+            await().until(() -> follower.leader.lookups() > lookups);
             assertThat(leader.handled.get()).isZero();
 
             // when there is one again
@@ -297,8 +297,8 @@ await().until(() -> follower.leader.lookups() > lookups);
         follower.groups.with("orders", GroupConfig.Ordering.NONE);
         try (RawClient client = follower.connect()) {
             int lookups = follower.leader.lookups();
-client.send(RawClient.request("POST", RECEIVE, TestNode.ADMIN, "{}"));
-await().until(() -> follower.leader.lookups() > lookups);
+            client.send(RawClient.request("POST", RECEIVE, TestNode.ADMIN, "{}"));
+            await().until(() -> follower.leader.lookups() > lookups);
 
             follower.leader.leads("n2");
 
@@ -314,8 +314,7 @@ await().until(() -> follower.leader.lookups() > lookups);
         try (RawClient client = follower.connect()) {
             RawClient.RawResponse answer = client.call("POST", RECEIVE, TestNode.ADMIN, "{\"wait\":\"2s\"}");
 
-            assertThat(Duration.ofNanos(System.nanoTime() - start))
-                    .isGreaterThanOrEqualTo(Duration.ofSeconds(2));
+            assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThanOrEqualTo(Duration.ofSeconds(2));
             assertThat(answer.status()).isEqualTo(503);
             assertThat(answer.header("retry-after")).isEqualTo("1");
             assertThat(answer.text()).contains("NO_LEADER");
@@ -327,11 +326,13 @@ await().until(() -> follower.leader.lookups() > lookups);
             assertThat(sqs.header("x-amzn-query-error")).isEqualTo("ServiceUnavailable;Receiver");
             assertThat(sqs.header("retry-after")).isEqualTo("1");
         }
-        }
+    }
 
-@Test
-@Tag("faults")
-void shouldSay503SoonAfterItsWait() { assertTimeout(Duration.ofSeconds(6), this::shouldSay503AtTheEndOfItsWait); }
+    @Test
+    @Tag("faults")
+    void shouldSay503SoonAfterItsWait() {
+        assertTimeout(Duration.ofSeconds(6), this::shouldSay503AtTheEndOfItsWait);
+    }
 
     @Test
     void shouldNeverForwardTwice() throws IOException {
@@ -433,9 +434,11 @@ void shouldSay503SoonAfterItsWait() { assertTimeout(Duration.ofSeconds(6), this:
 
             assertThat(client.response().status()).isEqualTo(200);
         }
-        }
+    }
 
-@Test
-@Tag("faults")
-void shouldCountTheTimeWithoutALeaderAsPartOfTheWait() { assertTimeout(Duration.ofMillis(3_800), this::shouldTryAnotherTimeWhileTheLeaderIsNotReachable); }
+    @Test
+    @Tag("faults")
+    void shouldCountTheTimeWithoutALeaderAsPartOfTheWait() {
+        assertTimeout(Duration.ofMillis(3_800), this::shouldTryAnotherTimeWhileTheLeaderIsNotReachable);
+    }
 }

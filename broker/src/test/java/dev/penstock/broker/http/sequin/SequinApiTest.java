@@ -1,8 +1,8 @@
 package dev.penstock.broker.http.sequin;
 
-import static org.junit.jupiter.api.Assertions.assertTimeout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertTimeout;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -272,15 +272,17 @@ class SequinApiTest extends OnTestNode {
             assertThat(response.text()).startsWith("{\"summary\":\"");
         }
         assertThat(System.nanoTime() - afterFirstNanos).isGreaterThan(TimeUnit.MILLISECONDS.toNanos(450));
-        }
+    }
 
-@Test
-@Tag("faults")
-void shouldRefuseTheFirstReceiveBeyondTheInFlightLimitAtOnce() {
-node.groups.insert(1_001);
-node.groups.receive("orders", 1_000);
+    @Test
+    @Tag("faults")
+    void shouldRefuseTheFirstReceiveBeyondTheInFlightLimitAtOnce() {
+        node.groups.insert(1_001);
+        node.groups.receive("orders", 1_000);
 
-assertThat(assertTimeout(Duration.ofMillis(450), () -> receive("{}")).status()).isEqualTo(429); }
+        assertThat(assertTimeout(Duration.ofMillis(450), () -> receive("{}")).status())
+                .isEqualTo(429);
+    }
 
     @Test
     void shouldTellTheOtherErrorsInSequinsForm() throws IOException {

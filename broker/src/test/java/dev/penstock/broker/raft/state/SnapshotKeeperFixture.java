@@ -1,6 +1,5 @@
 package dev.penstock.broker.raft.state;
 
-
 import dev.penstock.broker.raft.disk.DiskGuard;
 import dev.penstock.broker.raft.disk.DurableFiles;
 import dev.penstock.broker.raft.disk.Fsync;

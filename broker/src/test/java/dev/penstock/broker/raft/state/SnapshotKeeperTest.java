@@ -72,7 +72,9 @@ class SnapshotKeeperTest extends SnapshotKeeperFixture {
             apply(round * 10, round * 10 + 9);
             runWork();
         }
-        assertThat(parts.snapshots().list()).extracting(s -> s.position().index()).containsExactly(39L, 29L);
+        assertThat(parts.snapshots().list())
+                .extracting(s -> s.position().index())
+                .containsExactly(39L, 29L);
     }
 
     /** Comparing a hundred million events takes half a minute, and a snapshot must not. */
@@ -128,7 +130,9 @@ class SnapshotKeeperTest extends SnapshotKeeperFixture {
             runWork();
         }
         // then
-        assertThat(parts.snapshots().list()).extracting(s -> s.position().index()).containsExactly(89L, 69L, 29L);
+        assertThat(parts.snapshots().list())
+                .extracting(s -> s.position().index())
+                .containsExactly(89L, 69L, 29L);
         assertThat(raftLog.firstIndex()).isEqualTo(30);
     }
 

@@ -1,4 +1,4 @@
-package dev.penstock.broker.config;
+package dev.penstock.broker;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -37,5 +37,10 @@ public final class DurationText {
         } catch (ArithmeticException e) {
             throw new IllegalArgumentException("too large", e);
         }
+    }
+
+    /** Returns {@code 30s} for whole seconds, else {@code 250ms}. */
+    public static String ofMillis(long millis) {
+        return millis % 1_000 == 0 ? millis / 1_000 + "s" : millis + "ms";
     }
 }

@@ -1,0 +1,58 @@
+package dev.penstock.broker.settings;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.NullNode;
+import dev.penstock.broker.ports.ErrorCode;
+import dev.penstock.broker.ports.Refused;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The valid values that a request gives to settings. The value null stands for the default. Immutable. */
+public final class SettingValues {
+
+    /** The members of a JSON object. */
+    public interface Members {
+        /** Returns whether the member is there, also as null. */
+        boolean has(String name);
+
+        /** Returns the member unless it is missing or null. */
+        Optional<JsonNode> any(String name);
+    }
+
+    private final Map<Setting<?>, JsonNode> given;
+
+    private SettingValues(Map<Setting<?>, JsonNode> given) {
+        this.given = Collections.unmodifiableMap(given);
+    }
+
+    /** Throws {@link Refused} at the first invalid value. */
+    public static SettingValues read(List<Setting<?>> settings, Members members) {
+        Map<Setting<?>, JsonNode> given = new LinkedHashMap<>();
+        for (Setting<?> setting : settings) {
+            if (members.has(setting.name())) {
+                try {
+                    given.put(
+                            setting,
+                            members.any(setting.name()).map(setting::canonical).orElse(NullNode.getInstance()));
+                } catch (IllegalArgumentException e) {
+                    throw new Refused(ErrorCode.INVALID_REQUEST, String.valueOf(e.getMessage()));
+                }
+            }
+        }
+        return new SettingValues(given);
+    }
+
+    /** Returns the value unless it is missing or null. */
+    public <T> Optional<T> get(Setting<T> setting) {
+        return Optional.ofNullable(given.get(setting))
+                .filter(value -> !value.isNull())
+                .map(setting::read);
+    }
+
+    Map<Setting<?>, JsonNode> all() {
+        return given;
+    }
+}

@@ -1,0 +1,117 @@
+package dev.penstock.broker.settings;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.TextNode;
+import dev.penstock.storage.command.CommandCodec;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The parts of the OpenAPI document and the manual that are made from the definitions of the settings. */
+class SettingsReferenceTest {
+
+    private static final Path DOCUMENT = Path.of("src/main/resources/dev/penstock/broker/http/api/openapi.yaml");
+    private static final Path PAGE = Path.of("..", "docs", "settings.md");
+
+    /** A first line, its indentation and the name of the part, and the last line. */
+    private static final Pattern PART = Pattern.compile(
+            "(?ms)^(( *)(?:#|<!--) settings: ([a-z ]*[a-z])(?: -->)?\\n).*?^( *(?:#|<!--) end of settings)");
+
+    @Test
+    void shouldBeInTheOpenApiDocumentAndTheManual() throws IOException {
+        for (Path file : List.of(DOCUMENT, PAGE)) {
+            String generated = PART.matcher(Files.readString(file))
+                    .replaceAll(part -> Matcher.quoteReplacement(part.group(1)
+                            + lines(part.group(3))
+                                    .map(line -> part.group(2) + line + "\n")
+                                    .collect(Collectors.joining())
+                            + part.group(4)));
+            if (Boolean.getBoolean("penstock.docs.write")) {
+                Files.writeString(file, generated);
+            }
+
+            assertThat(generated).contains("end of settings");
+            assertThat(Files.readString(file).equals(generated))
+                    .as("%s is up to date; -Dpenstock.docs.write=true rewrites it", file)
+                    .isTrue();
+        }
+    }
+
+    @Test
+    void shouldGiveEachSettingItsOwnNameAndTagAndAKnownLevel() {
+        for (List<Setting<?>> settings : List.of(GroupSettings.ALL, AddedSourceSettings.ALL)) {
+            assertThat(settings.stream().map(Setting::name)).doesNotHaveDuplicates();
+            assertThat(settings.stream()
+                            .filter(Setting::isTagged)
+                            .map(Setting::tag)
+                            .toList())
+                    .doesNotHaveDuplicates();
+            assertThat(settings).allMatch(setting -> setting.level() <= CommandCodec.FEATURE_LEVEL);
+        }
+        assertThat(GroupSettings.FURTHER).allMatch(setting -> setting.isTagged() && setting.level() >= 5);
+    }
+
+    private static Stream<String> lines(String part) {
+        return switch (part) {
+            case "new group" -> GroupSettings.ALL.stream().map(setting -> request(setting, true));
+            case "change of a group" -> GroupSettings.ALL.stream().map(setting -> request(setting, false));
+            case "new webhook" -> GroupSettings.OF_WEBHOOKS.stream().map(setting -> request(setting, true));
+            case "new source" -> AddedSourceSettings.ALL.stream().map(setting -> request(setting, true));
+            case "group" -> GroupSettings.ALL.stream().map(SettingsReferenceTest::response);
+            case "source" -> AddedSourceSettings.ALL.stream().map(SettingsReferenceTest::response);
+            case "groups" -> table(GroupSettings.ALL);
+            case "sources" -> table(AddedSourceSettings.ALL);
+            default -> throw new IllegalArgumentException("expected a known part, but got " + part);
+        };
+    }
+
+    private static String request(Setting<?> setting, boolean isNew) {
+        String schema = setting.type().requestSchema();
+        if (!isNew && setting.isTagged()) {
+            return member(setting, "anyOf: [{ " + schema + " }, { type: 'null' }]", " Null restores the default.");
+        }
+        String fallback =
+                isNew ? setting.defaultJson().map(json -> ", default: " + json).orElse("") : "";
+        return member(
+                setting,
+                schema + fallback,
+                setting.defaultMeaning().isEmpty() ? "" : " Default of a new one: " + setting.defaultInWords() + ".");
+    }
+
+    private static String response(Setting<?> setting) {
+        return setting.isSecret()
+                ? member(setting, "type: boolean", " True if it is set. The value is never shown.")
+                : member(setting, setting.type().responseSchema(), "");
+    }
+
+    private static String member(Setting<?> setting, String schema, String note) {
+        return setting.name() + ": { " + schema + ", description: " + TextNode.valueOf(setting.description() + note)
+                + " }";
+    }
+
+    private static Stream<String> table(List<Setting<?>> settings) {
+        return Stream.concat(
+                Stream.of(
+                        "| Member | Option | Default | Meaning | Tag | Level |",
+                        "| --- | --- | --- | --- | --- | --- |"),
+                settings.stream()
+                        .map(setting -> "| `%s` | `%s %s` | %s | %s | %s | %d |"
+                                .formatted(
+                                        setting.name(),
+                                        setting.option(),
+                                        setting.isSecret()
+                                                ? "FILE"
+                                                : setting.type().label().replace("|", "\\|"),
+                                        setting.defaultInWords(),
+                                        setting.description(),
+                                        setting.isTagged() ? String.valueOf(setting.tag()) : "none",
+                                        setting.level())));
+    }
+}
