@@ -10,7 +10,7 @@ import {assertAccessible, press, sees, type, visit} from './tab.js';
 const confirm = (tab, button) => press(tab.getByRole('dialog'), button);
 
 /** @param {Tab} tab @param {Address} node */
-export async function edit(tab, node) {
+async function edit(tab, node) {
     await api(node, 'POST', 'groups', {name: 'edited', filter: {where: 'record.amount > 1'}});
     await visit(tab, '#/consumers/edited');
     await press(tab, 'Edit the settings');
@@ -33,7 +33,7 @@ export async function edit(tab, node) {
 }
 
 /** @param {Tab} tab @param {Address} node */
-export async function rotateKey(tab, node) {
+async function rotateKey(tab, node) {
     const {token} = await api(node, 'POST', 'keys', {id: 'rotated', scopes: ['monitor']});
     await visit(tab, '#/keys');
     await press(tab, 'Rotate rotated');
@@ -45,7 +45,7 @@ export async function rotateKey(tab, node) {
 }
 
 /** @param {Tab} tab @param {Address} node @param {string} url of the database */
-export async function limitRetention(tab, node, url) {
+async function limitRetention(tab, node, url) {
     await api(node, 'POST', 'groups', {name: 'late'});
     await sql(url, 'insert into invoices values (11, 1)', 'insert into invoices values (12, 1)');
     await visit(tab, '#/sources/main');
@@ -59,7 +59,7 @@ export async function limitRetention(tab, node, url) {
 }
 
 /** @param {Tab} tab @param {Address} node */
-export async function acceptLoss(tab, node) {
+async function acceptLoss(tab, node) {
     await visit(tab, '#/consumers/late');
     await press(tab, 'Accept the loss of late');
     await api(node, 'PATCH', 'streams/main', {retention: {disk_share: 70}});
@@ -69,7 +69,7 @@ export async function acceptLoss(tab, node) {
 }
 
 /** A second source, with a slot and a publication that exist, loses that slot. @param {Tab} tab @param {string} url of the database */
-export async function crossAGap(tab, url) {
+async function crossAGap(tab, url) {
     await sql(url, 'create table parcels (id int primary key)', 'create publication own for table parcels',
         'select pg_create_logical_replication_slot(\'own\', \'pgoutput\')', 'insert into parcels values (4711)');
     await visit(tab, '#/sources');
@@ -97,4 +97,16 @@ export async function crossAGap(tab, url) {
     await confirm(tab, 'Resync');
     await visit(tab, '#/events?stream=second');
     await sees(tab.getByRole('row', {name: /read/i}), '4711');
+}
+
+/**
+ * The scenes share a tab, and the alert about the loss is raised while the others run, because that saves time.
+ * @param {Tab} tab @param {Address} node @param {string} url of the database
+ */
+export async function operate(tab, node, url) {
+    await limitRetention(tab, node, url);
+    await edit(tab, node);
+    await rotateKey(tab, node);
+    await crossAGap(tab, url);
+    await acceptLoss(tab, node);
 }

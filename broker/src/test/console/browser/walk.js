@@ -4,7 +4,7 @@ import {execFile} from 'node:child_process';
 import {createServer} from 'node:http';
 import {after, before, it} from 'node:test';
 import {promisify} from 'node:util';
-import {acceptLoss, crossAGap, edit, limitRetention, rotateKey} from './operate.js';
+import {operate} from './operate.js';
 import {listen, sql, startNode, until} from './programs.js';
 import {assertAccessible, inTab, press, sees, tick, type, visit} from './tab.js';
 
@@ -141,13 +141,6 @@ export function walkSuite(world) {
 
     it('should add a table and backfill it', () => signedIn(addTable));
 
-    // These share a tab, and the alert about the loss is raised while the others run, because that saves time.
-    it('should limit the retention, edit consumers, rotate a key, resync after a gap and accept a loss', () => signedIn(async (tab) => {
-        const own = await address();
-        await limitRetention(tab, own, url());
-        await edit(tab, own);
-        await rotateKey(tab, own);
-        await crossAGap(tab, url());
-        await acceptLoss(tab, own);
-    }));
+    it('should limit the retention, edit consumers, rotate a key, resync after a gap and accept a loss',
+        () => signedIn(async (tab) => operate(tab, await address(), url())));
 }
