@@ -14,9 +14,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * Caches the batches read last, decoded, so that many groups and readers at the end of a log share them. Batches never
  * change, so a cached one is never stale. Thread-safe; the lock covers look-ups only, never reading or decoding.
- *
- * <p>Most batches are read once, and would only burden the collector. So the cache is small, and grows to its limit while
- * batches are asked for that a full one would still have.
  */
 public final class BatchCache {
 
@@ -34,25 +31,10 @@ public final class BatchCache {
         }
     }
 
-    /** The smallest size, as a part of the limit. */
-    private static final int SMALLEST_PART = 12;
-
-    /** Each batch that is read again enlarges the cache by this part of its weight: a single replay should not fill it. */
-    private static final int GROWING_PART = 4;
-
-    /** Each new batch shrinks the cache by this part of its weight. */
-    private static final int SHRINKING_PART = 16;
-
     private final long maxBytes;
     private final Map<Key, LogBatch> byAge = new LinkedHashMap<>(64, 0.75f, true);
     private final Map<Integer, TreeMap<Long, LogBatch>> byOffset = new HashMap<>();
     private long bytes;
-    private long capacityBytes;
-
-    /** The weights of batches that a full cache would have beside these, oldest first. */
-    private final Map<Key, Long> evicted = new LinkedHashMap<>();
-
-    private long evictedBytes;
 
     public BatchCache(long maxBytes) {
         this.maxBytes = maxBytes;
@@ -103,34 +85,19 @@ public final class BatchCache {
         }
         byOffset.computeIfAbsent(streamId, id -> new TreeMap<>()).put(batch.baseOffset(), batch);
         bytes += batch.weightBytes();
-        Long missedBytes = evicted.remove(key);
-        if (missedBytes == null) {
-            capacityBytes = Math.max(maxBytes / SMALLEST_PART, capacityBytes - batch.weightBytes() / SHRINKING_PART);
-        } else {
-            evictedBytes -= missedBytes;
-            capacityBytes = Math.min(maxBytes, capacityBytes + missedBytes / GROWING_PART);
-        }
         evict();
     }
 
     private void evict() {
         var oldest = byAge.entrySet().iterator();
-        while (bytes > capacityBytes && byAge.size() > 1) {
+        while (bytes > maxBytes && byAge.size() > 1) {
             Map.Entry<Key, LogBatch> victim = oldest.next();
             oldest.remove();
             TreeMap<Long, LogBatch> stream = byOffset.get(victim.getKey().streamId());
             if (stream != null) {
                 stream.remove(victim.getKey().baseOffset());
             }
-            long weightBytes = victim.getValue().weightBytes();
-            bytes -= weightBytes;
-            evicted.put(victim.getKey(), weightBytes);
-            evictedBytes += weightBytes;
-        }
-        for (var weights = evicted.values().iterator();
-                weights.hasNext() && bytes + evictedBytes > maxBytes;
-                weights.remove()) {
-            evictedBytes -= weights.next();
+            bytes -= victim.getValue().weightBytes();
         }
     }
 }

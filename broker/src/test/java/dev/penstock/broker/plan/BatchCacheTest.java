@@ -23,7 +23,7 @@ class BatchCacheTest {
     @BeforeEach
     void fillTheLog() {
         Events events = Events.open(log);
-        for (int i = 0; i < 1_000; i++) {
+        for (int i = 0; i < 2 * FITTING; i++) {
             events.insert(Events.ORDERS, 1);
         }
         cache = new BatchCache(FITTING * read(0, 1).get(0).weightBytes());
@@ -38,52 +38,21 @@ class BatchCacheTest {
     }
 
     @Test
-    void shouldKeepFewOfBatchesThatAreReadOnce() {
-        List<LogBatch> first = read(0, 40);
+    void shouldKeepTheBatchesThatFit() {
+        List<LogBatch> first = read(0, FITTING / 2);
 
-        assertThat(read(37, 40)).isEqualTo(first.subList(37, 40));
-        assertThat(read(30, 33)).doesNotContainAnyElementsOf(first);
+        assertThat(read(0, FITTING / 2)).isEqualTo(first);
     }
 
     @Test
-    void shouldGrowForBatchesThatAreReadAgain() {
-        List<LogBatch> fifth = readAgainAndAgain(50);
+    void shouldDropTheBatchesThatWereUsedLongestAgo() {
+        List<LogBatch> first = read(0, FITTING / 2);
+        read(FITTING / 2, FITTING - 5);
+        read(0, 1);
 
-        assertThat(read(0, 50)).isEqualTo(fifth);
-    }
+        read(FITTING - 5, FITTING + 10);
 
-    @Test
-    void shouldGrowLittleForASingleReplay() {
-        read(0, 50);
-        List<LogBatch> replayed = read(0, 50);
-
-        assertThat(read(40, 50)).isEqualTo(replayed.subList(40, 50));
-        assertThat(read(0, 25)).doesNotContainAnyElementsOf(replayed);
-    }
-
-    private List<LogBatch> readAgainAndAgain(int to) {
-        for (int i = 0; i < 4; i++) {
-            read(0, to);
-        }
-        return read(0, to);
-    }
-
-    @Test
-    void shouldNotGrowBeyondItsLimit() {
-        for (int end = 20; end <= 100; end += 10) {
-            readAgainAndAgain(end);
-        }
-
-        List<LogBatch> last = read(0, 100);
-
-        assertThat(read(0, 30)).doesNotContainAnyElementsOf(last);
-    }
-
-    @Test
-    void shouldShrinkAgain() {
-        readAgainAndAgain(50);
-        List<LogBatch> once = read(50, 1_000);
-
-        assertThat(read(990, 993)).doesNotContainAnyElementsOf(once);
+        assertThat(read(0, 1)).isEqualTo(first.subList(0, 1));
+        assertThat(read(1, 5)).doesNotContainAnyElementsOf(first);
     }
 }
