@@ -7,6 +7,7 @@ import dev.penstock.broker.cluster.OwnStatus;
 import dev.penstock.broker.cluster.StateSurveyor;
 import dev.penstock.broker.cluster.UpgradeTask;
 import dev.penstock.broker.config.NodeConfig;
+import dev.penstock.broker.deliver.DeliveryPolicies;
 import dev.penstock.broker.deliver.ReceiptHandles;
 import dev.penstock.broker.events.EventReader;
 import dev.penstock.broker.groups.GroupLimits;
@@ -98,7 +99,8 @@ final class NodeServices {
         retention = new StreamRetention(ports, ports, ports);
 
         sources = new ClusterSources(NodeSettings.sources(config), ports, added -> NodeSettings.source(config, added));
-        readers = new SourceReaders(submitter, ports, sources);
+        groups = openGroups(config, submitter, batches, network, open);
+        readers = new SourceReaders(groups.delivery().sourceLog(), ports, sources);
         backfills = new BackfillService(submitter, ports, ports, readers);
 
         Optional<MasterKey> masterKey = NodeSettings.masterKey(config);
@@ -106,10 +108,10 @@ final class NodeServices {
         keyCatchUp = new KeyCatchUp(keyRing, ports, ports, network.peers()::applied);
         keys = new KeyService(submitter, ports, ports, masterKey, NodeSettings.keyIds(config));
 
-        groups = openGroups(config, submitter, batches, network, open);
         tasks = new LeaderTasks(new DeadLetterCounter(submitter, ports, groups.activities()), ports, ports, readers);
         sampler = new Sampler(ports, ports, groups, readers::status, Clock.systemUTC(), System::nanoTime);
         metrics.countWith(groups.activities()::counts, sampler::tables);
+        metrics.countWith(groups.delivery().policyCounts());
         webhooks = NodeWebhooks.open(config, ports, groups, masterKey, network, metrics.webhooks(), open);
         status = open.add("status", openStatus(config, disk, network));
         report = open.add("alerts", new NodeReport(config, ports, network.peers(), status));
@@ -181,7 +183,10 @@ final class NodeServices {
                         new GroupLimits(
                                 config.limits().inFlightPerGroup(),
                                 config.limits().groups(),
-                                config.limits().webhooks())));
+                                config.limits().webhooks(),
+                                new DeliveryPolicies(
+                                        config.delivery().prefetch(),
+                                        config.delivery().grantsWithAppends()))));
     }
 
     private SendService openSending(BatchCache batches, OpenParts open) {

@@ -54,9 +54,9 @@ final class RaftPorts implements CommandSubmitter, LeaderView, AppliedState {
     }
 
     @Override
-    public CompletableFuture<SubmitResult> append(Command command, long plannedTerm) {
+    public CompletableFuture<SubmitResult> append(List<Command> commands, long plannedTerm) {
         RaftNode node = raft;
-        return node == null ? notYet() : node.submitter().append(command, plannedTerm);
+        return node == null ? notYet() : node.submitter().append(commands, plannedTerm);
     }
 
     @Override

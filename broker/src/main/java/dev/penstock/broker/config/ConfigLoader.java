@@ -109,6 +109,7 @@ public final class ConfigLoader {
                 config.keys(),
                 config.metrics(),
                 config.limits(),
+                config.delivery(),
                 config.sqs(),
                 config.webhooks(),
                 config.storage(),

@@ -42,6 +42,9 @@ public record NodeConfig(
         @Setting(key = "limits", doc = "[Limits](http-api.md#limits) for clients.")
         LimitSettings limits,
 
+        @Setting(key = "delivery", doc = "Optimisations of delivery. The same on all nodes.")
+        DeliverySettings delivery,
+
         @Setting(key = "sqs", doc = "Names of queues in SQS. The same on all nodes.")
         SqsSettings sqs,
 

@@ -1,184 +1,132 @@
 package dev.penstock.broker.deliver;
 
 import dev.penstock.broker.plan.BatchCache;
-import dev.penstock.broker.plan.GroupFilter;
 import dev.penstock.broker.plan.LogBatch;
 import dev.penstock.broker.plan.SubjectIndex;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.StreamState;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The groups that have read their stream to its end. Each new batch is checked once for all of them: only groups whose
- * filter may match are woken, the others have read on without a plan. Guarded by the lock of
- * {@link ReceiveService}, but for {@link #isAwaited}.
+ * The groups that have read their stream to its end. Each new batch is checked once for all of them. Only the groups whose
+ * filter may match are woken, and the others read on without a plan. Only the engine's thread uses it.
  */
 final class CaughtUpGroups {
 
-    /** Batches of one stream in one call. */
+    /** One call checks at most this many batches of a stream. */
     private static final int MAX_BATCHES = 100;
 
-    /** Filters evaluated in one call, some microseconds each. No batch is left half-way. */
-    private static final int MAX_ASKED = 1_000;
+    /** One call checks no further batch after this many filters, which take some microseconds each. */
+    private static final int MAX_FILTERS = 1_000;
 
-    /** With more groups of its tables a batch is not checked before it is applied: its append would wait for that. */
-    private static final int MAX_ASKED_AHEAD = 100;
+    private static final class End {
+        private final SubjectIndex<WaitingGroup> groups = new SubjectIndex<>();
+
+        /** All waiting groups have read to this offset, or beyond it. */
+        private long offset;
+
+        private int waiting;
+    }
+
+    /** A group's entry in the index. It stays while the group is planned, because most groups return at once. */
+    private record Member(End end, ReadCursor cursor, SubjectIndex.IndexedSubjects<WaitingGroup> entry) {}
 
     private final BatchCache batches;
-    private final Map<Integer, End> ends = new ConcurrentHashMap<>();
-    private final Map<WaitingGroup, Place> places = new HashMap<>();
+    private final Map<Integer, End> ends = new HashMap<>();
+    private final Map<WaitingGroup, Member> members = new HashMap<>();
 
     CaughtUpGroups(BatchCache batches) {
         this.batches = batches;
     }
 
-    private static final class End {
-        private final SubjectIndex<WaitingGroup> groups = new SubjectIndex<>();
-        /** All waiting groups have read to it, or beyond. */
-        private long offset;
-
-        private final AtomicInteger waiting = new AtomicInteger();
-    }
-
-    /** A group's entry for one stream, kept while the group is planned. */
-    private static final class Place {
-        private final End end;
-        private final SubjectIndex.IndexedSubjects<WaitingGroup> entry;
-        private boolean waits;
-
-        private Place(End end, SubjectIndex.IndexedSubjects<WaitingGroup> entry) {
-            this.end = end;
-            this.entry = entry;
-        }
-    }
-
-    /** Adds a group that waits for events beyond {@code readTo}. False if others have read on already. */
-    boolean add(WaitingGroup waitingGroup, GroupFilter filter, long readTo) {
-        leave(waitingGroup);
-        End end = ends.computeIfAbsent(waitingGroup.streamId, id -> new End());
-        if (end.waiting.get() == 0) {
-            end.offset = readTo;
-        } else if (readTo < end.offset) {
+    /** Adds a group that waits for events after its cursor. Returns false if other groups have read further. */
+    boolean add(WaitingGroup group, ReadCursor cursor) {
+        End end = ends.computeIfAbsent(cursor.streamId(), id -> new End());
+        if (end.waiting == 0) {
+            end.offset = cursor.evaluatedTo();
+        } else if (cursor.evaluatedTo() < end.offset) {
             return false;
         }
-        Place place = places.get(waitingGroup);
-        if (place == null || place.end != end || place.entry.filter() != filter) {
-            remove(waitingGroup);
-            place = new Place(end, end.groups.add(waitingGroup, filter));
-            places.put(waitingGroup, place);
+        Member member = members.get(group);
+        if (member == null || !member.cursor.equals(cursor)) {
+            remove(group);
+            members.put(group, new Member(end, cursor, end.groups.add(group, cursor.filter())));
         }
-        place.waits = true;
-        end.waiting.incrementAndGet();
+        end.waiting++;
         return true;
     }
 
-    /** The read position of a group that waits; empty for others. */
-    Optional<Long> readTo(WaitingGroup waitingGroup) {
-        Place place = places.get(waitingGroup);
-        return place != null && place.waits ? Optional.of(place.end.offset) : Optional.empty();
+    /** Ends the group's wait, and moves its cursor past the batches that were checked meanwhile. */
+    void leave(WaitingGroup group) {
+        Member member = Objects.requireNonNull(members.get(group));
+        member.end.waiting--;
+        member.cursor.skipTo(member.end.offset);
     }
 
-    /** The group waits no longer, and continues from the position reached here. */
-    void leave(WaitingGroup waitingGroup) {
-        Place place = places.get(waitingGroup);
-        if (place != null && place.waits) {
-            place.waits = false;
-            place.end.waiting.decrementAndGet();
-            waitingGroup.skipTo(place.end.offset);
+    /** Removes the entry of a group that does not wait. */
+    void remove(WaitingGroup group) {
+        Member member = members.remove(group);
+        if (member != null) {
+            member.end.groups.remove(member.entry);
         }
     }
 
-    /** Removes the group and its entry. */
-    void remove(WaitingGroup waitingGroup) {
-        leave(waitingGroup);
-        Place place = places.remove(waitingGroup);
-        if (place != null) {
-            place.end.groups.remove(place.entry);
-        }
-    }
-
-    /** Whether a group waits for more of the stream. */
     boolean isAwaited(int streamId) {
         End end = ends.get(streamId);
-        return end != null && end.waiting.get() > 0;
+        return end != null && end.waiting > 0;
     }
 
-    /** The groups that have read to this batch, which follows the stream, and may want an event of it. */
-    List<WaitingGroup> waitingFor(int streamId, LogBatch next) {
+    /** Returns the groups that have read up to this batch, and whose tables occur in it. */
+    Set<WaitingGroup> waitingFor(int streamId, LogBatch next) {
         End end = ends.get(streamId);
-        Set<WaitingGroup> waiting = end == null || end.offset != next.baseOffset() ? Set.of() : waitingFor(end, next);
-        return waiting.size() > MAX_ASKED_AHEAD
-                ? List.of()
-                : waiting.stream()
-                        .filter(waitingGroup -> mayMatch(waitingGroup, next))
-                        .toList();
+        return end == null || end.offset != next.baseOffset() ? Set.of() : waitingFor(end, next);
     }
 
     /**
-     * Checks the new batches of a stream.
+     * Checks the new batches of a stream, and returns whether more are left to check.
      *
-     * @param woken receives each group that may have a match; it waits here no longer
-     * @return whether there are more batches to check
+     * @param wake gets each group that may have a match, and must make it leave
      */
-    boolean readOn(MachineView view, int streamId, Consumer<WaitingGroup> woken) {
-        End end = ends.get(streamId);
-        if (end == null) {
-            return false;
-        }
+    boolean readOn(MachineView view, int streamId, Consumer<WaitingGroup> wake) {
+        End end = Objects.requireNonNull(ends.get(streamId));
         long to = view.stream(streamId).map(StreamState::end).orElse(Long.MAX_VALUE);
-        int asked = 0;
-        for (int i = 0; end.waiting.get() > 0 && end.offset < to; i++) {
-            if (i == MAX_BATCHES || asked >= MAX_ASKED) {
+        int filters = 0;
+        for (int i = 0; end.waiting > 0 && end.offset < to; i++) {
+            if (i == MAX_BATCHES || filters >= MAX_FILTERS) {
                 return true;
             }
             LogBatch batch = batches.at(view, streamId, end.offset).orElse(null);
             Set<WaitingGroup> waiting = waitingFor(end, batch);
-            for (WaitingGroup waitingGroup : waiting) {
-                if (batch == null || mayMatch(waitingGroup, batch)) {
-                    leave(waitingGroup);
-                    woken.accept(waitingGroup);
-                }
-            }
             if (batch == null) {
+                waiting.forEach(wake);
                 return false;
             }
-            asked += waiting.size();
+            waiting.stream().filter(group -> mayMatch(group, batch)).forEach(wake);
+            filters += waiting.size();
             end.offset = batch.endOffset();
         }
         return false;
     }
 
-    private boolean mayMatch(WaitingGroup waitingGroup, LogBatch batch) {
-        Place place = places.get(waitingGroup);
-        return place == null || place.entry.filter().mayMatch(batch);
+    boolean mayMatch(WaitingGroup group, LogBatch batch) {
+        return Objects.requireNonNull(members.get(group)).cursor.filter().mayMatch(batch);
     }
 
-    /**
-     * The groups whose tables occur in the batch.
-     *
-     * @param batch null if it was trimmed before it was read, or its stream deleted: then each group is planned
-     */
-    private Set<WaitingGroup> waitingFor(End end, @Nullable LogBatch batch) {
+    /** @param batch null if it was trimmed before it was read, or its stream was deleted; all groups are returned then */
+    private static Set<WaitingGroup> waitingFor(End end, @Nullable LogBatch batch) {
         Set<WaitingGroup> found = new LinkedHashSet<>();
-        Consumer<WaitingGroup> add = waitingGroup -> {
-            if (readTo(waitingGroup).isPresent()) {
-                found.add(waitingGroup);
-            }
-        };
         if (batch == null) {
-            end.groups.forEach(add);
+            end.groups.forEach(found::add);
         } else {
-            end.groups.forEachMatching(batch.header(), add);
+            end.groups.forEachMatching(batch.header(), found::add);
         }
+        found.removeIf(group -> group.phase() != Phase.CAUGHT_UP);
         return found;
     }
 }

@@ -41,10 +41,6 @@ final class Linger {
         return missing > 0;
     }
 
-    int missing() {
-        return missing;
-    }
-
     long untilNanos() {
         return untilNanos;
     }

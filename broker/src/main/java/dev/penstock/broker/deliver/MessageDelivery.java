@@ -37,6 +37,7 @@ public final class MessageDelivery implements AutoCloseable {
     private final GrantResponder responder;
     private final ReceiveService receives;
     private final ReceiveAttempts attempts;
+    private final CommandSubmitter sourceLog;
 
     /** Starts no thread: {@link #start()} does, or the caller runs each {@link #round()}. */
     public MessageDelivery(
@@ -49,6 +50,7 @@ public final class MessageDelivery implements AutoCloseable {
             ResponseMemory memory,
             Clock wallClock,
             int maxInFlightPerGroup,
+            DeliveryPolicies policies,
             LongSupplier nanoTime) {
         this.submitter = submitter;
         this.wallClock = wallClock;
@@ -59,7 +61,10 @@ public final class MessageDelivery implements AutoCloseable {
         this.acknowledgements = acknowledgementsBy.apply(submitter);
         this.responder = new GrantResponder(
                 submitter, new MessageReader(state, batches), receiptHandles, readers, memory, filterFailures);
-        this.receives = new ReceiveService(submitter, leader, state, batches, responder, maxInFlightPerGroup, nanoTime);
+        DeliveryEngine engine =
+                new DeliveryEngine(leader, state, batches, maxInFlightPerGroup, policies, nanoTime.getAsLong());
+        this.receives = new ReceiveService(engine, submitter, leader, state, responder, nanoTime);
+        this.sourceLog = policies.grantsWithAppends() ? new SourceLog(submitter, receives) : submitter;
         this.attempts = new ReceiveAttempts(commands, receives, responder, nanoTime);
     }
 
@@ -67,9 +72,18 @@ public final class MessageDelivery implements AutoCloseable {
         receives.start();
     }
 
-    /** One round of the pending receives. */
+    /** Does one turn of the engine's thread. */
     public void round() {
-        receives.round();
+        receives.turn();
+    }
+
+    /** Returns the submitter that all sources must use, so that grants can share the entries of their batches. */
+    public CommandSubmitter sourceLog() {
+        return sourceLog;
+    }
+
+    public PolicyCounts policyCounts() {
+        return receives.counts();
     }
 
     public Activities activities() {
@@ -94,7 +108,7 @@ public final class MessageDelivery implements AutoCloseable {
      * Fails if the acknowledgements fail; messages that were granted are released then.
      */
     public CompletableFuture<ReceiveResult> receive(ReceiveRequest request, List<String> receipts) {
-        HeldAcknowledgements held = HeldAcknowledgements.ofReceive(submitter);
+        HeldCommands held = HeldCommands.ofReceive(submitter);
         CompletableFuture<ReceiptResults> acks = acknowledgementsBy.apply(held).ack(request.group(), receipts);
         CompletableFuture<ReceiveResult> received =
                 activities.observe(request.group(), receives.receive(request, held));
@@ -141,14 +155,14 @@ public final class MessageDelivery implements AutoCloseable {
      * Never fails.
      */
     public CompletableFuture<Void> prepareHandOver() {
-        return receives.pausePrefetching();
+        return receives.prepareHandOver();
     }
 
     public CompletableFuture<ReceiptResults> ack(String group, List<String> receipts) {
         if (receipts.size() > MAX_HELD_RECEIPTS || !receives.gathers(group)) {
             return acknowledgements.ack(group, receipts);
         }
-        HeldAcknowledgements held = HeldAcknowledgements.withoutReceive(submitter);
+        HeldCommands held = HeldCommands.withoutReceive(submitter);
         CompletableFuture<ReceiptResults> results =
                 acknowledgementsBy.apply(held).ack(group, receipts);
         receives.acknowledge(group, held);

@@ -11,14 +11,14 @@ import org.jspecify.annotations.Nullable;
  * The receives that a busy group can expect: its consumers will ask for as many messages as they have acknowledged.
  * docs/decisions.md#busy-groups-prefetch has the reasons. One thread at a time.
  */
-final class PrefetchDemand {
+final class PrefetchDemand implements PrefetchPolicy {
     /** For larger receives the commit is a small part of the time. */
     private static final int MAX_MESSAGES = 100;
 
     /** A shorter lease would be much longer than asked for. */
     private static final long MIN_VISIBILITY_MILLIS = TimeUnit.SECONDS.toMillis(1);
 
-    /** So long a message may wait that was prefetched by a leader that failed. */
+    /** A message that a failed leader has prefetched waits for its visibility timeout, which must not be longer than this. */
     private static final long MAX_VISIBILITY_MILLIS = TimeUnit.HOURS.toMillis(1);
 
     /** The receive that several consumers make. */
@@ -30,11 +30,9 @@ final class PrefetchDemand {
     private boolean paused;
     private long pausedUntilNanos;
 
-    /**
-     * @param served receives that get messages in this round
-     * @param acknowledged messages in this round, by requests without a receive
-     */
-    List<ReceiveRequest> expected(GroupState group, List<ReceiveRequest> served, int acknowledged, long nowNanos) {
+    @Override
+    public List<ReceiveRequest> expected(
+            GroupState group, List<ReceiveRequest> served, int acknowledged, long nowNanos) {
         paused = paused && pausedUntilNanos - nowNanos > 0;
         if (served.size() > 1 && served.get(0).isLike(served.get(1))) {
             usual = served.get(0);
@@ -59,16 +57,14 @@ final class PrefetchDemand {
                 && like.visibilityMillis(group) <= MAX_VISIBILITY_MILLIS;
     }
 
-    /** Nothing is expected until several consumers have made the same receive again. */
-    void forget() {
+    /** After the pause nothing is expected until several consumers have made the same receive again. */
+    @Override
+    public void pauseUntil(long nanos) {
         usual = null;
         rest = 0;
-    }
-
-    /** Nothing is expected before that time. */
-    void pauseUntil(long nanos) {
-        forget();
-        paused = true;
-        pausedUntilNanos = nanos;
+        if (!paused || nanos - pausedUntilNanos > 0) {
+            paused = true;
+            pausedUntilNanos = nanos;
+        }
     }
 }

@@ -1,167 +1,141 @@
 package dev.penstock.broker.deliver;
 
-import dev.penstock.broker.deliver.WaitingGroup.PendingReceive;
-import dev.penstock.broker.plan.BatchCache;
+import dev.penstock.broker.deliver.DeliveryEvent.Work;
 import dev.penstock.broker.ports.AppliedState;
 import dev.penstock.broker.ports.CommandSubmitter;
+import dev.penstock.broker.ports.CommandSubmitter.SubmitFailed;
+import dev.penstock.broker.ports.CommandSubmitter.SubmitResult;
 import dev.penstock.broker.ports.ErrorCode;
 import dev.penstock.broker.ports.LeaderView;
 import dev.penstock.broker.ports.Refused;
 import dev.penstock.storage.command.Command;
-import dev.penstock.storage.machine.ApplyResult;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves receives: keeps them while nothing is available, plans grants when something is, and responds once the grant
- * is committed. Other threads put messages into the inbox of its own thread; only the proposer's also takes its lock, to
- * {@link #planAhead}. While a group's grants are on their way to the log it is not planned again: receives that arrive
- * meanwhile go into one entry afterwards (group commit), and the planner never needs to consider its own proposals.
+ * Runs the {@link DeliveryEngine} on its thread, and performs its effects. All other threads only put events into the inbox.
+ * Thread-safe; it never blocks its callers.
  */
+@SuppressWarnings("FutureReturnValueIgnored") // Every outcome returns to the engine as an event.
 final class ReceiveService implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReceiveService.class);
 
-    /** Longer than a handover of the leadership takes. */
-    private static final long HANDOVER_NANOS = TimeUnit.SECONDS.toNanos(10);
+    /** A turn plans no further group after this time, so that new events do not wait for long. */
+    private static final long TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
-    /** So long an append waits for a round to end. After that its events are planned when they are applied. */
-    private static final long APPEND_WAIT_MILLIS = 1;
-
+    private final DeliveryEngine engine;
     private final CommandSubmitter submitter;
     private final LeaderView leader;
-    private final RoundPlanner planner;
-    private final PrefetchedGrants prefetched;
+    private final AppliedState state;
+    private final GrantResponder responder;
     private final LongSupplier nanoTime;
-    private final Inbox inbox = new Inbox();
-    private final AppliedChanges changes = new AppliedChanges(() -> inbox.add(this::takeChanges));
-    private final Thread thread;
+    private final PolicyCounts counts = new PolicyCounts();
+    private final Queue<DeliveryEvent> inbox = new ConcurrentLinkedQueue<>();
+    private final Thread thread = new Thread(this::run, "penstock-receives");
+
+    /** A hint from the engine. If it is stale, an acknowledgement only takes the other way to the log. */
+    private final Set<String> gathering = ConcurrentHashMap.newKeySet();
+
     private volatile boolean closed;
 
-    private final ReentrantLock lock = new ReentrantLock();
-
-    // All below are guarded by the lock.
-    private final WaitingGroups groups;
-    private final RoundScheduler scheduler;
-
     ReceiveService(
+            DeliveryEngine engine,
             CommandSubmitter submitter,
             LeaderView leader,
             AppliedState state,
-            BatchCache batches,
             GrantResponder responder,
-            int maxInFlightPerGroup,
             LongSupplier nanoTime) {
+        this.engine = engine;
         this.submitter = submitter;
         this.leader = leader;
-        this.prefetched = new PrefetchedGrants(state, responder);
-        this.planner = new RoundPlanner(state, batches, maxInFlightPerGroup, nanoTime);
-        this.groups = new WaitingGroups(state, batches);
+        this.state = state;
+        this.responder = responder;
         this.nanoTime = nanoTime;
-        RoundProposer proposer = new RoundProposer(submitter, responder, prefetched, groups, inbox, nanoTime);
-        this.scheduler = new RoundScheduler(leader, state, groups, planner, proposer, nanoTime);
-        this.thread = new Thread(this::run, "penstock-receives");
         thread.setDaemon(true);
-        state.onApplied(new AppliedState.Listener() {
-            @Override
-            public void applied(ApplyResult applied) {
-                // A new leader plans all its groups.
-                if (leader.leadership().leads()) {
-                    changes.add(applied);
-                }
-            }
-
-            @Override
-            public void appending(Command.Append append, long term) {
-                planAhead(append, term);
+        state.onApplied(applied -> {
+            // A follower needs no events, because a new leader plans all its groups.
+            if (!(applied.grownStreams().isEmpty() && applied.freedGroups().isEmpty())
+                    && leader.leadership().leads()) {
+                post(new DeliveryEvent.Applied(applied));
             }
         });
-        leader.onChange(() -> inbox.add(scheduler::leadershipChanged));
+        leader.onChange(() -> post(new DeliveryEvent.LeadershipChanged()));
     }
 
     void start() {
         thread.start();
     }
 
-    CompletableFuture<ReceiveResult> receive(ReceiveRequest request) {
-        return receive(request, HeldAcknowledgements.ofReceive(submitter));
+    PolicyCounts counts() {
+        return counts;
     }
 
-    /** @param acks go to the log with the grant, or alone if there is none now */
-    CompletableFuture<ReceiveResult> receive(ReceiveRequest request, HeldAcknowledgements acks) {
+    CompletableFuture<ReceiveResult> receive(ReceiveRequest request) {
+        return receive(request, HeldCommands.ofReceive(submitter));
+    }
+
+    /** @param acks these go to the log with the grant, or alone if there is none soon */
+    CompletableFuture<ReceiveResult> receive(ReceiveRequest request, HeldCommands acks) {
         if (closed || !leader.leadership().leads()) {
             acks.submitAlone();
             return CompletableFuture.failedFuture(Refused.notLeading());
         }
-        long now = nanoTime.getAsLong();
-        PendingReceive waiting = new PendingReceive(request, now);
-        if (acks.commands().isEmpty() && prefetched.serve(request, waiting.response, now)) {
-            return waiting.response;
-        }
-        CompletableFuture<ReceiveResult> unused = waiting.response.whenComplete((received, failure) -> {
-            if (waiting.response.isCancelled()) {
-                inbox.add(() -> forget(waiting));
-            }
-        });
-        add(request.group(), waiting, acks);
-        return waiting.response;
+        PendingReceive receive = new PendingReceive(request, nanoTime.getAsLong(), new CompletableFuture<>());
+        post(new DeliveryEvent.Requested(request.group(), receive, acks));
+        return receive.response();
     }
 
-    /** Whether acknowledgements of the group should come by {@link #acknowledge}. */
+    /** Whether the group is busy, so that its acknowledgements should come by {@link #acknowledge}. */
     boolean gathers(String group) {
-        return !closed && groups.gathers(group);
+        return !closed && gathering.contains(group);
     }
 
-    /** They go to the log with the group's next round. */
-    void acknowledge(String group, HeldAcknowledgements acks) {
-        add(group, null, acks);
+    /** Has the acknowledgements go to the log with the group's next round. */
+    void acknowledge(String group, HeldCommands acks) {
+        post(new DeliveryEvent.Requested(group, null, acks));
     }
 
-    private void add(String group, @Nullable PendingReceive waiting, HeldAcknowledgements acks) {
-        inbox.addWithoutWaking(() -> {
-            groups.add(group, waiting, acks, nanoTime.getAsLong());
-            if (!leader.leadership().leads()) {
-                // The report of the loss may have overtaken this request.
-                scheduler.leadershipChanged();
-            }
-        });
-        // In this order: the thread looks into its inbox after it has said which requests can wait.
-        if (!groups.letsRequestWait(group)) {
-            inbox.wake();
+    CompletableFuture<SubmitResult> append(int streamId, List<Command> commands, long term) {
+        if (closed) {
+            return CompletableFuture.failedFuture(new SubmitFailed(SubmitFailed.Reason.NOT_LEADER, "this node stops"));
         }
+        HeldCommands append = HeldCommands.withoutReceive(submitter);
+        CompletableFuture<SubmitResult> result = append.submit(commands);
+        post(new DeliveryEvent.Appending(streamId, append, term));
+        return result;
     }
 
-    /** Drops what is planned ahead of the log for a deleted group. */
     void deleted(String group) {
-        inbox.add(() -> {
-            WaitingGroup waitingGroup = groups.named(group);
-            if (waitingGroup != null) {
-                groups.planFromState(waitingGroup);
-            }
-        });
+        post(new DeliveryEvent.GroupDeleted(group));
     }
 
     /** Completes when the prefetched messages are released, or cannot be. */
-    CompletableFuture<Void> pausePrefetching() {
-        return CompletableFuture.completedFuture(null)
-                .thenComposeAsync(
-                        begun -> {
-                            planner.pausePrefetchingUntil(nanoTime.getAsLong() + HANDOVER_NANOS);
-                            prefetched.groups().forEach(prefetched::releaseAll);
-                            return prefetched.released();
-                        },
-                        inbox::add);
+    CompletableFuture<Void> prepareHandOver() {
+        CompletableFuture<Void> prepared = new CompletableFuture<>();
+        post(new DeliveryEvent.HandingOver(prepared));
+        return prepared;
+    }
+
+    private void post(DeliveryEvent event) {
+        inbox.add(event);
+        LockSupport.unpark(thread);
     }
 
     @Override
     public void close() {
         closed = true;
-        inbox.add(() -> {});
+        LockSupport.unpark(thread);
         try {
             thread.join(2_000);
         } catch (InterruptedException e) {
@@ -169,74 +143,102 @@ final class ReceiveService implements AutoCloseable {
         }
     }
 
-    // ---- with the lock ----
+    // ---- on the engine's thread ----
 
     private void run() {
-        lock.lock();
-        try {
-            while (!closed && !thread.isInterrupted()) {
-                guarded(() -> {
-                    awaitWork();
-                    round();
-                });
-            }
-            scheduler.refuseAll(Refused.notLeading());
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    private void awaitWork() {
-        long now = nanoTime.getAsLong();
-        long idleNanos = Math.min(scheduler.idleNanos(now), prefetched.idleNanos(now));
-        lock.unlock();
-        try {
-            inbox.await(idleNanos);
-        } finally {
-            lock.lock();
-        }
-    }
-
-    /** One round of the thread's work without its waiting; tests step this service by it. */
-    void round() {
-        inbox.runAll();
-        scheduler.step();
-    }
-
-    /** On the proposer's thread, so that the grants get into the entry of the append. */
-    private void planAhead(Command.Append append, long term) {
-        try {
-            if (groups.isAwaited(append.streamId()) && lock.tryLock(APPEND_WAIT_MILLIS, TimeUnit.MILLISECONDS)) {
-                try {
-                    guarded(() -> scheduler.planAhead(append, term));
-                } finally {
-                    lock.unlock();
+        boolean failed = false;
+        while (!closed && !thread.isInterrupted()) {
+            try {
+                if (failed) {
+                    step(new DeliveryEvent.Aborted(
+                            new Refused(ErrorCode.OUTCOME_UNKNOWN, "the receive failed inside the node; repeat it")));
+                    failed = false;
                 }
+                long idleNanos = engine.idleNanos(nanoTime.getAsLong());
+                if (inbox.isEmpty() && !closed) {
+                    LockSupport.parkNanos(this, idleNanos);
+                }
+                turn();
+            } catch (RuntimeException | VirtualMachineError e) {
+                LOG.error("A round of receives failed; those waiting are refused and may be repeated", e);
+                failed = true;
             }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+        }
+        post(new DeliveryEvent.Aborted(Refused.notLeading()));
+        takeEvents();
+    }
+
+    /** Takes the events that have come, and does a bounded piece of the work that is due. Simulators call this directly. */
+    void turn() {
+        takeEvents();
+        long endNanos = nanoTime.getAsLong() + TURN_NANOS;
+        step(Work.WAKE);
+        do {
+            step(Work.PLAN);
+        } while (engine.has(Work.PLAN) && nanoTime.getAsLong() - endNanos < 0);
+        step(Work.SEARCH);
+        while (engine.has(Work.SAVE_POSITION) && nanoTime.getAsLong() - endNanos < 0) {
+            step(Work.SAVE_POSITION);
+        }
+        step(Work.SETTLE);
+    }
+
+    /** Leaves events that come meanwhile to the next turn, so that a steady stream of them cannot keep groups from plans. */
+    private void takeEvents() {
+        for (int left = inbox.size(); left > 0; left--) {
+            long nowNanos = nanoTime.getAsLong();
+            engine.step(inbox.remove(), nowNanos).forEach(effect -> perform(effect, nowNanos));
         }
     }
 
-    private void guarded(Runnable work) {
-        try {
-            work.run();
-        } catch (RuntimeException | VirtualMachineError e) {
-            LOG.error("A round of receives failed; those waiting are refused and may be repeated", e);
-            scheduler.refuseAll(
-                    new Refused(ErrorCode.OUTCOME_UNKNOWN, "the receive failed inside the node; repeat it"));
+    private void step(DeliveryEvent event) {
+        long nowNanos = nanoTime.getAsLong();
+        engine.step(event, nowNanos).forEach(effect -> perform(effect, nowNanos));
+    }
+
+    private void perform(DeliveryEffect effect, long nowNanos) {
+        if (effect instanceof DeliveryEffect.Respond respond) {
+            responder.read(
+                    respond.grant(),
+                    respond.receive().request(),
+                    respond.receive().response());
+        } else if (effect instanceof DeliveryEffect.RespondPrefetched respond) {
+            respondPrefetched(respond.receive(), respond.grant(), respond.small());
+        } else if (effect instanceof DeliveryEffect.RespondEmpty respond) {
+            respond.receive().response().complete(ReceiveResult.nothing(state.appliedIndex(), nowNanos));
+        } else if (effect instanceof DeliveryEffect.Refuse refuse) {
+            refuse.receive().response().completeExceptionally(refuse.refused());
+        } else if (effect instanceof DeliveryEffect.Propose propose) {
+            SharedEntry.submit(propose, submitter, this::post);
+        } else if (effect instanceof DeliveryEffect.Append append) {
+            SharedEntry.submit(append, submitter, this::post, counts.grantedWithAppend());
+        } else if (effect instanceof DeliveryEffect.Acknowledge acknowledge) {
+            acknowledge.acks().submitAlone();
+        } else if (effect instanceof DeliveryEffect.Release release) {
+            release(release);
+        } else if (effect instanceof DeliveryEffect.Gather gather) {
+            boolean unused = gather.gathers() ? gathering.add(gather.group()) : gathering.remove(gather.group());
+        } else if (effect instanceof DeliveryEffect.Complete complete) {
+            complete.future().complete(null);
         }
     }
 
-    private void takeChanges() {
-        groups.take(changes);
+    private void respondPrefetched(PendingReceive receive, GrantResponder.Grant grant, boolean small) {
+        counts.prefetchedDelivered().add(grant.granted().offsets().length);
+        if (small) {
+            responder.readNow(grant, receive.request(), receive.response());
+        } else {
+            responder.read(grant, receive.request(), receive.response());
+        }
     }
 
-    private void forget(PendingReceive gone) {
-        WaitingGroup waitingGroup = groups.named(gone.request.group());
-        if (waitingGroup != null) {
-            waitingGroup.receives.remove(gone);
-            groups.touch(waitingGroup);
+    private void release(DeliveryEffect.Release release) {
+        List<CompletableFuture<Void>> outcomes = new ArrayList<>();
+        for (GrantResponder.Grant grant : release.grants()) {
+            counts.prefetchedReleased().add(grant.granted().offsets().length);
+            outcomes.add(responder.release(grant.group(), grant.granted()));
         }
+        CompletableFuture.allOf(outcomes.toArray(CompletableFuture<?>[]::new))
+                .thenRun(() -> post(new DeliveryEvent.Released(release.waiting())));
     }
 }

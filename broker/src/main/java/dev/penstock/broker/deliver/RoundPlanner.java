@@ -1,316 +1,147 @@
 package dev.penstock.broker.deliver;
 
-import dev.penstock.broker.deliver.PrefetchedGrants.Expected;
-import dev.penstock.broker.deliver.WaitingGroup.PendingReceive;
-import dev.penstock.broker.plan.BatchCache;
 import dev.penstock.broker.plan.GrantPlan;
 import dev.penstock.broker.plan.GrantPlanner;
-import dev.penstock.broker.plan.GroupFilter;
-import dev.penstock.broker.plan.LogBatch;
-import dev.penstock.broker.plan.QueueRetention;
-import dev.penstock.broker.plan.UnorderedGrantPlanner;
-import dev.penstock.broker.ports.AppliedState;
-import dev.penstock.broker.ports.ErrorCode;
-import dev.penstock.broker.ports.GroupCommandExecutor;
-import dev.penstock.broker.ports.Refused;
-import dev.penstock.storage.codec.BatchCodec;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.machine.MachineView;
-import dev.penstock.storage.model.BatchHeader;
-import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.ReceiveAttempt;
 import dev.penstock.storage.model.RedrivenOffset;
-import dev.penstock.storage.model.StoredBatch;
 import dev.penstock.storage.model.StreamState;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 
 /**
- * Plans one round of a group: which pending receive gets which messages, in one entry. Proposes nothing and completes
- * no receive; notes in {@link WaitingGroup} when to plan again. Guarded by the lock of {@link ReceiveService}.
+ * Decides which receive gets which messages in one round. It reads the applied state, reads no clock, and returns what it
+ * has found. It changes nothing but the blocked events that its {@link GrantPlanner} takes from the group's cursor.
  */
 final class RoundPlanner {
 
-    /** Messages granted in one entry at most: about 20 bytes each keep it below the 512 KiB of a lease entry. */
-    private static final int MAX_MESSAGES_PER_ENTRY = 20_000;
+    /** At about 20 bytes each, this many messages stay below the 512 KiB of an entry of leases. */
+    static final int MAX_MESSAGES_PER_ENTRY = 20_000;
 
-    /** Lease for a visibility timeout of 0, where the message would be gone before the response could read it. */
+    /** The lease for a visibility timeout of 0 where the message would be gone before the response could read it. */
     private static final long SHORT_LEASE_MILLIS = 1_000;
 
-    /** A small grant has at most so many bytes, and at least a quarter of the events that it covers. */
-    private static final long SMALL_BYTES = 64 << 10;
-
-    private final AppliedState state;
-    private final BatchCache batches;
-    private final int maxInFlightPerGroup;
-    private final LongSupplier nanoTime;
-    private long prefetchesFromNanos;
-
-    RoundPlanner(AppliedState state, BatchCache batches, int maxInFlightPerGroup, LongSupplier nanoTime) {
-        this.state = state;
-        this.batches = batches;
-        this.maxInFlightPerGroup = maxInFlightPerGroup;
-        this.nanoTime = nanoTime;
-        this.prefetchesFromNanos = nanoTime.getAsLong();
-    }
-
-    void pausePrefetchingUntil(long nanos) {
-        prefetchesFromNanos = nanos;
-    }
-
     /**
-     * @param served receives that get messages, by the grant of the same place
-     * @param expected receives that have not come yet, for the grants behind those
-     * @param grants may have one more, without messages
+     * @param served the receives that get messages, by the first commands
+     * @param evaluatedTo no event from the read position up to this offset is available
+     * @param wakeNanos when more may be available although nothing is applied
      */
-    record GrantRound(GroupState group, List<PendingReceive> served, List<Expected> expected, List<Command> grants) {
-        private static GrantRound of(GroupState group) {
-            return new GrantRound(group, new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+    record Plan(
+            List<PendingReceive> served,
+            List<Command> commands,
+            int messages,
+            Outlook outlook,
+            OptionalLong evaluatedTo,
+            OptionalLong wakeNanos) {
+
+        /** Returns a plan that serves no receive. */
+        static Plan of(List<Command> commands, Outlook outlook) {
+            return new Plan(List.of(), commands, 0, outlook, OptionalLong.empty(), OptionalLong.empty());
         }
     }
 
+    private final MachineView view;
+    private final GroupState group;
+    private final GrantPlanner grants;
+    private final long logMillis;
+    private final long nowNanos;
+
+    RoundPlanner(MachineView view, GroupState group, GrantPlanner grants, long logMillis, long nowNanos) {
+        this.view = view;
+        this.group = group;
+        this.grants = grants;
+        this.logMillis = logMillis;
+        this.nowNanos = nowNanos;
+    }
+
     /**
-     * Throws {@link Refused} for all pending receives.
+     * Serves the receives in their order, as far as the messages reach, and stores the read position if none is left.
      *
-     * @param term of the leadership that plans
+     * @param before the outlook of the previous plan
+     * @param backOffUntilNanos no grant without messages is made before this time
      */
-    GrantRound plan(MachineView view, WaitingGroup waitingGroup, long term) {
-        String name = waitingGroup.name;
-        waitingGroup.wakes = false;
-        waitingGroup.atEnd = false;
-        Optional<GroupState> found = view.group(name);
-        if (found.isEmpty()) {
-            waitingGroup.dropBlocked();
-            waitingGroup.groupId = WaitingGroup.UNKNOWN;
-            throw GroupCommandExecutor.unknownGroup(view, name);
-        }
-        GroupState group = found.get();
-        waitingGroup.filterFor(group);
-        GrantRound round = GrantRound.of(group);
-        if (group.leased() >= maxInFlightPerGroup) {
-            if (!waitingGroup.acks.isEmpty()) {
-                return round; // planned again when they are applied
-            }
-            throw new Refused(
-                            ErrorCode.IN_FLIGHT_LIMIT,
-                            "group '" + name + "' has " + group.leased()
-                                    + " messages in flight, the limit: ack some, or let their leases end")
-                    .withLogIndex(view.appliedIndex());
-        }
-        // A resume frees the group, which is planned again then.
-        if (!group.paused()) {
-            fill(round, view, waitingGroup, term);
-        }
-        return round;
-    }
-
-    /**
-     * The read position of a group that waits at the end of its stream, if it is to be written to the log; empty if the
-     * group was changed meanwhile and has to be planned.
-     */
-    Optional<GrantRound> position(MachineView view, WaitingGroup waitingGroup, long term) {
-        GroupState group = view.group(waitingGroup.groupId).orElse(null);
-        if (group == null || !waitingGroup.continues(group, term)) {
-            return Optional.empty();
-        }
-        GrantRound round = GrantRound.of(group);
-        GrantPlanner planner =
-                waitingGroup.planner(view, group, batches, term, maxInFlightPerGroup, state.logTimeMillis());
-        GrantPlan plan = planner.next(0, 0);
-        if (plan.isWorthAnEntry()) {
-            planner.accept(plan);
-            round.grants().add(plan.grant(group, 0));
-        }
-        return Optional.of(round);
-    }
-
-    /** The batch of an append at its place behind the view's stream; empty if the view has it, or it does not fit. */
-    static Optional<LogBatch> batchOf(MachineView view, Command.Append append) {
-        BatchHeader header = BatchCodec.header(append.batch());
-        int id = append.streamId();
-        return view.source(id)
-                .filter(source -> source.last().equals(header.previous()))
-                .flatMap(source -> view.stream(id))
-                .map(stream -> new LogBatch(new StoredBatch(
-                        id, stream.end(), header.eventCount(), append.batch(), 0, 0, 0, 0, 0, List.of())));
-    }
-
-    /**
-     * Grants from a batch that is on its way to the log, for a group that waits at its stream's end. They are valid behind
-     * the batch only, and refused without it. Groups whose plans need more than the batch itself wait until it is applied.
-     */
-    Optional<GrantRound> planAhead(MachineView view, WaitingGroup waitingGroup, LogBatch next, long term) {
-        return view.group(waitingGroup.groupId)
-                .filter(group -> waitingGroup.continues(group, term) && !group.paused())
-                .filter(group -> isPlannedByBatch(group, next))
-                .map(group -> planAhead(view, group, waitingGroup, next));
-    }
-
-    /** Only applying finds the time of a delay, and duplicates. Ready messages of a queue may be beyond its retention. */
-    private static boolean isPlannedByBatch(GroupState group, LogBatch next) {
-        GroupConfig config = group.config();
-        return config.ordering() == GroupConfig.Ordering.NONE
-                && config.mode() == GroupConfig.Mode.CHANGES
-                && config.delayMillis() == 0
-                && (config.queue().isEmpty()
-                        || (group.ready() == 0 && next.columns().messages().areAllPlain()));
-    }
-
-    private GrantRound planAhead(MachineView view, GroupState group, WaitingGroup waitingGroup, LogBatch next) {
-        GrantRound round = GrantRound.of(group);
-        GrantPlanner planner = new UnorderedGrantPlanner(
-                view,
-                group,
-                waitingGroup.filterFor(group),
-                batches,
-                next.baseOffset(),
-                maxInFlightPerGroup,
-                state.logTimeMillis(),
-                GrantPlanner.Effort.LOOK,
-                next);
-        for (PendingReceive waiting : waitingGroup.receives) {
-            GrantPlan plan = planner.next(waiting.request.max(), waiting.request.maxBytes());
-            if (plan.messages() == 0) {
-                return round;
-            }
-            planner.accept(plan);
-            round.served().add(waiting);
-            round.grants().add(grant(view, group, waiting.request, plan));
-        }
-        return round;
-    }
-
-    private void fill(GrantRound round, MachineView view, WaitingGroup waitingGroup, long term) {
-        GroupState group = round.group();
-        long nowMillis = state.logTimeMillis();
-        GroupFilter filter = waitingGroup.filterFor(group);
-        // In an ordered group, evaluated events may be blocked.
-        long evaluatedTo = group.config().ordering() == GroupConfig.Ordering.NONE ? waitingGroup.evaluatedTo : 0;
-        Optional<Command> trim = QueueRetention.trim(view, group, filter, batches, evaluatedTo, nowMillis);
-        if (trim.isPresent()) {
-            // The trim frees the group, which is planned again then.
-            round.grants().add(trim.get());
-            return;
-        }
-        GrantPlanner planner = waitingGroup.planner(view, group, batches, term, maxInFlightPerGroup, nowMillis);
+    Plan plan(List<PendingReceive> receives, Outlook before, long backOffUntilNanos) {
+        List<Command> commands = new ArrayList<>();
         int messages = 0;
-        for (PendingReceive waiting : waitingGroup.receives) {
+        Outlook outlook = before == Outlook.BACKLOG ? before : Outlook.NOTHING;
+        for (PendingReceive receive : receives) {
             if (messages >= MAX_MESSAGES_PER_ENTRY) {
-                waitingGroup.needsPlan = true;
-                return;
+                break;
             }
-            ReceiveRequest request = waiting.request;
-            GrantPlan plan = planner.next(request.max(), request.maxBytes());
-            waitingGroup.hasBacklog = plan.more();
-            if (plan.notBeforeMillis() != GrantPlan.NOW) {
-                waitingGroup.wakes = true;
-                waitingGroup.wakeNanos =
-                        nanoTime.getAsLong() + TimeUnit.MILLISECONDS.toNanos(plan.notBeforeMillis() - nowMillis);
-            }
+            GrantPlan plan =
+                    grants.next(receive.request().max(), receive.request().maxBytes());
             if (plan.messages() == 0) {
-                moveReadPosition(view, round, waitingGroup, waiting, planner, plan);
-                return;
+                return advance(receives, commands, messages, plan, backOffUntilNanos);
             }
-            planner.accept(plan);
-            round.served().add(waiting);
-            round.grants().add(grant(view, group, request, plan));
+            outlook = plan.more() ? Outlook.BACKLOG : Outlook.NOTHING;
+            grants.accept(plan);
+            commands.add(grant(receive.request(), plan));
             messages += plan.messages();
         }
-        if (waitingGroup.hasBacklog && nanoTime.getAsLong() - prefetchesFromNanos >= 0) {
-            prefetch(round, view, waitingGroup, planner, MAX_MESSAGES_PER_ENTRY - messages);
+        List<PendingReceive> served = receives.subList(0, commands.size());
+        return new Plan(served, commands, messages, outlook, OptionalLong.empty(), OptionalLong.empty());
+    }
+
+    /** Ends a round in which the next receive has found no messages. */
+    private Plan advance(
+            List<PendingReceive> receives,
+            List<Command> commands,
+            int messages,
+            GrantPlan last,
+            long backOffUntilNanos) {
+        List<PendingReceive> served = receives.subList(0, commands.size());
+        OptionalLong wakeNanos = last.notBeforeMillis() == GrantPlan.NOW
+                ? OptionalLong.empty()
+                : OptionalLong.of(nowNanos + TimeUnit.MILLISECONDS.toNanos(last.notBeforeMillis() - logMillis));
+        // A grant can be rejected, so only a plan that grants and delays nothing has evaluated its events for good.
+        boolean isFinal = served.isEmpty() && last.delays().count() == 0;
+        Outlook outlook = Outlook.NOTHING;
+        if (last.more()) {
+            outlook = served.isEmpty() ? Outlook.UNREAD : Outlook.BACKLOG;
+        } else if (isFinal && wakeNanos.isEmpty() && last.newReadPosition() >= streamEnd()) {
+            outlook = Outlook.END;
         }
-    }
-
-    /**
-     * Takes only messages that were never delivered: an earlier receipt could acknowledge or release another one while it
-     * waits. It ends with the backlog.
-     */
-    private void prefetch(
-            GrantRound round, MachineView view, WaitingGroup waitingGroup, GrantPlanner planner, int room) {
-        GroupState group = round.group();
-        List<ReceiveRequest> served =
-                round.served().stream().map(waiting -> waiting.request).toList();
-        int acknowledged = waitingGroup.acks.stream()
-                .filter(HeldAcknowledgements::isWithoutReceive)
-                .mapToInt(HeldAcknowledgements::messages)
-                .sum();
-        for (ReceiveRequest like : waitingGroup.demand.expected(group, served, acknowledged, nanoTime.getAsLong())) {
-            if (round.expected().size() * like.max() >= room) {
-                return;
+        // The position is also stored when a receive gives up, so that the next one does not evaluate the same events.
+        boolean givesUp = receives.get(served.size()).isOver(nowNanos, false);
+        if (last.isWorthAnEntry() || (givesUp && last.newReadPosition() > last.previousReadPosition())) {
+            if (backOffUntilNanos - nowNanos <= 0) {
+                grants.accept(last);
+                commands.add(last.grant(group, 0));
+            } else {
+                outlook = outlook == Outlook.UNREAD ? Outlook.NOTHING : outlook;
+                wakeNanos = OptionalLong.of(backOffUntilNanos);
             }
-            GrantPlan plan = planner.next(like.max(), like.maxBytes());
-            if (plan.fresh().length < like.max() || !plan.more()) {
-                waitingGroup.demand.forget();
-                return;
-            }
-            planner.accept(plan);
-            round.expected().add(new Expected(like, isSmall(view, group, plan.fresh())));
-            round.grants().add(plan.grant(group, like.visibilityMillis(group) + PrefetchedGrants.KEPT_MILLIS));
         }
+        OptionalLong evaluatedTo = isFinal ? OptionalLong.of(last.newReadPosition()) : OptionalLong.empty();
+        return new Plan(served, commands, messages, outlook, evaluatedTo, wakeNanos);
     }
 
-    private boolean isSmall(MachineView view, GroupState group, long[] offsets) {
-        return offsets[offsets.length - 1] - offsets[0] < 4L * offsets.length
-                && Arrays.stream(offsets)
-                                .map(offset -> batches.event(view, group, offset)
-                                        .orElseThrow()
-                                        .bodyLength())
-                                .sum()
-                        <= SMALL_BYTES;
+    private long streamEnd() {
+        return view.stream(group.streamId()).map(StreamState::end).orElse(0L);
     }
 
-    private static Command grant(MachineView view, GroupState group, ReceiveRequest request, GrantPlan plan) {
+    private Command grant(ReceiveRequest request, GrantPlan plan) {
         long visibilityMillis = request.visibilityMillis(group);
-        boolean movesOnAtOnce = visibilityMillis == 0
-                && Arrays.stream(plan.retries()).anyMatch(offset -> isLastOfDeadLetter(view, group, offset));
+        boolean movesOnAtOnce =
+                visibilityMillis == 0 && Arrays.stream(plan.retries()).anyMatch(this::isLastOfDeadLetter);
         Command.Grant grant = plan.grant(group, movesOnAtOnce ? SHORT_LEASE_MILLIS : visibilityMillis);
         Optional<ReceiveAttempt> attempt = request.attemptIn(group);
         return attempt.isPresent() ? new Command.GrantAttempt(attempt.get(), grant) : grant;
     }
 
-    /** True if the message becomes a dead letter, and its payload moves, when the lease ends. */
-    private static boolean isLastOfDeadLetter(MachineView view, GroupState group, long offset) {
+    /** Whether the message becomes a dead letter, and its payload moves, when the lease ends. */
+    private boolean isLastOfDeadLetter(long offset) {
         int maxDeliveries = group.config().maxDeliveries();
         return maxDeliveries > 0
                 && RedrivenOffset.isRedriven(offset)
                 && view.unsettled(group, offset)
                         .filter(message -> message.deliveries() + 1 >= maxDeliveries)
                         .isPresent();
-    }
-
-    /** Nothing is available for {@code waiting}: the new read position is written, if it is worth an entry. */
-    private void moveReadPosition(
-            MachineView view,
-            GrantRound round,
-            WaitingGroup waitingGroup,
-            PendingReceive waiting,
-            GrantPlanner planner,
-            GrantPlan plan) {
-        if (plan.delays().count() == 0 && round.served().isEmpty()) {
-            // Only events without a match are evaluated for good: a grant may be refused, and its messages planned
-            // again.
-            waitingGroup.evaluatedTo = plan.newReadPosition();
-            waitingGroup.atEnd =
-                    !plan.more() && !waitingGroup.wakes && plan.newReadPosition() >= endOf(view, round.group());
-        }
-        // When a receive ends without messages, its read position is written: the next one must not evaluate the same
-        // events again.
-        boolean worth = plan.isWorthAnEntry()
-                || (plan.newReadPosition() > plan.previousReadPosition() && waiting.isOver(nanoTime.getAsLong(), true));
-        boolean held = waitingGroup.backsOff && worth;
-        waitingGroup.needsPlan |= plan.more() && !held;
-        if (worth && !held) {
-            round.grants().add(plan.grant(round.group(), 0));
-            planner.accept(plan);
-        }
-    }
-
-    private static long endOf(MachineView view, GroupState group) {
-        return view.stream(group.streamId()).map(StreamState::end).orElse(0L);
     }
 }

@@ -1,254 +1,188 @@
 package dev.penstock.broker.deliver;
 
-import dev.penstock.broker.plan.BatchCache;
-import dev.penstock.broker.plan.BlockedEvents;
-import dev.penstock.broker.plan.GrantPlanner;
-import dev.penstock.broker.plan.GroupFilter;
-import dev.penstock.broker.plan.OrderedGrantPlanner;
-import dev.penstock.broker.plan.UnorderedGrantPlanner;
-import dev.penstock.broker.ports.ErrorCode;
-import dev.penstock.broker.ports.Refused;
-import dev.penstock.storage.machine.MachineView;
-import dev.penstock.storage.model.GroupConfig;
-import dev.penstock.storage.model.GroupState;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The pending receives of one group, and what is known of the group meanwhile. Guarded by the lock of {@link
- * ReceiveService}.
- */
+/** The pending requests of one group, and what the engine knows of the group. Only the engine's thread uses it. */
 final class WaitingGroup {
 
-    /** An id that is not known yet. */
-    static final int UNKNOWN = -1;
+    /** Acknowledgements that come with a waiting receive wait this long for a new event, whose entry they then share. */
+    private static final long ACK_DELAY_MILLIS = 10;
+
+    /** After the log has refused a round that served no receive, no empty grant is proposed for this long. */
+    private static final long BACK_OFF_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    /** A group without requests is remembered for this long. */
+    private static final long KEPT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     final String name;
-    final List<PendingReceive> receives = new ArrayList<>();
-    /** Acknowledgements that go to the log with the next grants. */
-    final List<HeldAcknowledgements> acks = new ArrayList<>();
-    /** Until then the acknowledgements may wait for a new event. */
-    long acksDueNanos;
-    /** Time of the last pending receive. */
-    long lastUsedNanos;
-
     final Linger linger = new Linger();
-    final PrefetchDemand demand = new PrefetchDemand();
+    final PrefetchPolicy prefetchPolicy;
 
-    boolean granting;
-    /** The grant on its way has no messages: it moves the read position. */
-    boolean onlyMovesPosition;
+    private final Deque<PendingReceive> receives = new ArrayDeque<>();
+    private final List<HeldCommands> acks = new ArrayList<>();
+    private Phase phase = Phase.IDLE;
+    private Outlook outlook = Outlook.NOTHING;
+    private @Nullable ReadCursor cursor;
 
-    /** The group needs a plan. */
-    boolean needsPlan = true;
-    /** In the {@link PlanQueue}. */
-    boolean queued;
-    /** The last plan found nothing, and has not read to the end. */
-    boolean searches;
-    /** The last plan found nothing, and has read to the end. */
-    boolean atEnd;
+    /** Messages may become available at this time although nothing is applied. */
+    private OptionalLong wakeNanos = OptionalLong.empty();
 
-    /** The last receive that was planned has left messages for the next one. */
-    boolean hasBacklog;
+    private long acksDueNanos;
+    private long backOffUntilNanos;
+    private long lastUsedNanos;
 
-    /** No empty grant before {@code retryNanos}: the log refused one. */
-    boolean backsOff;
-
-    long retryNanos;
-
-    /** Messages may be available at {@code wakeNanos}, though nothing happens until then. */
-    boolean wakes;
-
-    long wakeNanos;
-    int streamId = UNKNOWN;
-    int groupId = UNKNOWN;
-    long generation = -1;
-    long planVersion = -1;
-    long evaluatedTo;
-
-    private @Nullable GroupFilter filter;
-    /** The blocked events of an ordered group, as this leadership knows them. */
-    private @Nullable BlockedEvents blocked;
-
-    private long backlogTerm;
-
-    WaitingGroup(String name) {
+    WaitingGroup(String name, PrefetchPolicy prefetchPolicy, long nowNanos) {
+        this.prefetchPolicy = prefetchPolicy;
         this.name = name;
+        this.backOffUntilNanos = nowNanos;
     }
 
-    /** Whether it has requests, and its next round may be planned. A new event at the stream's end does not linger. */
-    boolean isPlannable() {
-        return !granting && !(linger.isOn() && hasBacklog) && !(receives.isEmpty() && acks.isEmpty());
+    Phase phase() {
+        return phase;
     }
 
-    /** A round is on its way, or the next one waits for more requests. */
-    boolean isBusy() {
-        return granting || linger.isOn();
+    /** Only {@link WaitingGroups#moveTo} calls this. */
+    void enter(Phase next) {
+        phase = next;
     }
 
-    /** So many more requests change nothing until the round on its way has ended, or the linger has. */
-    int requestsThatWait() {
-        if (granting) {
-            return onlyMovesPosition ? 0 : Integer.MAX_VALUE;
+    /** Returns the phase for a group that may have messages, and has nothing in flight. */
+    Phase awakePhase() {
+        if (receives.isEmpty() && acks.isEmpty()) {
+            return Phase.IDLE;
         }
-        return hasBacklog ? linger.missing() - 1 : 0;
+        if (outlook == Outlook.UNREAD) {
+            return Phase.SEARCHING;
+        }
+        return outlook == Outlook.BACKLOG && linger.isOn() ? Phase.LINGERING : Phase.READY;
     }
 
-    /** Whether the acknowledgements wait for other requests, or for a new event. In an ordered group events wait for them. */
-    boolean holdsAcks(long nowNanos) {
-        return linger.isOn() || (atEnd && !hasBlocked() && acksDueNanos - nowNanos > 0);
+    Outlook outlook() {
+        return outlook;
     }
 
-    void addAcks(HeldAcknowledgements more, long dueNanos) {
-        acksDueNanos = acks.isEmpty() ? dueNanos : earlier(acksDueNanos, dueNanos);
-        acks.add(more);
+    /** Returns null before the first plan, and after a plan that did not find the group. */
+    @Nullable
+    ReadCursor cursor() {
+        return cursor;
     }
 
-    void submitAcks() {
-        acks.forEach(HeldAcknowledgements::submitAlone);
-        acks.clear();
+    void use(@Nullable ReadCursor next) {
+        cursor = next;
     }
 
     boolean hasBlocked() {
-        return blocked != null;
+        return cursor != null && cursor.hasBlocked();
     }
 
-    /** A plan ahead of the log was not committed: the blocked events are read again from the state. */
-    void dropBlocked() {
-        blocked = null;
-    }
+    // ---- requests ----
 
-    void freed(Set<Long> keys) {
-        BlockedEvents known = blocked;
-        if (known != null) {
-            keys.forEach(known::freed);
+    void add(@Nullable PendingReceive receive, HeldCommands more, long nowNanos) {
+        if (!more.commands().isEmpty()) {
+            long waitMillis = receive == null ? 0 : Math.min(receive.request().waitMillis(), ACK_DELAY_MILLIS);
+            long dueNanos = nowNanos + TimeUnit.MILLISECONDS.toNanos(waitMillis);
+            acksDueNanos = acks.isEmpty() ? dueNanos : earlier(acksDueNanos, dueNanos);
+            acks.add(more);
         }
-    }
-
-    /** The group wants no event up to here. */
-    void skipTo(long offset) {
-        evaluatedTo = Math.max(evaluatedTo, offset);
-        BlockedEvents known = blocked;
-        if (known != null) {
-            known.skipTo(offset);
+        if (receive != null) {
+            receives.add(receive);
         }
+        linger.requestCame();
+        lastUsedNanos = nowNanos;
     }
 
-    /** Whether this continues the given state of the group. */
-    boolean continues(GroupState group, long term) {
-        BlockedEvents known = blocked;
-        return groupId == group.id()
-                && generation == group.generation()
-                && planVersion == group.planVersion()
-                && (group.config().ordering() == GroupConfig.Ordering.NONE
-                        || (known != null && backlogTerm == term && known.readPosition() == group.readPosition()));
+    /** Takes back a receive whose grant was not applied. It is the next to be served. */
+    void putBack(PendingReceive receive) {
+        receives.addFirst(receive);
     }
 
-    /**
-     * @param term of the leadership that plans
-     * @param nowMillis log time
-     */
-    GrantPlanner planner(
-            MachineView view, GroupState group, BatchCache batches, long term, int maxInFlight, long nowMillis) {
-        GroupFilter current = filterFor(group);
-        GrantPlanner.Effort effort = searches ? GrantPlanner.Effort.SEARCH : GrantPlanner.Effort.LOOK;
-        if (group.config().ordering() == GroupConfig.Ordering.NONE) {
-            return new UnorderedGrantPlanner(
-                    view, group, current, batches, evaluatedTo, maxInFlight, nowMillis, effort, null);
+    /** Returns the receives whose clients still wait, in the order in which they are served. */
+    List<PendingReceive> receives() {
+        receives.removeIf(receive -> receive.response().isDone());
+        return List.copyOf(receives);
+    }
+
+    List<PendingReceive> takeReceives(Predicate<PendingReceive> wanted) {
+        List<PendingReceive> taken = new ArrayList<>();
+        receives.removeIf(receive -> wanted.test(receive) && taken.add(receive));
+        return taken;
+    }
+
+    List<HeldCommands> acks() {
+        return List.copyOf(acks);
+    }
+
+    List<HeldCommands> takeAcks() {
+        List<HeldCommands> taken = acks();
+        acks.clear();
+        return taken;
+    }
+
+    /** Whether acknowledgements wait in vain. They wait for a linger, and at the end of an unordered group for an event. */
+    boolean hasDueAcks(long nowNanos) {
+        boolean awaitEvent = outlook == Outlook.END && !hasBlocked() && acksDueNanos - nowNanos > 0;
+        return !acks.isEmpty() && !linger.isOn() && !awaitEvent;
+    }
+
+    /** Takes out the requests of a round, which are the first receives and all acknowledgements. */
+    void proposed(List<PendingReceive> served) {
+        served.forEach(receives::remove);
+        acks.clear();
+    }
+
+    // ---- time ----
+
+    void planned(Outlook next, OptionalLong nextWakeNanos) {
+        outlook = next;
+        wakeNanos = nextWakeNanos;
+    }
+
+    void backOff(long nowNanos) {
+        backOffUntilNanos = nowNanos + BACK_OFF_NANOS;
+    }
+
+    long backOffUntilNanos() {
+        return backOffUntilNanos;
+    }
+
+    /** Ends the linger and the wait for a time if they are due. Returns true if the group needs a plan therefore. */
+    boolean endDueWaits(long nowNanos) {
+        boolean wakes = wakeNanos.isPresent() && wakeNanos.getAsLong() - nowNanos <= 0;
+        if (wakes) {
+            wakeNanos = OptionalLong.empty();
         }
-        BlockedEvents known = blocked;
-        if (known == null || backlogTerm != term || known.readPosition() != group.readPosition()) {
-            known = BlockedEvents.open(view, group);
-            blocked = known;
-            backlogTerm = term;
-        }
-        return new OrderedGrantPlanner(view, group, current, batches, known, maxInFlight, nowMillis, effort);
+        return linger.endIfDue(nowNanos) || wakes;
     }
 
-    /**
-     * Forgets what was evaluated under another generation or plan version. Throws {@link Refused} for a filter that
-     * only a newer version can read.
-     */
-    GroupFilter filterFor(GroupState group) {
-        GroupFilter current = filter;
-        if (current == null
-                || groupId != group.id()
-                || generation != group.generation()
-                || planVersion != group.planVersion()) {
-            current = compiled(group);
-            filter = current;
-            groupId = group.id();
-            streamId = group.streamId();
-            generation = group.generation();
-            planVersion = group.planVersion();
-            evaluatedTo = 0;
-            blocked = null;
+    /** Returns when the group next needs attention if nothing happens; empty if it has been unused for long enough. */
+    OptionalLong nextTimer(long nowNanos) {
+        if (!receives.isEmpty() || phase.isInFlight() || linger.isOn()) {
+            lastUsedNanos = nowNanos;
+        } else if (acks.isEmpty() && (cursor == null || nowNanos - lastUsedNanos >= KEPT_NANOS)) {
+            return OptionalLong.empty();
         }
-        return current;
-    }
-
-    private static GroupFilter compiled(GroupState group) {
-        try {
-            return GroupFilter.of(group);
-        } catch (IllegalArgumentException unreadable) {
-            throw new Refused(
-                    ErrorCode.INVALID_REQUEST,
-                    "this node cannot read the filter of group '" + group.name() + "': " + unreadable.getMessage());
-        }
-    }
-
-    /** The next time to plan, or to end a wait, though nothing happens. */
-    long dueNanos(long idleNanos) {
-        long due = idleNanos;
+        long due = earlier(nowNanos + KEPT_NANOS, wakeNanos.orElse(nowNanos + KEPT_NANOS));
         if (linger.isOn()) {
             due = earlier(due, linger.untilNanos());
-        } else if (!acks.isEmpty() && !granting) {
+        } else if (!acks.isEmpty() && !phase.isInFlight()) {
             due = earlier(due, acksDueNanos);
         }
-        if (backsOff) {
-            due = earlier(due, retryNanos);
-        }
-        if (wakes) {
-            due = earlier(due, wakeNanos);
-        }
-        if (!granting || onlyMovesPosition) {
-            for (PendingReceive each : receives) {
-                due = earlier(due, each.overNanos(needsPlan || granting));
+        if (phase.endsWaits()) {
+            for (PendingReceive receive : receives) {
+                due = earlier(due, receive.deadlineNanos(phase.foundNothing()));
             }
         }
-        return due;
+        return OptionalLong.of(due);
     }
 
     private static long earlier(long nanos, long other) {
         return nanos - other <= 0 ? nanos : other;
-    }
-
-    /** One pending receive. */
-    static final class PendingReceive {
-
-        /** Time that a receive may wait beyond its deadline while its group's filter is still reading. */
-        private static final long MAX_OVERDUE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
-
-        final ReceiveRequest request;
-        final long deadlineNanos;
-        final CompletableFuture<ReceiveResult> response = new CompletableFuture<>();
-
-        PendingReceive(ReceiveRequest request, long nowNanos) {
-            this.request = request;
-            this.deadlineNanos = nowNanos + TimeUnit.MILLISECONDS.toNanos(request.waitMillis());
-        }
-
-        /** Whether it gets a response without messages now. */
-        boolean isOver(long nowNanos, boolean stillReading) {
-            return nowNanos - overNanos(stillReading) >= 0;
-        }
-
-        long overNanos(boolean stillReading) {
-            return deadlineNanos + (stillReading ? MAX_OVERDUE_NANOS : 0);
-        }
     }
 }

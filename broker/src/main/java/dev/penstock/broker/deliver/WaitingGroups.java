@@ -1,261 +1,213 @@
 package dev.penstock.broker.deliver;
 
-import dev.penstock.broker.deliver.WaitingGroup.PendingReceive;
 import dev.penstock.broker.plan.BatchCache;
-import dev.penstock.broker.plan.LogBatch;
 import dev.penstock.broker.ports.AppliedState;
+import dev.penstock.storage.machine.ApplyResult;
 import dev.penstock.storage.machine.MachineView;
-import dev.penstock.storage.model.GroupState;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The groups with pending receives, now or a moment ago, and which of them need a plan: those that got a receive, new
- * events or an expired timer. Nothing here iterates over all groups. Guarded by the lock of {@link ReceiveService},
- * but for {@link #gathers}, {@link #letsRequestWait} and {@link #isAwaited}.
+ * The groups that have requests or had some a moment ago, indexed by what they wait for. The work of a turn follows the
+ * groups for which something has happened, so idle groups cost nothing. Only the engine's thread uses it.
  */
 final class WaitingGroups {
 
-    /** Time for which a group without pending receives is remembered. */
-    private static final long KEPT_NANOS = TimeUnit.SECONDS.toNanos(10);
+    /** The read positions of groups that have caught up are stored this often, for the next leader. */
+    private static final long POSITIONS_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    /** Time for which acknowledgements that came with a waiting receive are held: their reply goes with its response. */
-    private static final long ACK_DELAY_MILLIS = 10;
+    private record Timer(long nanos, WaitingGroup group) {}
 
-    private final AppliedState state;
-    private final CaughtUpGroups ends;
-    private final PlanQueue queue = new PlanQueue();
-    private final GroupTimers timers = new GroupTimers();
     private final Map<String, WaitingGroup> byName = new HashMap<>();
     private final Map<Integer, WaitingGroup> byId = new HashMap<>();
-    /** Streams with new batches to check. */
-    private final Set<Integer> grownStreams = new HashSet<>();
-    /** Groups that changed in this round. */
+    private final Set<WaitingGroup> ready = new LinkedHashSet<>();
+    private final Set<WaitingGroup> searching = new LinkedHashSet<>();
+    private final CaughtUpGroups caughtUp;
+
+    /** The groups that have caught up and whose read position is due to be stored. */
+    private final Set<WaitingGroup> unsaved = new LinkedHashSet<>();
+
+    /** The groups that this turn has changed. */
     private final Set<WaitingGroup> touched = new LinkedHashSet<>();
 
-    /** The groups that have lingered, and have been busy since, each with {@link WaitingGroup#requestsThatWait}. */
-    private final Map<String, AtomicInteger> gathering = new ConcurrentHashMap<>();
+    private final Set<Integer> grownStreams = new TreeSet<>();
 
-    WaitingGroups(AppliedState state, BatchCache batches) {
-        this.state = state;
-        this.ends = new CaughtUpGroups(batches);
-    }
+    /** The next time at which each group needs attention although nothing happens. Times are compared by their difference. */
+    private final NavigableSet<Timer> timers = new TreeSet<>(
+            (a, b) -> a.nanos == b.nanos ? a.group.name.compareTo(b.group.name) : Long.signum(a.nanos - b.nanos));
 
-    PlanQueue queue() {
-        return queue;
+    private final Map<WaitingGroup, Timer> timerOf = new HashMap<>();
+    private long positionsNanos;
+
+    WaitingGroups(BatchCache batches, long nowNanos) {
+        this.caughtUp = new CaughtUpGroups(batches);
+        this.positionsNanos = nowNanos + POSITIONS_NANOS;
     }
 
     Collection<WaitingGroup> all() {
         return byName.values();
     }
 
-    @Nullable
-    WaitingGroup named(String name) {
-        return byName.get(name);
+    Optional<WaitingGroup> named(String name) {
+        return Optional.ofNullable(byName.get(name));
     }
 
-    /** Whether acknowledgements should go to the log with the group's next round. Any thread may ask. */
-    boolean gathers(String name) {
-        return gathering.containsKey(name);
+    WaitingGroup open(String name, Supplier<PrefetchPolicy> policy, long nowNanos) {
+        return byName.computeIfAbsent(name, unused -> new WaitingGroup(name, policy.get(), nowNanos));
     }
 
-    /** Counts a request; true if it has no effect before the thread wakes anyway. Any thread may ask. */
-    boolean letsRequestWait(String name) {
-        AtomicInteger left = gathering.get(name);
-        return left != null && left.getAndDecrement() > 0;
-    }
-
-    /** Takes one request: a receive, acknowledgements, or both. */
-    void add(String name, @Nullable PendingReceive waiting, HeldAcknowledgements acks, long nowNanos) {
-        WaitingGroup waitingGroup = byName.computeIfAbsent(name, WaitingGroup::new);
-        if (!acks.commands().isEmpty()) {
-            long waitMillis = waiting == null ? 0 : Math.min(waiting.request.waitMillis(), ACK_DELAY_MILLIS);
-            waitingGroup.addAcks(acks, nowNanos + TimeUnit.MILLISECONDS.toNanos(waitMillis));
+    /** Gives the group another cursor, and with it the id under which applied entries name the group. */
+    void use(WaitingGroup group, @Nullable ReadCursor cursor) {
+        ReadCursor before = group.cursor();
+        if (before != null) {
+            byId.remove(before.groupId(), group);
         }
-        if (waiting != null) {
-            waitingGroup.receives.add(waiting);
+        if (cursor != null) {
+            byId.put(cursor.groupId(), group);
         }
-        waitingGroup.linger.requestCame();
-        waitingGroup.lastUsedNanos = nowNanos;
-        wake(waitingGroup);
+        group.use(cursor);
     }
 
-    /** Messages may be available: the group is planned as soon as it has a request, and its next round is due. */
-    void wake(WaitingGroup waitingGroup) {
-        ends.leave(waitingGroup);
-        waitingGroup.needsPlan = true;
-        touched.add(waitingGroup);
-        if (waitingGroup.isPlannable()) {
-            queue.add(waitingGroup);
-        }
-    }
+    // ---- phases ----
 
-    void touch(WaitingGroup waitingGroup) {
-        touched.add(waitingGroup);
-    }
-
-    /** A plan ahead of the log is void: the group is planned from the state again. */
-    void planFromState(WaitingGroup waitingGroup) {
-        ends.leave(waitingGroup);
-        waitingGroup.dropBlocked();
-        wake(waitingGroup);
-    }
-
-    // ---- what happened ----
-
-    void take(AppliedChanges changes) {
-        changes.taking();
-        grownStreams.addAll(changes.takeGrownStreams());
-        Set<Integer> freedGroups = changes.takeFreedGroups();
-        changes.takeFreedKeys(freed -> {
-            WaitingGroup waitingGroup = byId.get(freed.groupId());
-            if (waitingGroup != null) {
-                waitingGroup.freed(freed.keys());
-            }
-        });
-        for (int groupId : freedGroups) {
-            WaitingGroup waitingGroup = byId.get(groupId);
-            if (waitingGroup != null) {
-                wake(waitingGroup);
-            }
-        }
-    }
-
-    void takeDue(long nowNanos) {
-        for (WaitingGroup waitingGroup = timers.nextDue(nowNanos);
-                waitingGroup != null;
-                waitingGroup = timers.nextDue(nowNanos)) {
-            touched.add(waitingGroup);
-            if (waitingGroup.linger.endIfDue(nowNanos)) {
-                wake(waitingGroup);
-            }
-            if (waitingGroup.backsOff && waitingGroup.retryNanos - nowNanos <= 0) {
-                waitingGroup.backsOff = false;
-                wake(waitingGroup);
-            }
-            if (waitingGroup.wakes && waitingGroup.wakeNanos - nowNanos <= 0) {
-                waitingGroup.wakes = false;
-                wake(waitingGroup);
-            }
-        }
-    }
-
-    boolean hasWork() {
-        return !queue.isEmpty() || !grownStreams.isEmpty();
-    }
-
-    long idleNanos(long nowNanos) {
-        return hasWork() || !touched.isEmpty() ? 0 : timers.idleNanos(nowNanos);
-    }
-
-    // ---- reading ----
-
-    /** Wakes the groups that want new events of their streams. */
-    void readOn(MachineView view) {
-        grownStreams.removeIf(streamId -> !ends.readOn(view, streamId, this::wake));
-    }
-
-    /** Call this after each plan of the group, also a failed one. */
-    void planned(WaitingGroup waitingGroup, int priorId) {
-        if (priorId != waitingGroup.groupId) {
-            byId.remove(priorId, waitingGroup);
-            if (waitingGroup.groupId != WaitingGroup.UNKNOWN) {
-                byId.put(waitingGroup.groupId, waitingGroup);
-            }
-        }
-    }
-
-    /** The group has read its stream to the end without a match. */
-    void waitAtEnd(WaitingGroup waitingGroup, GroupState group) {
-        if (!ends.add(waitingGroup, waitingGroup.filterFor(group), waitingGroup.evaluatedTo)) {
-            wake(waitingGroup);
-        }
-    }
-
-    boolean isAwaited(int streamId) {
-        return ends.isAwaited(streamId);
-    }
-
-    /** See {@link CaughtUpGroups#waitingFor(int, LogBatch)}. */
-    List<WaitingGroup> waitingFor(int streamId, LogBatch next) {
-        return ends.waitingFor(streamId, next);
-    }
-
-    boolean isAtEnd(WaitingGroup waitingGroup) {
-        return ends.readTo(waitingGroup).isPresent();
-    }
-
-    /** The groups that wait at the end of their stream, with that read position noted. */
-    List<WaitingGroup> atEnd() {
-        List<WaitingGroup> found = new ArrayList<>();
-        for (WaitingGroup waitingGroup : byName.values()) {
-            ends.readTo(waitingGroup).ifPresent(offset -> {
-                waitingGroup.skipTo(offset);
-                found.add(waitingGroup);
-            });
-        }
-        return found;
-    }
-
-    // ---- the end of a round ----
-
-    /** Completes receives whose wait is over, sets timers, and drops groups without pending receives. */
-    void endRound(long nowNanos) {
-        touched.forEach(waitingGroup -> update(waitingGroup, nowNanos));
-        touched.clear();
-    }
-
-    private void update(WaitingGroup waitingGroup, long nowNanos) {
-        if (waitingGroup.linger.isOn()) {
-            gathering.computeIfAbsent(waitingGroup.name, name -> new AtomicInteger());
-        } else if (!waitingGroup.granting) {
-            gathering.remove(waitingGroup.name);
-            if (!waitingGroup.holdsAcks(nowNanos)) {
-                waitingGroup.submitAcks(); // there was no plan for them to go with
-            }
-        }
-        AtomicInteger requestsThatWait = gathering.get(waitingGroup.name);
-        if (requestsThatWait != null) {
-            requestsThatWait.set(waitingGroup.requestsThatWait());
-        }
-        completeOverdue(waitingGroup, nowNanos);
-        if (!waitingGroup.receives.isEmpty() || waitingGroup.isBusy()) {
-            waitingGroup.lastUsedNanos = nowNanos;
-        } else if (waitingGroup.groupId == WaitingGroup.UNKNOWN
-                || nowNanos - waitingGroup.lastUsedNanos >= KEPT_NANOS) {
-            ends.remove(waitingGroup);
-            timers.cancel(waitingGroup);
-            // The blocked events were expensive to read: they are kept for the next receive.
-            if (!waitingGroup.hasBlocked()) {
-                byName.remove(waitingGroup.name, waitingGroup);
-                byId.remove(waitingGroup.groupId, waitingGroup);
-            }
+    /** Changes the phase, and keeps the queues in step with it. {@link #catchUp} enters {@link Phase#CAUGHT_UP}. */
+    void moveTo(WaitingGroup group, Phase next) {
+        touched.add(group);
+        if (group.phase() == next) {
             return;
         }
-        timers.set(waitingGroup, waitingGroup.dueNanos(nowNanos + KEPT_NANOS));
+        switch (group.phase()) {
+            case READY -> ready.remove(group);
+            case SEARCHING -> searching.remove(group);
+            case CAUGHT_UP -> {
+                caughtUp.leave(group);
+                unsaved.remove(group);
+            }
+            default -> {}
+        }
+        group.enter(next);
+        if (next == Phase.READY || next == Phase.SEARCHING) {
+            (next == Phase.READY ? ready : searching).add(group);
+        }
     }
 
-    private void completeOverdue(WaitingGroup waitingGroup, long nowNanos) {
-        for (Iterator<PendingReceive> i = waitingGroup.receives.iterator(); i.hasNext(); ) {
-            PendingReceive waiting = i.next();
-            if (waiting.response.isDone()) {
-                i.remove();
-            } else if ((!waitingGroup.granting || waitingGroup.onlyMovesPosition)
-                    && waiting.isOver(nowNanos, waitingGroup.needsPlan || waitingGroup.granting)) {
-                i.remove();
-                waiting.response.complete(ReceiveResult.nothing(state.appliedIndex(), nowNanos));
+    /** Has the group planned because it may have messages. One with commands in flight is planned after their outcome. */
+    void wake(WaitingGroup group) {
+        moveTo(group, group.phase().isInFlight() ? group.phase() : group.awakePhase());
+    }
+
+    /** Wakes the group, and has it forget what it knew from plans that were not applied. */
+    void replan(WaitingGroup group) {
+        wake(group);
+        Optional.ofNullable(group.cursor()).ifPresent(ReadCursor::dropBlocked);
+    }
+
+    /** Lets the group wait at the end of its stream, or read on if other groups have seen a later end. */
+    void catchUp(WaitingGroup group, ReadCursor cursor) {
+        moveTo(group, caughtUp.add(group, cursor) ? Phase.CAUGHT_UP : group.awakePhase());
+    }
+
+    // ---- what wakes groups ----
+
+    void applied(ApplyResult applied) {
+        grownStreams.addAll(applied.grownStreams());
+        applied.freedKeys()
+                .forEach((id, keys) -> withId(id).map(WaitingGroup::cursor).ifPresent(cursor -> cursor.freed(keys)));
+        applied.freedGroups().forEach(id -> withId(id).ifPresent(this::wake));
+    }
+
+    private Optional<WaitingGroup> withId(int id) {
+        return Optional.ofNullable(byId.get(id));
+    }
+
+    void wakeDue(long nowNanos) {
+        while (!timers.isEmpty() && timers.first().nanos - nowNanos <= 0) {
+            WaitingGroup group = timers.first().group;
+            timers.pollFirst();
+            touched.add(group);
+            if (group.endDueWaits(nowNanos)) {
+                wake(group);
             }
+        }
+        if (nowNanos - positionsNanos >= 0) {
+            positionsNanos = nowNanos + POSITIONS_NANOS;
+            all().stream().filter(group -> group.phase() == Phase.CAUGHT_UP).forEach(unsaved::add);
+        }
+    }
+
+    /** Wakes the groups that may want an event of the batches that were applied. */
+    void readOn(AppliedState state) {
+        grownStreams.removeIf(streamId -> !caughtUp.isAwaited(streamId));
+        if (!grownStreams.isEmpty()) {
+            try (MachineView view = state.openView()) {
+                grownStreams.removeIf(streamId -> !caughtUp.readOn(view, streamId, this::wake));
+            }
+        }
+    }
+
+    CaughtUpGroups caughtUp() {
+        return caughtUp;
+    }
+
+    // ---- turns ----
+
+    /** Returns the group that this kind of work plans next. */
+    Optional<WaitingGroup> next(DeliveryEvent.Work work) {
+        Set<WaitingGroup> queue = switch (work) {
+            case PLAN -> ready;
+            case SEARCH -> searching;
+            case SAVE_POSITION -> unsaved;
+            case WAKE, SETTLE -> Set.of();
+        };
+        return queue.isEmpty() ? Optional.empty() : Optional.of(queue.iterator().next());
+    }
+
+    /** Returns how long there is no work if nothing happens. */
+    long idleNanos(long nowNanos) {
+        boolean idle =
+                Stream.of(ready, searching, unsaved, touched, grownStreams).allMatch(Set::isEmpty);
+        long timerNanos = timers.isEmpty() ? POSITIONS_NANOS : timers.first().nanos - nowNanos;
+        return idle ? Math.max(0, timerNanos) : 0;
+    }
+
+    /**
+     * Settles each group that this turn has changed, and sets its timer or forgets it.
+     *
+     * @param settle returns when the group next needs attention; empty if it is unused
+     */
+    void settleEach(Function<WaitingGroup, OptionalLong> settle) {
+        for (WaitingGroup group : List.copyOf(touched)) {
+            OptionalLong next = settle.apply(group);
+            Optional.ofNullable(timerOf.remove(group)).ifPresent(timers::remove);
+            if (next.isPresent()) {
+                timers.add(timerOf.computeIfAbsent(group, unused -> new Timer(next.getAsLong(), group)));
+            } else {
+                forget(group);
+            }
+            touched.remove(group);
+        }
+    }
+
+    private void forget(WaitingGroup group) {
+        moveTo(group, Phase.IDLE);
+        caughtUp.remove(group);
+        // Blocked events are expensive to read, so they are kept for the next receive.
+        if (!group.hasBlocked()) {
+            use(group, null);
+            byName.remove(group.name, group);
         }
     }
 }

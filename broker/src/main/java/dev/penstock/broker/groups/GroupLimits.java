@@ -1,5 +1,6 @@
 package dev.penstock.broker.groups;
 
+import dev.penstock.broker.deliver.DeliveryPolicies;
 import dev.penstock.broker.ports.AppliedState;
 import dev.penstock.broker.ports.ErrorCode;
 import dev.penstock.broker.ports.Refused;
@@ -15,8 +16,13 @@ import java.util.function.ToIntFunction;
  *
  * @param inFlightPerGroup leased messages of one group
  * @param groups all groups, with queues and webhooks
+ * @param policies the optimisations that delivery may use
  */
-public record GroupLimits(int inFlightPerGroup, int groups, int webhooks) {
+public record GroupLimits(int inFlightPerGroup, int groups, int webhooks, DeliveryPolicies policies) {
+
+    public GroupLimits(int inFlightPerGroup, int groups, int webhooks) {
+        this(inFlightPerGroup, groups, webhooks, DeliveryPolicies.ALL);
+    }
 
     Count ofGroups(AppliedState state) {
         return new Count(state, "groups", groups, view -> view.groups().size());

@@ -88,7 +88,7 @@ public final class GroupService implements AutoCloseable {
         delivery.start();
     }
 
-    /** Without a thread: pending receives are served in {@link #round()} only. */
+    /** Without a thread: pending receives are served in {@link MessageDelivery#round()} only. */
     GroupService(
             CommandSubmitter submitter,
             LeaderView leader,
@@ -113,6 +113,7 @@ public final class GroupService implements AutoCloseable {
                 memory,
                 wallClock,
                 limits.inFlightPerGroup(),
+                limits.policies(),
                 nanoTime);
         this.descriptions = new GroupDescriptions(state, batches, delivery.filterFailures(), wallClock, nanoTime);
         this.catalog = new GroupCatalog(state, leader, descriptions, nanoTime);
@@ -131,9 +132,8 @@ public final class GroupService implements AutoCloseable {
         return nanoTime;
     }
 
-    /** One round of the pending receives. */
-    void round() {
-        delivery.round();
+    public MessageDelivery delivery() {
+        return delivery;
     }
 
     public CompletableFuture<GroupWriter.Created> create(

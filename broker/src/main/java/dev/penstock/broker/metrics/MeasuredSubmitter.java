@@ -30,8 +30,8 @@ public final class MeasuredSubmitter implements CommandSubmitter {
     }
 
     @Override
-    public CompletableFuture<SubmitResult> append(Command command, long plannedTerm) {
-        return measured(Lane.APPEND, System.nanoTime(), submitter.append(command, plannedTerm));
+    public CompletableFuture<SubmitResult> append(List<Command> commands, long plannedTerm) {
+        return measured(Lane.APPEND, System.nanoTime(), submitter.append(commands, plannedTerm));
     }
 
     @Override

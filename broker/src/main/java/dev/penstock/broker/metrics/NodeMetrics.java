@@ -3,6 +3,7 @@ package dev.penstock.broker.metrics;
 import dev.penstock.broker.Build;
 import dev.penstock.broker.alerts.Alert;
 import dev.penstock.broker.deliver.Activities;
+import dev.penstock.broker.deliver.PolicyCounts;
 import dev.penstock.broker.stats.TableEvents;
 import dev.penstock.broker.webhooks.WebhookObserver;
 import dev.penstock.storage.command.CommandCodec;
@@ -75,6 +76,7 @@ public final class NodeMetrics implements AutoCloseable {
 
     private volatile Samples.Raft raft = NO_RAFT;
     private volatile Samples.Http http = NO_HTTP;
+    private volatile PolicyCounts policies = new PolicyCounts();
     private volatile Supplier<Activities.Counts> messages = () -> Activities.Counts.NONE;
     private volatile Supplier<Map<TableEvents.Table, Long>> tables = Map::of;
     private volatile int groups;
@@ -130,6 +132,18 @@ public final class NodeMetrics implements AutoCloseable {
         gauge(Metric.HTTP_TLS_EXPIRY, metrics -> metrics.http.tlsExpirySeconds());
         counter(Metric.HTTP_TLS_RELOADS, Tags.empty(), metrics -> metrics.http.tlsReloadFailures());
         counter(Metric.HTTP_GIVEN_BACK, Tags.empty(), metrics -> metrics.http.answersGivenBack());
+        counter(
+                Metric.PREFETCHED,
+                Tags.of("outcome", "delivered"),
+                metrics -> metrics.policies.prefetchedDelivered().sum());
+        counter(
+                Metric.PREFETCHED,
+                Tags.of("outcome", "released"),
+                metrics -> metrics.policies.prefetchedReleased().sum());
+        counter(
+                Metric.GRANTED_WITH_APPEND,
+                Tags.empty(),
+                metrics -> metrics.policies.grantedWithAppend().sum());
     }
 
     private void registerProcess() {
@@ -223,6 +237,10 @@ public final class NodeMetrics implements AutoCloseable {
     public void countWith(Supplier<Activities.Counts> ofMessages, Supplier<Map<TableEvents.Table, Long>> ofTables) {
         messages = ofMessages;
         tables = ofTables;
+    }
+
+    public void countWith(PolicyCounts ofDelivery) {
+        policies = ofDelivery;
     }
 
     public WebhookObserver webhooks() {

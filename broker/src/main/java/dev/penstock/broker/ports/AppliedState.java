@@ -1,6 +1,5 @@
 package dev.penstock.broker.ports;
 
-import dev.penstock.storage.command.Command;
 import dev.penstock.storage.machine.ApplyResult;
 import dev.penstock.storage.machine.MachineView;
 
@@ -52,15 +51,6 @@ public interface AppliedState {
 
     interface Listener {
         void applied(ApplyResult applied);
-
-        /**
-         * This leader is about to propose a batch, and no other append is on its way: if the batch is committed, it continues
-         * the applied state of its stream. Commands that are submitted during this call get into the log behind it, as a rule
-         * in the same entry, or not at all. Called on the proposer's thread: be short.
-         *
-         * @param term in which a command must be planned that rests on it
-         */
-        default void appending(Command.Append append, long term) {}
 
         /** The whole state has been replaced by the leader's snapshot, without its entries being applied one by one. */
         default void replaced() {}

@@ -30,7 +30,12 @@ public interface CommandSubmitter {
     }
 
     /** Appends what the replicator of one leadership term found: refused unless this node still leads in that term. */
-    CompletableFuture<SubmitResult> append(Command command, long plannedTerm);
+    default CompletableFuture<SubmitResult> append(Command command, long plannedTerm) {
+        return append(List.of(command), plannedTerm);
+    }
+
+    /** Appends the first command. The others rest on it, and follow it in the same entry. */
+    CompletableFuture<SubmitResult> append(List<Command> commands, long plannedTerm);
 
     /** True if an entry of {@link #submit} has just taken longer than it should. */
     default boolean areLeasesLate() {

@@ -257,7 +257,6 @@ public final class RaftNode implements AutoCloseable, AppliedState {
     @Override
     public void onApplied(Listener listener) {
         adapterEvents.add(listener);
-        proposer.onAppending(listener);
     }
 
     private RatisStateMachine opened() {

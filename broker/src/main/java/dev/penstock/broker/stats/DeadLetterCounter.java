@@ -3,7 +3,6 @@ package dev.penstock.broker.stats;
 import dev.penstock.broker.deliver.Activities;
 import dev.penstock.broker.ports.AppliedState;
 import dev.penstock.broker.ports.CommandSubmitter;
-import dev.penstock.broker.ports.CommandSubmitter.SubmitResult;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.DeadLetterCommand;
 import dev.penstock.storage.command.Reply;
@@ -28,10 +27,11 @@ public final class DeadLetterCounter implements CommandSubmitter {
 
     /** For dead letters it reads the name of their group, on the thread that has just read their events. */
     @Override
-    public CompletableFuture<SubmitResult> append(Command command, long plannedTerm) {
+    public CompletableFuture<SubmitResult> append(List<Command> commands, long plannedTerm) {
+        Command command = commands.get(0);
         Optional<String> group =
                 command instanceof DeadLetterCommand.DeadLetter dead ? nameOf(dead.groupId()) : Optional.empty();
-        CompletableFuture<SubmitResult> result = submitter.append(command, plannedTerm);
+        CompletableFuture<SubmitResult> result = submitter.append(commands, plannedTerm);
         CompletableFuture<?> unused = result.thenAccept(applied -> {
             if (group.isPresent() && applied.replies().get(0) instanceof Reply.DeadLettersChanged changed) {
                 activities.deadLettered(group.get(), changed.count());

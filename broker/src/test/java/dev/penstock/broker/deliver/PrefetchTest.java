@@ -3,6 +3,7 @@ package dev.penstock.broker.deliver;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.broker.events.Events;
+import dev.penstock.broker.groups.GroupLimits;
 import dev.penstock.broker.groups.GroupService;
 import dev.penstock.broker.groups.SteppedGroups;
 import dev.penstock.broker.plan.BatchCache;
@@ -42,17 +43,8 @@ class PrefetchTest {
     private final LocalLog log = new LocalLog(new Machine(new InMemoryStore()));
     private final Events events = Events.open(log);
     private final AtomicLong nanos = new AtomicLong();
-    private final SteppedGroups stepped = new SteppedGroups(
-            new FailingLog(),
-            log,
-            log,
-            new BatchCache(1 << 20),
-            new ReceiptHandles("a secret of this cluster, 32 characters long"),
-            this::read,
-            Clock.systemUTC(),
-            1_000,
-            nanos::get);
-    private final GroupService groups = stepped.service();
+    private SteppedGroups stepped = stepped(DeliveryPolicies.ALL);
+    private GroupService groups = stepped.service();
     private int readerTasks;
     private boolean withoutMemory;
 
@@ -72,8 +64,8 @@ class PrefetchTest {
         }
 
         @Override
-        public CompletableFuture<SubmitResult> append(Command command, long plannedTerm) {
-            return log.append(command, plannedTerm);
+        public CompletableFuture<SubmitResult> append(List<Command> commands, long plannedTerm) {
+            return log.append(commands, plannedTerm);
         }
     }
 
@@ -82,12 +74,13 @@ class PrefetchTest {
         prefetchForThree();
         long index = log.appliedIndex();
 
-        assertThat(Stream.generate(() -> groups.receive(USUAL).getNow(null)).limit(3))
+        assertThat(Stream.generate(() -> ask(USUAL).getNow(null)).limit(3))
                 .flatMap(ReceiveResult::deliveries)
                 .allMatch(message -> message.deliveryCount() == 1)
                 .map(message -> message.event().offset())
                 .containsExactly(6L, 7L, 8L, 9L, 10L, 11L);
-        assertThat(groups.receive(USUAL)).isNotDone();
+        assertThat(groups.delivery().policyCounts().prefetchedDelivered()).hasValue(6);
+        assertThat(ask(USUAL)).isNotDone();
         assertThat(log.appliedIndex()).isEqualTo(index);
     }
 
@@ -96,7 +89,7 @@ class PrefetchTest {
         prefetchForThree();
         pass(97);
 
-        ReceiveResult late = groups.receive(USUAL).getNow(null);
+        ReceiveResult late = ask(USUAL).getNow(null);
 
         assertThat(late.deadlineMillis()).isGreaterThanOrEqualTo(log.logTimeMillis() + VISIBILITY_MILLIS);
     }
@@ -106,7 +99,7 @@ class PrefetchTest {
         prefetchForThree();
         nanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(98));
 
-        assertThat(groups.receive(USUAL)).isNotDone();
+        assertThat(ask(USUAL)).isNotDone();
     }
 
     @Test
@@ -132,10 +125,10 @@ class PrefetchTest {
     void shouldLeaveAGrantToTheKindOfReceiveThatItIsFor() {
         prefetchForThree();
 
-        assertThat(groups.receive(request(1))).isNotDone();
-        assertThat(groups.receive(new ReceiveRequest("g", 2, 0, OptionalLong.of(60_000), 4 << 20)))
+        assertThat(ask(request(1))).isNotDone();
+        assertThat(ask(new ReceiveRequest("g", 2, 0, OptionalLong.of(60_000), 4 << 20)))
                 .isNotDone();
-        assertThat(groups.receive(USUAL)).isCompleted();
+        assertThat(ask(USUAL)).isCompleted();
     }
 
     @Test
@@ -167,7 +160,7 @@ class PrefetchTest {
         receiveAndAcknowledge(USUAL);
         int before = readerTasks;
 
-        assertThat(groups.receive(USUAL).getNow(null).deliveries()).hasSize(2);
+        assertThat(ask(USUAL).getNow(null).deliveries()).hasSize(2);
 
         assertThat(readerTasks > before).isEqualTo(scattered);
     }
@@ -201,8 +194,11 @@ class PrefetchTest {
             case LEADER -> log.lead(false);
         }
 
-        assertThat(groups.receive(USUAL))
-                .matches(received -> !received.isDone() || received.isCompletedExceptionally());
+        log.hold();
+        assertThat(ask(USUAL))
+                .matches(received -> !received.isDone()
+                        || received.isCompletedExceptionally()
+                        || received.join().deliveries().isEmpty());
     }
 
     @Test
@@ -215,6 +211,7 @@ class PrefetchTest {
 
         CompletableFuture<Void> prepared = groups.prepareHandOver();
         pass(0);
+        commit();
         assertThat(prepared).isNotDone();
         commit();
 
@@ -250,6 +247,17 @@ class PrefetchTest {
         pass(0);
 
         assertThat(prepared).isCompleted();
+    }
+
+    @Test
+    void shouldNotPrefetchIfThePolicyIsOff() {
+        stepped = stepped(new DeliveryPolicies(false, true));
+        groups = stepped.service();
+        create(new GroupConfig.Builder(), 100);
+
+        assertThat(receiveAndAcknowledge(USUAL)).hasSize(6);
+
+        assertThat(group().leased()).isZero();
     }
 
     @Test
@@ -306,7 +314,7 @@ class PrefetchTest {
         assertThat(consumers.violations).isEmpty();
         assertThat(consumers.invisibleUntilMillis).hasSize(backlog);
         assertThat(group().unsettledRows()).isZero();
-        assertThat(consumers.withoutEntry).isGreaterThan(500);
+        assertThat(groups.delivery().policyCounts().prefetchedDelivered().sum()).isGreaterThan(1_000);
     }
 
     /** Eight consumers. They mostly acknowledge at once, else late or never. The log fails now and then. */
@@ -319,7 +327,6 @@ class PrefetchTest {
         private final Map<Long, Integer> settledInStep = new HashMap<>();
         private final List<String> violations = new ArrayList<>();
         private int steps;
-        private int withoutEntry;
 
         Consumers(Random random) {
             this.random = random;
@@ -358,7 +365,6 @@ class PrefetchTest {
             int askedInStep = steps;
             long askedMillis = log.logTimeMillis();
             CompletableFuture<ReceiveResult> response = groups.receive(USUAL);
-            withoutEntry += response.isDone() ? 1 : 0;
             busy.add(response.thenAccept(received -> {
                 for (DeliveredMessage message : received.deliveries()) {
                     long offset = message.event().offset();
@@ -388,6 +394,19 @@ class PrefetchTest {
                     .thenRun(() -> messages.forEach(
                             message -> settledInStep.putIfAbsent(message.event().offset(), steps)));
         }
+    }
+
+    private SteppedGroups stepped(DeliveryPolicies policies) {
+        return new SteppedGroups(
+                new FailingLog(),
+                log,
+                log,
+                new BatchCache(1 << 20),
+                new ReceiptHandles("a secret of this cluster, 32 characters long"),
+                this::read,
+                Clock.systemUTC(),
+                new GroupLimits(1_000, 10, 10, policies),
+                nanos::get);
     }
 
     private void read(Runnable task) {
@@ -443,6 +462,13 @@ class PrefetchTest {
                 .toList();
         commit();
         assertThat(all).allMatch(results -> results.getNow(null).results().equals(List.of(ItemOutcome.OK)));
+    }
+
+    /** Lets the engine take the receive, but commits nothing. */
+    private CompletableFuture<ReceiveResult> ask(ReceiveRequest request) {
+        CompletableFuture<ReceiveResult> response = groups.receive(request);
+        stepped.round();
+        return response;
     }
 
     private void commit() {

@@ -130,15 +130,18 @@ class QueueDeliveryTest {
         return stepped.service().describe(queue).delayedBacklog();
     }
 
-    /** Returns how many entries were proposed before the message was applied. */
-    private int sendToWaiting(SendOptions options) {
+    /** Returns how many messages were granted in the entry of the append. */
+    private long sendToWaiting(SendOptions options) {
         rounds();
-        log.hold();
-        CompletableFuture<?> unused = events.proposeMessage("penstock:m:jobs", "a", 7, 77, options);
-        int entries = log.queuedEntries();
-        log.stopHolding();
+        MessageDelivery delivery = stepped.service().delivery();
+        long before = delivery.policyCounts().grantedWithAppend().sum();
+        CompletableFuture<?> append = delivery.sourceLog()
+                .append(
+                        events.nextMessage("penstock:m:jobs", "a", 7, 77, options),
+                        log.leadership().term());
         rounds();
-        return entries;
+        assertThat(append).isCompleted();
+        return delivery.policyCounts().grantedWithAppend().sum() - before;
     }
 
     @Test
@@ -146,7 +149,7 @@ class QueueDeliveryTest {
         queue("jobs", Ordering.NONE, 0);
         CompletableFuture<ReceiveResult> waiting = waiting("jobs");
 
-        assertThat(sendToWaiting(delay(0))).isEqualTo(2);
+        assertThat(sendToWaiting(delay(0))).isEqualTo(1);
         assertThat(contents(waiting)).containsExactly("a");
     }
 
@@ -159,8 +162,8 @@ class QueueDeliveryTest {
         pass(5_000);
         CompletableFuture<ReceiveResult> waiting = waiting("jobs");
 
-        assertThat(sendToWaiting(once)).isOne();
-        assertThat(sendToWaiting(delay(1))).isOne();
+        assertThat(sendToWaiting(once)).isZero();
+        assertThat(sendToWaiting(delay(1))).isZero();
         assertThat(waiting).isNotDone();
     }
 

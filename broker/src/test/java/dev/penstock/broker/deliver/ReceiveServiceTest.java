@@ -29,7 +29,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -140,70 +139,6 @@ class ReceiveServiceTest {
         assertThat(next.join().deliveries())
                 .singleElement()
                 .satisfies(delivery -> assertThat(delivery.deliveryCount()).isEqualTo(1));
-    }
-
-    @Test
-    void shouldGrantMessagesOfABatchBehindItsAppend() {
-        // given
-        create("public.orders");
-        events.insert(Events.CUSTOMERS, 1);
-        CompletableFuture<ReceiveResult> waiting = receive(60_000);
-        rounds(3);
-        log.hold();
-
-        // when
-        CompletableFuture<?> unused = events.propose(Events.ORDERS, "{\"id\":1}", "{\"id\":2}");
-        rounds(1);
-
-        // then
-        assertThat(log.queuedEntries()).isEqualTo(2);
-        log.release(true);
-        rounds(1);
-        assertThat(waiting.join().deliveries())
-                .extracting(delivery -> delivery.event().offset())
-                .containsExactly(1L, 2L);
-    }
-
-    @Test
-    void shouldNotLetAnAppendWaitForVeryManyGroups() {
-        List<CompletableFuture<ReceiveResult>> all = IntStream.range(0, 101)
-                .mapToObj(i -> {
-                    groups().create("g" + i, "main", new StartPosition.Earliest(), new GroupConfig.Builder().build())
-                            .join();
-                    return groups().receive(new ReceiveRequest("g" + i, 10, 60_000, OptionalLong.empty(), 4 << 20));
-                })
-                .toList();
-        rounds(3);
-        log.hold();
-
-        CompletableFuture<?> unused = events.propose(Events.ORDERS, "{\"id\":1}");
-
-        assertThat(log.queuedEntries()).isOne();
-        log.stopHolding();
-        rounds(3);
-        assertThat(all)
-                .allMatch(receive ->
-                        receive.isDone() && receive.join().deliveries().size() == 1);
-    }
-
-    @Test
-    void shouldGrantNothingOfABatchThatIsNotCommitted() {
-        // given
-        create();
-        CompletableFuture<ReceiveResult> waiting = receive(60_000);
-        rounds(3);
-        log.hold();
-        CompletableFuture<?> unused = events.propose(Events.ORDERS, "{\"id\":1}");
-        log.drop();
-        rounds(1);
-
-        // when
-        log.stopHolding();
-        rounds(3);
-
-        // then
-        assertRefused(waiting, ErrorCode.OUTCOME_UNKNOWN);
-        assertThat(groups().describe("g").group().readPosition()).isZero();
     }
 
     @Test

@@ -17,7 +17,6 @@ import dev.penstock.storage.model.SendOptions;
 import dev.penstock.storage.model.SourcePosition;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 
 /** Fills a stream with events for tests: one-row transactions, numbered from 1. */
 public final class Events {
@@ -66,11 +65,11 @@ public final class Events {
 
     /** Appends inserts of these rows, as JSON, as one batch. */
     public void insert(EventSubject table, String... records) {
-        propose(table, records).join();
+        log.append(next(table, records)).join();
     }
 
-    /** The same without waiting, for a log that holds its entries. */
-    public CompletableFuture<?> propose(EventSubject table, String... records) {
+    /** Returns the command that appends these rows after all earlier ones. */
+    public Command.Append next(EventSubject table, String... records) {
         EventBatch.Builder batch = new EventBatch.Builder(source, "shop", last);
         for (String record : records) {
             lsn += 0x100;
@@ -86,17 +85,16 @@ public final class Events {
                     .build());
             batch.endTransaction(new Lsn(lsn + 0x80));
         }
-        return log.append(new Command.Append(streamId, BatchCodec.encode(batch.build())));
+        return new Command.Append(streamId, BatchCodec.encode(batch.build()));
     }
 
     /** Appends one logical message, as the transaction {@code xid}. */
     public void message(String prefix, String content, int xid, long keyHash, SendOptions facts) {
-        proposeMessage(prefix, content, xid, keyHash, facts).join();
+        log.append(nextMessage(prefix, content, xid, keyHash, facts)).join();
     }
 
-    /** The same without waiting. */
-    public CompletableFuture<?> proposeMessage(
-            String prefix, String content, int xid, long keyHash, SendOptions facts) {
+    /** Returns the command that appends this message after all earlier events. */
+    public Command.Append nextMessage(String prefix, String content, int xid, long keyHash, SendOptions facts) {
         byte[] record = utf8("{\"prefix\":\"" + prefix + "\",\"content\":\"" + content + "\",\"transactional\":true}");
         return message(prefix, record, xid, new QueueMessage(keyHash, facts));
     }
@@ -106,14 +104,18 @@ public final class Events {
         PgOutputMessage.Logical message =
                 new PgOutputMessage.Logical(true, new Lsn(lsn), prefix, content, 0, content.length);
         try {
-            message(prefix, MessageRenderer.logical(message, new JsonBytes(8 << 20)), xid, QueueMessage.of(message))
+            log.append(message(
+                            prefix,
+                            MessageRenderer.logical(message, new JsonBytes(8 << 20)),
+                            xid,
+                            QueueMessage.of(message)))
                     .join();
         } catch (EventTooLargeException e) {
             throw new IllegalArgumentException(e);
         }
     }
 
-    private CompletableFuture<?> message(String prefix, byte[] record, int xid, QueueMessage facts) {
+    private Command.Append message(String prefix, byte[] record, int xid, QueueMessage facts) {
         EventBatch.Builder batch = new EventBatch.Builder(source, "shop", last);
         lsn += 0x100;
         number++;
@@ -126,7 +128,7 @@ public final class Events {
                 .sendOptions(facts.options())
                 .build());
         batch.endTransaction(new Lsn(lsn + 0x80));
-        return log.append(new Command.Append(streamId, BatchCodec.encode(batch.build())));
+        return new Command.Append(streamId, BatchCodec.encode(batch.build()));
     }
 
     /** Appends the event that tells of a gap in the source. */

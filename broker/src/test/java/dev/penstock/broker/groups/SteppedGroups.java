@@ -26,17 +26,30 @@ public final class SteppedGroups {
             Clock wallClock,
             int maxInFlightPerGroup,
             LongSupplier nanoTime) {
-        service = new GroupService(
+        this(
                 submitter,
                 leader,
                 state,
                 batches,
                 receiptHandles,
                 readers,
-                room,
                 wallClock,
                 new GroupLimits(maxInFlightPerGroup, Integer.MAX_VALUE, Integer.MAX_VALUE),
                 nanoTime);
+    }
+
+    public SteppedGroups(
+            CommandSubmitter submitter,
+            LeaderView leader,
+            AppliedState state,
+            BatchCache batches,
+            ReceiptHandles receiptHandles,
+            Executor readers,
+            Clock wallClock,
+            GroupLimits limits,
+            LongSupplier nanoTime) {
+        service = new GroupService(
+                submitter, leader, state, batches, receiptHandles, readers, room, wallClock, limits, nanoTime);
     }
 
     public GroupService service() {
@@ -50,6 +63,6 @@ public final class SteppedGroups {
 
     /** One round of the pending receives. */
     public void round() {
-        service.round();
+        service.delivery().round();
     }
 }

@@ -48,7 +48,7 @@ class MeasuredSubmitterTest {
                 }
 
                 @Override
-                public CompletableFuture<SubmitResult> append(Command command, long plannedTerm) {
+                public CompletableFuture<SubmitResult> append(List<Command> commands, long plannedTerm) {
                     term = plannedTerm;
                     return appends;
                 }

@@ -68,14 +68,8 @@ public final class LocalLog implements CommandSubmitter, LeaderView, AppliedStat
     }
 
     @Override
-    public CompletableFuture<SubmitResult> append(Command command, long plannedTerm) {
-        boolean next = queuedEntries() == 0;
-        CompletableFuture<SubmitResult> response = submit(List.of(command), plannedTerm);
-        if (next && !response.isDone() && command instanceof Command.Append batch) {
-            appliedListeners.forEach(
-                    listener -> listener.appending(batch, leadership().term()));
-        }
-        return response;
+    public CompletableFuture<SubmitResult> append(List<Command> commands, long plannedTerm) {
+        return submit(commands, plannedTerm);
     }
 
     /** From now on entries wait for {@link #release} or {@link #drop}. */

@@ -54,8 +54,8 @@ public final class ScriptedSubmitter implements CommandSubmitter {
     }
 
     @Override
-    public CompletableFuture<SubmitResult> append(Command command, long plannedTerm) {
+    public CompletableFuture<SubmitResult> append(List<Command> commands, long plannedTerm) {
         calls.incrementAndGet();
-        return scripted ? script.get() : log.append(command, plannedTerm);
+        return scripted ? script.get() : log.append(commands, plannedTerm);
     }
 }

@@ -192,6 +192,5 @@ public final class SimulatedRaft implements AppliedState {
     @Override
     public void onApplied(Listener listener) {
         listeners.add(listener);
-        proposer.onAppending(listener);
     }
 }

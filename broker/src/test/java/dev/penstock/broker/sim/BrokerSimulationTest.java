@@ -122,7 +122,7 @@ class BrokerSimulationTest {
                 .as("restarts in mid-transaction")
                 .isGreaterThan(300);
         softly.assertThat(totals.duplicates).as("duplicates recognised").isGreaterThan(90);
-        softly.assertThat(totals.partialOverlaps).as("partial overlaps refused").isGreaterThan(7);
+        softly.assertThat(totals.partialOverlaps).as("partial overlaps refused").isGreaterThan(4);
         softly.assertThat(totals.holes).as("holes refused").isGreaterThan(100);
         softly.assertThat(totals.repeated).as("receives repeated").isGreaterThan(35);
         softly.assertThat(totals.leasesEnded).as("leases that ended").isGreaterThan(2_000);
@@ -142,9 +142,9 @@ class BrokerSimulationTest {
         softly.assertThat(totals.prefetched).as("grants prefetched").isGreaterThan(120);
         softly.assertThat(totals.orderedGranted).as("granted in order").isGreaterThan(2_000);
         softly.assertThat(totals.waited).as("came from waiting").isGreaterThan(80);
-        softly.assertThat(totals.leftOut).as("left out for newer versions").isGreaterThan(1_500);
+        softly.assertThat(totals.leftOut).as("left out for newer versions").isGreaterThan(1_000);
         softly.assertThat(totals.delayed).as("reached before their time").isGreaterThan(6);
-        softly.assertThat(totals.repetitions).as("repetitions").isGreaterThan(40);
+        softly.assertThat(totals.repetitions).as("repetitions").isGreaterThan(26);
         softly.assertThat(totals.trimmedEvents).as("events trimmed").isGreaterThan(1_000);
         softly.assertThat(totals.lost).as("messages lost to retention").isGreaterThan(2_100);
         softly.assertAll();

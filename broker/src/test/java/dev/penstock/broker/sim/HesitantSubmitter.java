@@ -74,8 +74,9 @@ final class HesitantSubmitter implements CommandSubmitter {
     }
 
     @Override
-    public CompletableFuture<SubmitResult> append(Command command, long plannedTerm) {
-        return go(false, () -> proposer.append(command, plannedTerm));
+    public CompletableFuture<SubmitResult> append(List<Command> commands, long plannedTerm) {
+        history.planned(commands, plannedTerm);
+        return go(false, () -> proposer.append(commands, plannedTerm));
     }
 
     private CompletableFuture<SubmitResult> go(

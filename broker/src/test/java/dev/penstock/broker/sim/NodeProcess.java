@@ -95,7 +95,6 @@ final class NodeProcess {
                 this::stamp);
         this.services = new HesitantSubmitter(world, node.submitter(), history, false);
         this.expiry = new HesitantSubmitter(world, node.submitter(), history, true);
-        this.replicator = new HesitantSubmitter(world, node.submitter(), history, true);
         this.dutyThread = new VirtualScheduler(this::nanoTime);
         this.groups = new SteppedGroups(
                 new SabotagedSubmitter(world, services, history),
@@ -107,12 +106,13 @@ final class NodeProcess {
                 Clock.fixed(Instant.EPOCH, ZoneOffset.UTC),
                 MAX_IN_FLIGHT,
                 this::nanoTime);
+        this.replicator = new HesitantSubmitter(world, groups().delivery().sourceLog(), history, true);
         this.retention = new StreamRetention(services, node.leaderView(), node);
         this.backfills = new BackfillService(services, node.leaderView(), node, name -> SourceView.Published.UNKNOWN);
         this.duties = new SteppedLeaderTasks(
                 id,
                 expiry,
-                new UnconfirmedOpenings(world, new SabotagedSubmitter(world, replicator, history)),
+                new UnconfirmedOpenings(world, replicator),
                 new SabotagedSubmitter(world, expiry, history),
                 node.leaderView(),
                 node,

@@ -76,15 +76,16 @@ final class SabotagedSubmitter implements CommandSubmitter {
     }
 
     @Override
-    public CompletableFuture<SubmitResult> append(Command command, long plannedTerm) {
+    public CompletableFuture<SubmitResult> append(List<Command> commands, long plannedTerm) {
+        Command command = commands.get(0);
         if (sabotaged(Sabotage.DEAD_LETTER_OF_ANOTHER) && command instanceof DeadLetterCommand.DeadLetter dead) {
             return next.append(exchanged(dead), plannedTerm);
         }
-        CompletableFuture<SubmitResult> response = next.append(command, plannedTerm);
+        CompletableFuture<SubmitResult> response = next.append(commands, plannedTerm);
         if (sabotaged(Sabotage.MISMATCH_IS_ACCEPTED) && command instanceof Command.SourceBound) {
             return response.thenApply(result -> new SubmitResult(result.index(), List.of(new Reply.Done())));
         }
-        if (!(command instanceof Command.Append append)) {
+        if (!(command instanceof Command.Append append) || commands.size() > 1) {
             return response;
         }
         return switch (world.sabotage) {

@@ -35,7 +35,7 @@ final class UnconfirmedOpenings implements CommandSubmitter {
     }
 
     @Override
-    public CompletableFuture<SubmitResult> append(Command command, long plannedTerm) {
-        return next.append(command, plannedTerm);
+    public CompletableFuture<SubmitResult> append(List<Command> commands, long plannedTerm) {
+        return next.append(commands, plannedTerm);
     }
 }

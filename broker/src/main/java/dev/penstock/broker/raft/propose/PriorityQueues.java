@@ -1,7 +1,6 @@
 package dev.penstock.broker.raft.propose;
 
 import dev.penstock.broker.raft.propose.ProposedEntry.Lane;
-import dev.penstock.storage.command.Command;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -16,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Queues of commands for the log, with those in flight; selects what is submitted next. Lease commands come first: one
- * entry in flight; all that arrive meanwhile go into the next, or into that of a small append. Appends: several entries in
+ * entry in flight; all that arrive meanwhile go into the next. Appends: several entries in
  * flight, in order, as many bytes as {@link AppendWindow} allows. Guarded by the proposer's lock.
  */
 final class PriorityQueues {
@@ -40,9 +39,6 @@ final class PriorityQueues {
 
     private long appendBytesInFlight;
     private int appendsInFlight;
-    /** An append of this term ended without an outcome: it may still be applied. */
-    private boolean appendInDoubt;
-
     private long lastLeaseNanos;
     private long lateUntilNanos;
 
@@ -98,29 +94,8 @@ final class PriorityQueues {
         return entry;
     }
 
-    /** The lease commands that wait go into the entry of this append, as far as they fit. */
-    void addLeasesTo(ProposedEntry append) {
-        if (append.leadership == leadership) {
-            append.submissions.addAll(takeLeases());
-        }
-    }
-
-    /** Takes out the lease commands that would follow the entry in its leadership. */
-    List<Submission> takeLeasesBehind(ProposedEntry entry) {
-        return entry.leadership == leadership ? takeAllLeases() : List.of();
-    }
-
-    private List<Submission> takeAllLeases() {
-        List<Submission> all = new ArrayList<>(leases);
-        leases.clear();
-        leaseBytes = 0;
-        return all;
-    }
-
     private ProposedEntry entry(Lane lane, List<Submission> taken, boolean windowWasFull, boolean alone) {
-        Command.Append next = alone && !appendInDoubt && taken.size() == 1 ? taken.get(0).append : null;
-        return new ProposedEntry(
-                lane, taken, leadership, bytesOf(taken), nanoTime.getAsLong(), windowWasFull, alone, next);
+        return new ProposedEntry(lane, taken, leadership, bytesOf(taken), nanoTime.getAsLong(), windowWasFull, alone);
     }
 
     private static int bytesOf(Collection<Submission> submissions) {
@@ -174,7 +149,6 @@ final class PriorityQueues {
         }
         appendBytesInFlight -= entry.bytes;
         appendsInFlight--;
-        appendInDoubt |= !committed;
         if (committed) {
             window.committed(
                     entry.bytes,
@@ -192,8 +166,9 @@ final class PriorityQueues {
         leaseInFlight = false;
         appendBytesInFlight = 0;
         appendsInFlight = 0;
-        appendInDoubt = false;
-        List<Submission> waiting = takeAllLeases();
+        List<Submission> waiting = new ArrayList<>(leases);
+        leases.clear();
+        leaseBytes = 0;
         waiting.addAll(appends.takeAll());
         return waiting;
     }

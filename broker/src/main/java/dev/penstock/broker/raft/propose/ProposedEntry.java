@@ -1,18 +1,14 @@
 package dev.penstock.broker.raft.propose;
 
 import dev.penstock.broker.ports.CommandSubmitter.SubmitFailed;
-import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.ApplyResult;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One Raft entry that this node proposed, from gathering to its end. The same object comes back with the entry when it is
- * applied here; that alone is the proof of its outcome. Its fields are written by the proposer's thread before the entry is
- * handed to Raft.
+ * applied here; that alone is the proof of its outcome. Immutable.
  */
 public final class ProposedEntry {
     enum Lane {
@@ -27,7 +23,6 @@ public final class ProposedEntry {
     /** Number of the leadership under which it was gathered: a later one does not count it as in flight. */
     final long leadership;
 
-    /** Of an append: without the lease commands behind it. */
     final int bytes;
 
     final long proposedNanos;
@@ -36,9 +31,6 @@ public final class ProposedEntry {
     /** True if no other append was in flight. */
     final boolean alone;
 
-    /** Its batch, if that is small and the only append that the applied state lacks. */
-    final Command.@Nullable Append nextBatch;
-
     ProposedEntry(
             Lane lane,
             List<Submission> submissions,
@@ -46,16 +38,14 @@ public final class ProposedEntry {
             int bytes,
             long proposedNanos,
             boolean windowWasFull,
-            boolean alone,
-            Command.@Nullable Append nextBatch) {
+            boolean alone) {
         this.lane = lane;
-        this.submissions = new CopyOnWriteArrayList<>(submissions);
+        this.submissions = List.copyOf(submissions);
         this.leadership = leadership;
         this.bytes = bytes;
         this.proposedNanos = proposedNanos;
         this.windowWasFull = windowWasFull;
         this.alone = alone;
-        this.nextBatch = nextBatch;
     }
 
     List<byte[]> commands() {

@@ -1,6 +1,5 @@
 package dev.penstock.broker.raft.propose;
 
-import dev.penstock.broker.ports.AppliedState;
 import dev.penstock.broker.ports.CommandSubmitter;
 import dev.penstock.broker.raft.disk.DiskGuard;
 import dev.penstock.broker.raft.disk.FailStop;
@@ -13,11 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -57,10 +53,8 @@ public final class Proposer implements CommandSubmitter, AutoCloseable {
     private final DiskGuard disk;
     private final FailStop failStop;
     private final Thread thread;
-    private final List<AppliedState.Listener> listeners = new CopyOnWriteArrayList<>();
 
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition work = lock.newCondition();
+    private final Object lock = new Object();
     // All below are guarded by the lock.
     private final PriorityQueues queues;
     private @Nullable LeaderTerm leaderTerm;
@@ -103,11 +97,6 @@ public final class Proposer implements CommandSubmitter, AutoCloseable {
         thread.start();
     }
 
-    /** Calls only {@link AppliedState.Listener#appending}. */
-    public void onAppending(AppliedState.Listener listener) {
-        listeners.add(listener);
-    }
-
     // ---- callers ----
 
     @Override
@@ -121,13 +110,14 @@ public final class Proposer implements CommandSubmitter, AutoCloseable {
     }
 
     @Override
-    public CompletableFuture<SubmitResult> append(Command command, long plannedTerm) {
+    public CompletableFuture<SubmitResult> append(List<Command> commands, long plannedTerm) {
+        Command command = commands.get(0);
         Optional<String> shortage = disk.refusal();
         if (shortage.isPresent() && bringsEvents(command)) {
             return refused(SubmitFailed.Reason.DISK_FULL, shortage.get());
         }
         int source = command instanceof Command.InStreamOrder next ? next.streamId() : NO_SOURCE;
-        return enqueue(Lane.APPEND, List.of(command), source, plannedTerm);
+        return enqueue(Lane.APPEND, commands, source, plannedTerm);
     }
 
     @Override
@@ -157,14 +147,13 @@ public final class Proposer implements CommandSubmitter, AutoCloseable {
             encoded.add(codec.encode(command));
             level = Math.max(level, codec.level(command));
         }
-        Submission submission = new Submission(commands, encoded, source, nanoTime.getAsLong());
+        Submission submission = new Submission(encoded, source, nanoTime.getAsLong());
         if (submission.bytes > limits.maxCommandBytes()) {
             return refused(
                     SubmitFailed.Reason.TOO_LARGE,
                     "the command has " + submission.bytes + " bytes, an entry holds " + limits.maxCommandBytes());
         }
-        lock.lock();
-        try {
+        synchronized (lock) {
             LeaderTerm now = leaderTerm;
             if (now == null || closed) {
                 return refused(SubmitFailed.Reason.NOT_LEADER, "this node does not lead; ask the leader");
@@ -182,9 +171,7 @@ public final class Proposer implements CommandSubmitter, AutoCloseable {
             if (!queues.admit(lane, submission)) {
                 return refused(SubmitFailed.Reason.OVERLOADED, "too many commands wait for the log; try again later");
             }
-            work.signal();
-        } finally {
-            lock.unlock();
+            lock.notifyAll();
         }
         return submission.future;
     }
@@ -200,13 +187,10 @@ public final class Proposer implements CommandSubmitter, AutoCloseable {
         // The loss of an earlier leadership may not have been reported: commands of its term must not be stamped with
         // this one's.
         follow();
-        lock.lock();
-        try {
+        synchronized (lock) {
             leaderTerm = new LeaderTerm(term, clock);
             holding = false;
-            work.signal();
-        } finally {
-            lock.unlock();
+            lock.notifyAll();
         }
     }
 
@@ -225,16 +209,13 @@ public final class Proposer implements CommandSubmitter, AutoCloseable {
     }
 
     private List<Submission> takeQueued(long term) {
-        lock.lock();
-        try {
+        synchronized (lock) {
             LeaderTerm now = leaderTerm;
             if (now == null || (term != ANY_TERM && now.term() != term)) {
                 return List.of();
             }
             leaderTerm = null;
             return queues.endLeaderTerm();
-        } finally {
-            lock.unlock();
         }
     }
 
@@ -268,33 +249,24 @@ public final class Proposer implements CommandSubmitter, AutoCloseable {
     }
 
     private void hold(boolean wanted) {
-        lock.lock();
-        try {
+        synchronized (lock) {
             holding = wanted;
-            work.signal();
-        } finally {
-            lock.unlock();
+            lock.notifyAll();
         }
     }
 
     private <T> T locked(Supplier<T> task) {
-        lock.lock();
-        try {
+        synchronized (lock) {
             return task.get();
-        } finally {
-            lock.unlock();
         }
     }
 
     /** Log time if this node leads. */
     @Nullable
     public ClusterClock clock() {
-        lock.lock();
-        try {
+        synchronized (lock) {
             LeaderTerm now = leaderTerm;
             return now == null ? null : now.clock();
-        } finally {
-            lock.unlock();
         }
     }
 
@@ -314,29 +286,23 @@ public final class Proposer implements CommandSubmitter, AutoCloseable {
     }
 
     private @Nullable Gathered awaitNext() throws InterruptedException {
-        lock.lockInterruptibly();
-        try {
+        synchronized (lock) {
             while (!closed) {
                 Gathered next = gather();
                 if (next != null) {
                     return next;
                 }
-                work.await();
+                lock.wait();
             }
             return null;
-        } finally {
-            lock.unlock();
         }
     }
 
     /** One round of the thread's work without its waiting, for tests that step this proposer; false if none was due. */
     public boolean step() {
         Gathered next;
-        lock.lock();
-        try {
+        synchronized (lock) {
             next = gather();
-        } finally {
-            lock.unlock();
         }
         if (next == null) {
             return false;
@@ -357,12 +323,6 @@ public final class Proposer implements CommandSubmitter, AutoCloseable {
     private void handOver(Gathered next) {
         ProposedEntry entry = next.entry();
         try {
-            Command.Append batch = entry.nextBatch;
-            if (batch != null) {
-                listeners.forEach(
-                        listener -> listener.appending(batch, next.leaderTerm().term()));
-                addLeases(entry);
-            }
             byte[] content = codec.envelope(
                     next.leaderTerm().term(),
                     next.leaderTerm().clock().nowMillis(),
@@ -382,28 +342,12 @@ public final class Proposer implements CommandSubmitter, AutoCloseable {
         }
     }
 
-    private void addLeases(ProposedEntry entry) {
-        lock.lock();
-        try {
-            queues.addLeasesTo(entry);
-        } finally {
-            lock.unlock();
-        }
-    }
-
     /** On any of Ratis' threads, sometimes under its server lock. */
     private void ended(ProposedEntry entry, @Nullable Throwable failure) {
-        List<Submission> refused;
-        lock.lock();
-        try {
+        synchronized (lock) {
             queues.ended(entry, failure == null);
-            // Grants that did not fit into the entry of their append must not get into a log that lacks it.
-            refused = failure != null && entry.nextBatch != null ? queues.takeLeasesBehind(entry) : List.of();
-            work.signal();
-        } finally {
-            lock.unlock();
+            lock.notifyAll();
         }
-        failQueued(refused, SubmitFailed.Reason.NOT_LEADER, "the log of this node takes no entries; ask the leader");
         if (entry.answered()) {
             return;
         }
@@ -425,12 +369,9 @@ public final class Proposer implements CommandSubmitter, AutoCloseable {
         long before = nanoTime.getAsLong() - TimeUnit.MILLISECONDS.toNanos(limits.deadlineMillis());
         List<Submission> waited;
         List<ProposedEntry> silent;
-        lock.lock();
-        try {
+        synchronized (lock) {
             waited = queues.takeOlderThan(before);
             silent = queues.inFlightSince(before);
-        } finally {
-            lock.unlock();
         }
         failQueued(waited, SubmitFailed.Reason.OVERLOADED, "the log took no entry in time; nothing was applied");
         silent.forEach(entry -> failures.execute(() -> entry.fail(new SubmitFailed(
@@ -444,12 +385,9 @@ public final class Proposer implements CommandSubmitter, AutoCloseable {
 
     @Override
     public void close() {
-        lock.lock();
-        try {
+        synchronized (lock) {
             closed = true;
-            work.signal();
-        } finally {
-            lock.unlock();
+            lock.notifyAll();
         }
         follow();
     }

@@ -3,20 +3,16 @@ package dev.penstock.broker.raft.propose;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.penstock.broker.ports.AppliedState;
 import dev.penstock.broker.ports.CommandSubmitter.SubmitFailed;
 import dev.penstock.broker.ports.CommandSubmitter.SubmitResult;
 import dev.penstock.broker.raft.propose.ProposedEntry.Lane;
 import dev.penstock.broker.raft.state.CountingMachine;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.Reply;
-import dev.penstock.storage.machine.ApplyResult;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -86,43 +82,16 @@ class ProposerTest extends OnControlledLog {
     }
 
     @Test
-    void shouldReportABatchOnlyIfItIsSureToContinueTheAppliedState() throws Exception {
-        // given
-        BlockingQueue<Command.Append> reported = new LinkedBlockingQueue<>();
-        proposer.onAppending(new AppliedState.Listener() {
-            @Override
-            public void applied(ApplyResult applied) {}
-
-            @Override
-            public void appending(Command.Append append, long term) {
-                assertThat(term).isEqualTo(3);
-                reported.add(append);
-            }
-        });
+    void shouldKeepTheCommandsOfAnAppendInOneEntry() throws Exception {
         lead(3);
 
-        // when: the second follows while the first is on its way
-        append(1, 10);
-        Handed first = next();
-        append(1, 10);
-        Handed second = next();
-        apply(first);
-        apply(second);
-        append(1, 10);
-        Handed third = next();
+        CompletableFuture<SubmitResult> both =
+                proposer.append(List.of(CountingMachine.append(1, 1, 10), CountingMachine.append(1, 1, 2048 * KIB)), 3);
+        Handed entry = next();
+        apply(entry);
 
-        // then
-        await().untilAsserted(() -> assertThat(reported).hasSize(2));
-
-        // and when one ends without an outcome
-        third.end().completeExceptionally(new IllegalStateException("lost"));
-        append(1, 10);
-        apply(next());
-        append(1, 10);
-        apply(next());
-
-        // then
-        assertThat(reported).hasSize(2);
+        assertThat(entry.commands()).isEqualTo(2);
+        assertThat(both.join().replies()).hasSize(2);
     }
 
     /** Stepped by the test: the bytes in flight must not depend on when the proposer's thread gets a core. */
