@@ -10,18 +10,13 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.TermIndexProto;
-import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
-import org.apache.ratis.thirdparty.io.grpc.Metadata;
-import org.apache.ratis.thirdparty.io.grpc.ServerCall;
-import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
-import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 
 /**
  * Compares the leader's requests with this node's {@link History} before Ratis gets them. Ratis would replace entries that the
  * state has already, or, below a snapshot, reject the leader's entries for ever. After the first difference no request gets
  * through, so this node acknowledges nothing of the other history. Thread-safe.
  */
-final class HistoryCheck implements ServerInterceptor {
+final class HistoryCheck implements RequestCheck {
     private final History history;
     private final LongSupplier currentTerm;
     private final Consumer<Difference> halt;
@@ -35,19 +30,7 @@ final class HistoryCheck implements ServerInterceptor {
     }
 
     @Override
-    public <Q, A> ServerCall.Listener<Q> interceptCall(
-            ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-        return new SimpleForwardingServerCallListener<>(next.startCall(call, headers)) {
-            @Override
-            public void onMessage(Q message) {
-                if (admits(message)) {
-                    super.onMessage(message);
-                }
-            }
-        };
-    }
-
-    boolean admits(Object message) {
+    public boolean admits(Object message) {
         Optional<Difference> found = Optional.empty();
         // The term is looked at last: this node may follow a later leader by the time that the comparison ends.
         if (message instanceof AppendEntriesRequestProto append) {

@@ -7,11 +7,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChunkProto;
-import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
-import org.apache.ratis.thirdparty.io.grpc.Metadata;
-import org.apache.ratis.thirdparty.io.grpc.ServerCall;
-import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
-import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * ({@link dev.penstock.broker.raft.state.Repair}). A node that has not caught up since its start did not get it then, and takes
  * all. Thread-safe.
  */
-final class LargeSnapshotCheck implements ServerInterceptor {
+final class LargeSnapshotCheck implements RequestCheck {
     private static final Logger LOG = LoggerFactory.getLogger(LargeSnapshotCheck.class);
 
     /** Bytes that arrive, and are forced to the disk, in the time that a start takes. */
@@ -52,19 +47,13 @@ final class LargeSnapshotCheck implements ServerInterceptor {
     }
 
     @Override
-    public <Q, A> ServerCall.Listener<Q> interceptCall(
-            ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-        return new SimpleForwardingServerCallListener<>(next.startCall(call, headers)) {
-            @Override
-            public void onMessage(Q message) {
-                if (message instanceof InstallSnapshotRequestProto install
-                        && beginsLarge(install.getSnapshotChunk())
-                        && caughtUp.getAsBoolean()) {
-                    executor.execute(LargeSnapshotCheck.this::endIfLessWillDo);
-                }
-                super.onMessage(message);
-            }
-        };
+    public boolean admits(Object request) {
+        if (request instanceof InstallSnapshotRequestProto install
+                && beginsLarge(install.getSnapshotChunk())
+                && caughtUp.getAsBoolean()) {
+            executor.execute(this::endIfLessWillDo);
+        }
+        return true;
     }
 
     private static boolean beginsLarge(SnapshotChunkProto chunk) {

@@ -4,18 +4,13 @@ import dev.penstock.broker.raft.disk.NodeIdentity;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
-import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
-import org.apache.ratis.thirdparty.io.grpc.Metadata;
-import org.apache.ratis.thirdparty.io.grpc.ServerCall;
-import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
-import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Notes who leads from the requests of leaders, before Ratis gets them. Ratis accepts a new leader only after it has written
  * the new term, so a node with a stalled disk would not know where to forward its clients' requests. Thread-safe.
  */
-final class LeaderRequests implements ServerInterceptor {
+final class LeaderRequests implements RequestCheck {
 
     record Sender(long term, String nodeId) {}
 
@@ -27,17 +22,11 @@ final class LeaderRequests implements ServerInterceptor {
     }
 
     @Override
-    public <Q, A> ServerCall.Listener<Q> interceptCall(
-            ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-        return new SimpleForwardingServerCallListener<>(next.startCall(call, headers)) {
-            @Override
-            public void onMessage(Q message) {
-                if (message instanceof AppendEntriesRequestProto append) {
-                    note(append);
-                }
-                super.onMessage(message);
-            }
-        };
+    public boolean admits(Object request) {
+        if (request instanceof AppendEntriesRequestProto append) {
+            note(append);
+        }
+        return true;
     }
 
     private void note(AppendEntriesRequestProto append) {
