@@ -33,7 +33,9 @@ final class StatusText {
         answers.failures().forEach((url, reason) -> lines.add("url      " + url + ": " + reason));
         for (ClusterInfo.Node node : cluster.nodes()) {
             if (node.role().equals("down")) {
-                lines.add("node     " + node.id() + ": down; " + node.http() + "/health/ready or its log says why");
+                String state = node.id().equals(cluster.node()) ? "starting" : "down";
+                lines.add("node     " + node.id() + ": " + state + "; " + node.http()
+                        + "/health/ready or its log says why");
             } else if (preferred.hasLeader() && !NodeAnswers.isInStep(node)) {
                 lines.add("node     " + node.id() + ": not in step" + lag(node));
             }

@@ -103,6 +103,13 @@ class StatusCommandTest extends OnFakeApi {
     }
 
     @Test
+    void shouldNotCallANodeDownThatAnswersWhileItStarts() {
+        says(n1, cluster("n1", "n2", 4, "-+-"));
+
+        assertThat(run("status").out()).contains("node     n1: starting;", "node     n3: down;");
+    }
+
+    @Test
     void shouldBelieveTheMajorityWhenTheFirstUrlIsOfANodeThatIsCutOff() {
         says(n3, cluster("n3", "", 9, "--~"));
         says(n1, cluster("n1", "n1", 4, "++-"));
