@@ -13,6 +13,7 @@ final class DiskFaults {
     static final long MIN_FREE_BYTES = 256L << 20;
 
     private static final long TIGHT_BYTES = MIN_FREE_BYTES - (32L << 20);
+    private static final int FILL_ROUNDS = 4;
 
     /** An fsync of ext4 takes several writes, so it lasts some hundred milliseconds. */
     private static final int SLOW_WRITES_PER_SECOND = 10;
@@ -76,9 +77,8 @@ final class DiskFaults {
     /** The runbook's remedy must let the source continue. The limit keeps the events of this run, which are checked. */
     private static void fillAllAndTrim(Scene scene) throws Exception {
         ClusterRig rig = scene.cluster().rig();
-        for (Machine machine : scene.all()) {
-            scene.strike(machine).disk().fill(TIGHT_BYTES);
-        }
+        scene.all().forEach(scene::strike);
+        fillForGood(scene);
         scene.expect(
                 alert("disk_full").at(scene.all()), alert("source_retrying").at(scene.all()));
         long end = rig.logEnd();
@@ -87,6 +87,16 @@ final class DiskFaults {
         scene.cluster().client().retain(ClusterRig.STREAM, null, null, null);
         for (Machine machine : scene.all()) {
             machine.disk().unfill();
+        }
+    }
+
+    /** A node under pressure shortens its Raft log and drops snapshots. That space is taken too, until none is left to free. */
+    private static void fillForGood(Scene scene) throws Exception {
+        for (int round = 0; round < FILL_ROUNDS; round++) {
+            scene.hold(Duration.ofSeconds(round == 0 ? 0 : 3));
+            for (Machine machine : scene.all()) {
+                machine.disk().fill(TIGHT_BYTES);
+            }
         }
     }
 
