@@ -5,23 +5,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.penstock.cluster.api.BrokerApi;
 import dev.penstock.cluster.api.ClientBrokerApi;
 import dev.penstock.cluster.load.Tables;
+import dev.penstock.cluster.machines.InSandbox;
+import dev.penstock.cluster.machines.Namespaces;
+import dev.penstock.cluster.machines.Sandbox;
 import dev.penstock.cluster.postgres.DemoDatabase;
-import dev.penstock.cluster.postgres.EmbeddedServer;
 import dev.penstock.cluster.process.BrokerProgram;
 import dev.penstock.cluster.process.ManagedProcess;
 import dev.penstock.cluster.process.Watchdog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Properties;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -34,17 +33,15 @@ class NamespacesClusterIT {
     private final List<BrokerApi> apis = new ArrayList<>();
 
     @Test
-    void shouldFormAClusterOfThreeMachinesFromWhatInitWrites() throws Exception {
-        Assumptions.assumeTrue(Namespaces.arePermitted(), "network namespaces are not permitted here");
-        Path directory = Files.createTempDirectory("penstock-it-");
-        try (Watchdog watchdog = Watchdog.start();
-                Namespaces machines = Namespaces.create(3);
-                TestPostgres postgres =
-                        TestPostgres.embedded(Map.of("listen_addresses", "127.0.0.1," + machines.bridgeAddress()))) {
-            preparePostgres(postgres, machines);
+    @InSandbox(programs = "ip")
+    void shouldFormAClusterOfThreeMachinesFromWhatInitWrites(Sandbox sandbox) throws Exception {
+        Path directory = Files.createDirectory(sandbox.directory().resolve("cluster"));
+        Namespaces machines = Namespaces.create(sandbox, 3);
+        try (TestPostgres postgres = TestPostgres.onBridge(sandbox, machines)) {
+            preparePostgres(postgres);
             init(directory, machines, postgres.embedded().port());
             for (int i = 1; i <= 3; i++) {
-                start(directory, machines, i, watchdog);
+                start(directory, machines, i, sandbox.watchdog());
             }
             try {
                 assertThatChangesReachEveryMachine(postgres);
@@ -53,23 +50,16 @@ class NamespacesClusterIT {
             } finally {
                 for (ManagedProcess node : nodes) {
                     node.stop(Duration.ofSeconds(10));
+                    sandbox.watchdog().forgetNode(node.pid());
                 }
             }
-        } finally {
-            Directories.delete(directory);
         }
     }
 
-    private static void preparePostgres(TestPostgres postgres, Namespaces machines) throws Exception {
-        EmbeddedServer server = postgres.embedded();
+    private static void preparePostgres(TestPostgres postgres) throws Exception {
         DemoDatabase.Names names = new DemoDatabase.Names("penstock", "penstock", "penstock");
         List<String> tables = Arrays.stream(Tables.values()).map(Tables::table).toList();
-        new DemoDatabase(server, names).prepare("it's a secret", tables, Tables.createStatements());
-        Files.writeString(
-                server.dataDirectory().resolve("pg_hba.conf"),
-                "host all all " + machines.network() + " scram-sha-256\n",
-                StandardOpenOption.APPEND);
-        postgres.query("select pg_reload_conf()");
+        new DemoDatabase(postgres.server(), names).prepare("it's a secret", tables, Tables.createStatements());
     }
 
     private static void init(Path directory, Namespaces machines, int postgresPort) throws Exception {
