@@ -8,7 +8,7 @@ enum Sabotage {
     /** The machine stores a batch wherever the source stands. */
     NO_COMPARE("of the stream: expected"),
     /** The machine stores every batch that ends above what it has, also what of it is stored already. */
-    STORE_OVERLAPS("of the stream: expected", 29),
+    STORE_OVERLAPS("of the stream: expected", 41),
     /** An append of unknown outcome is taken as not applied, and its events go out again after whatever the log has. */
     RELABEL_UNKNOWN("of the stream: expected", 7),
     /** An append of unknown outcome is taken as applied. */
@@ -16,19 +16,19 @@ enum Sabotage {
     /** The replicator hears "stored" as soon as it has proposed. */
     CONFIRM_EARLY("Postgres was told"),
     /** A bound that the log refused, because it stands elsewhere, is taken for accepted. */
-    MISMATCH_IS_ACCEPTED("Postgres was told", 21),
+    MISMATCH_IS_ACCEPTED("Postgres was told", 22),
     /** Raft counts what a member has received, whether or not it is on the disk. */
-    COUNT_UNSYNCED("the made-up Raft is broken", 30),
+    COUNT_UNSYNCED("the made-up Raft is broken", 43),
 
     // ---- rows of tables ----
     /** Rows are read as they were, and said to be the latest. */
-    STALE_ROWS("a row is not in its latest state", 22),
+    STALE_ROWS("a row is not in its latest state", 24),
 
     // ---- plans and leases ----
     /** Plans are stamped with the present term, whenever they were made. */
     IGNORE_PLANNED_TERM("a grant planned in term", 2),
     /** The machine does not compare the term of a plan with that of its entry. */
-    APPLY_ANY_TERM("a grant planned in term", 13),
+    APPLY_ANY_TERM("a grant planned in term", 17),
     /** The machine does not compare the generation and the read position of a plan with the group's. */
     APPLY_STALE_PLANS(" grant"),
     /** The machine does not compare the plan version: what was planned under another filter, or before a pause, is done. */
