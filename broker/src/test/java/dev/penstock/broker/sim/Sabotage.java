@@ -32,7 +32,7 @@ enum Sabotage {
     /** The machine does not compare the generation and the read position of a plan with the group's. */
     APPLY_STALE_PLANS(" grant"),
     /** The machine does not compare the plan version: what was planned under another filter, or before a pause, is done. */
-    APPLY_OLD_PLAN_VERSIONS("[plan version of a grant", 13),
+    APPLY_OLD_PLAN_VERSIONS("[plan version of a grant", 1),
     /** The planner evaluates that the last event of a grant does not match. */
     SKIP_A_MATCH("is skipped for ever, but it matches", 3),
     /** Messages go out as soon as their grant is proposed. */
@@ -46,7 +46,7 @@ enum Sabotage {
     /** A client is told that it is done as soon as its ack is proposed: a change of leaders forgets it. */
     ACK_EARLY("but a client had been told", 3),
     /** A client whose ack has an unknown outcome is told that it is done. */
-    ACK_UNKNOWN_IS_OK("but a client had been told", 20),
+    ACK_UNKNOWN_IS_OK("but a client had been told", 23),
     /** A lease that is extended ends at once. */
     CUT_EXTENDS("before the lease on it ends", 2),
     /** A release counts as a delivery. */
@@ -60,7 +60,7 @@ enum Sabotage {
     /** A dead letter is stored with the event of another one. */
     DEAD_LETTER_OF_ANOTHER("has the event", 1),
     /** Whoever does the work of a dead message late is told that it is done, and the dead letter stays. */
-    KEEP_WHAT_IS_DONE("but is still a dead letter", 6),
+    KEEP_WHAT_IS_DONE("but is still a dead letter", 7),
 
     // ---- order ----
     /** Messages go out under keys that nobody else has. */
@@ -70,7 +70,7 @@ enum Sabotage {
     /** The state does not say which keys wait. */
     FORGET_WAITING("goes out while an earlier one is waiting", 1),
     /** Of an ordered group, too, every receipt settles what it names. */
-    FORGET_DEADLINES("an ack by a receipt that is void", 3),
+    FORGET_DEADLINES("an ack by a receipt that is void", 5),
 
     // ---- queues ----
     /** What is reached before its time is delivered at once. */
@@ -82,11 +82,11 @@ enum Sabotage {
     /** A version of a row is left out for a newer one of another row. */
     LEAVE_OUT_OTHERS("is skipped for ever, but it matches", 6),
     /** Retention takes more than it may. */
-    TRIM_TOO_MUCH("but retention keeps", 23),
+    TRIM_TOO_MUCH("but retention keeps", 24),
     /** Groups hold nothing. */
-    FORGET_HOLD("though the group holds the log", 30),
+    FORGET_HOLD("though the group holds the log", 32),
     /** What is given back after it was trimmed is not counted. */
-    FORGET_LOSSES("to retention, but only", 39),
+    FORGET_LOSSES("to retention, but only", 45),
 
     // ---- replicas ----
     /** A replica that restarts misses one entry of those fed again. */
