@@ -21,6 +21,7 @@
   <modules>
     <module>storage</module>
     <module>replicator</module>
+    <module>sinks</module>
     <module>client</module>
     <module>broker</module>
     <module>cluster-tests</module>
@@ -101,7 +102,7 @@
     <test.jvm.args>-Xmx2g -XX:+UseParallelGC -XX:TieredStopAtLevel=1 -Dfile.encoding=UTF-8 --enable-native-access=ALL-UNNAMED</test.jvm.args>
     <test.jvm.args.jdk/>
     <!-- Tests that only the profile of their tag runs. -->
-    <test.excluded-tags>benchmarks, browser, faults, slow</test.excluded-tags>
+    <test.excluded-tags>benchmarks, browser, faults, sinks, slow</test.excluded-tags>
     <test.parallel>
       junit.jupiter.execution.parallel.enabled = true
       junit.jupiter.execution.parallel.mode.default = same_thread
@@ -136,6 +137,17 @@
       <dependency>
         <groupId>dev.penstock</groupId>
         <artifactId>penstock-replicator</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>dev.penstock</groupId>
+        <artifactId>penstock-sinks</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.penstock</groupId>
+        <artifactId>penstock-sinks</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
       </dependency>
@@ -830,7 +842,7 @@
     <profile>
       <id>benchmarks</id>
       <properties>
-        <test.excluded-tags>browser, faults, slow</test.excluded-tags>
+        <test.excluded-tags>browser, faults, sinks, slow</test.excluded-tags>
       </properties>
     </profile>
     <!-- Only the longest tests, and those that need more than a JDK, Maven and Node.js. -->
@@ -855,6 +867,14 @@
       <properties>
         <test.excluded-tags/>
         <groups>browser</groups>
+      </properties>
+    </profile>
+    <!-- Only the tests of sinks that need a server of their own. -->
+    <profile>
+      <id>sinks</id>
+      <properties>
+        <test.excluded-tags/>
+        <groups>sinks</groups>
       </properties>
     </profile>
     <!-- Other programs to measure beside, for the option peers of the benchmarks. -->

@@ -23,6 +23,10 @@
       <groupId>dev.penstock</groupId>
       <artifactId>penstock-replicator</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.penstock</groupId>
+      <artifactId>penstock-sinks</artifactId>
+    </dependency>
     <!-- For the commands of the CLI that talk to a running node. -->
     <dependency>
       <groupId>dev.penstock</groupId>
@@ -227,6 +231,12 @@
         <dependency>
           <groupId>dev.penstock</groupId>
           <artifactId>penstock-replicator</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.penstock</groupId>
+          <artifactId>penstock-sinks</artifactId>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>

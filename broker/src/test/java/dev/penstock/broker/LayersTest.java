@@ -52,10 +52,10 @@ class LayersTest {
     }
 
     @Test
-    void shouldKeepTheReplicatorAwayFromEverythingButTheModel() {
+    void shouldKeepTheReplicatorAndTheSinksAwayFromEverythingButTheModel() {
         noClasses()
                 .that()
-                .resideInAPackage("dev.penstock.replicator..")
+                .resideInAnyPackage("dev.penstock.replicator..", "dev.penstock.sinks..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(
@@ -158,8 +158,9 @@ class LayersTest {
                 "dev.penstock.broker.http..",
                 "dev.penstock.broker.config..",
                 "dev.penstock.broker.cli..",
+                "dev.penstock.sinks..",
                 "dev.penstock.client..");
-        confine("org.postgresql..", "dev.penstock.replicator.postgres..");
+        confine("org.postgresql..", "dev.penstock.replicator.postgres..", "dev.penstock.sinks.postgres..");
         confine("io.micrometer..", "dev.penstock.broker.metrics..");
         confine("picocli..", "dev.penstock.broker.cli..");
         confine("org.bouncycastle..", "dev.penstock.broker.tls..");

@@ -2,7 +2,8 @@ package dev.penstock.broker.sinks;
 
 import dev.penstock.broker.deliver.DeliveredMessage;
 import dev.penstock.broker.deliver.ReceiveResult;
-import dev.penstock.broker.sinks.Outcome.Fault;
+import dev.penstock.sinks.Outcome;
+import dev.penstock.sinks.Outcome.Fault;
 import dev.penstock.storage.model.GroupState;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,6 +1,7 @@
 package dev.penstock.broker.sinks;
 
 import dev.penstock.broker.deliver.ReceiveResult;
+import dev.penstock.sinks.SinkBatch;
 import java.util.List;
 
 /** Something that a {@link Dispatcher} wants its runner to do. */

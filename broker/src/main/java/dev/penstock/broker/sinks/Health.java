@@ -1,5 +1,6 @@
 package dev.penstock.broker.sinks;
 
+import dev.penstock.sinks.Outcome;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

@@ -3,6 +3,8 @@ package dev.penstock.broker.sinks;
 import dev.penstock.broker.deliver.DeliveredMessage;
 import dev.penstock.broker.deliver.ReceiveResult;
 import dev.penstock.broker.events.RenderedEvent;
+import dev.penstock.sinks.SinkBatch;
+import dev.penstock.sinks.SinkEvent;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -59,12 +61,26 @@ final class Leases {
         List<DeliveredMessage> all = List.copyOf(messages);
         messages.clear();
         all.forEach(message -> messages.add(message.withoutJson()));
-        List<RenderedEvent> events = all.stream().map(DeliveredMessage::event).toList();
+        List<SinkEvent> events = all.stream().map(Leases::sinkEvent).toList();
         return new SinkBatch(events, all.get(0).lease().generation(), all.get(0).deliveryCount());
     }
 
     long nextBytes() {
-        return spec.limits().size().applyAsLong(messages.element().event());
+        return spec.limits().size().applyAsLong(sinkEvent(messages.element()));
+    }
+
+    private static SinkEvent sinkEvent(DeliveredMessage message) {
+        RenderedEvent event = message.event();
+        return new SinkEvent(
+                event.offset(),
+                event.ulid(),
+                event.action(),
+                event.schema(),
+                event.table(),
+                event.commitMicros(),
+                event.key(),
+                event.json(),
+                event.json());
     }
 
     /** Gives back all the memory, and returns the receive with only the given messages, so that they can be released. */

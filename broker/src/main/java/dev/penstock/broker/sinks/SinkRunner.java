@@ -2,6 +2,9 @@ package dev.penstock.broker.sinks;
 
 import dev.penstock.broker.deliver.ReceiveRequest;
 import dev.penstock.broker.deliver.ReceiveResult;
+import dev.penstock.sinks.Outcome;
+import dev.penstock.sinks.SinkBatch;
+import dev.penstock.sinks.SinkCalls;
 import dev.penstock.storage.command.CommandType;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -155,11 +158,13 @@ final class SinkRunner {
     private void send(SinkBatch batch, Leases leases) {
         long sentMillis = now().millis();
         long sentTerm = term;
-        CompletableFuture<List<Outcome>> outcomes =
-                thread == null ? sink.send(leases.spec, term, batch) : new CompletableFuture<>();
+        CompletableFuture<List<Outcome>> outcomes = thread == null
+                ? sink.send(leases.spec.group(), leases.spec.sinks(), term, batch)
+                : new CompletableFuture<>();
         if (thread != null) {
             Future<?> task = thread.submit(() -> {
-                Future<?> unused = sink.send(leases.spec, sentTerm, batch).thenAccept(outcomes::complete);
+                Future<?> unused = sink.send(leases.spec.group(), leases.spec.sinks(), sentTerm, batch)
+                        .thenAccept(outcomes::complete);
             });
             calls.put(
                     leases,

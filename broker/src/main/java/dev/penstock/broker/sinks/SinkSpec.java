@@ -1,6 +1,7 @@
 package dev.penstock.broker.sinks;
 
-import dev.penstock.broker.events.RenderedEvent;
+import dev.penstock.sinks.Sink;
+import dev.penstock.sinks.SinkEvent;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
@@ -30,11 +31,11 @@ public record SinkSpec(
     public record Limits(
             int events,
             long bytes,
-            ToLongFunction<RenderedEvent> size,
+            ToLongFunction<SinkEvent> size,
             int concurrency,
             long timeoutMillis,
             boolean blocks) {
 
-        public static final Limits DEFAULT = new Limits(1_000, 4 << 20, event -> event.json().length, 1, 30_000, true);
+        public static final Limits DEFAULT = new Limits(1_000, 4 << 20, event -> event.body().length, 1, 30_000, true);
     }
 }

@@ -1,6 +1,6 @@
 package dev.penstock.broker.webhooks;
 
-import dev.penstock.broker.events.RenderedEvent;
+import dev.penstock.sinks.SinkEvent;
 import dev.penstock.storage.codec.Digests;
 import dev.penstock.storage.model.Webhook;
 import java.net.URI;
@@ -38,7 +38,7 @@ record Endpoint(
     private static final int DIGEST_BYTES = 8;
 
     /** Makes the request for these events, signed at the time of the attempt. */
-    EndpointRequest request(List<RenderedEvent> events, long wallMillis) {
+    EndpointRequest request(List<SinkEvent> events, long wallMillis) {
         boolean batch = webhook.batchSize() > 1;
         WebhookBody body =
                 isWrapped() ? WebhookBody.cloudEvents(source, events, batch) : WebhookBody.events(events, batch);
@@ -54,19 +54,19 @@ record Endpoint(
     }
 
     /** The id of several events has a digest of all, because a receiver that ignores known ids must not miss an event. */
-    private static String idOf(List<RenderedEvent> events) {
-        String first = events.get(0).ulid();
+    private static String idOf(List<SinkEvent> events) {
+        String first = events.get(0).id();
         if (events.size() == 1) {
             return first;
         }
-        String all = events.stream().map(RenderedEvent::ulid).collect(Collectors.joining(" "));
+        String all = events.stream().map(SinkEvent::id).collect(Collectors.joining(" "));
         byte[] digest = Digests.sha256().digest(all.getBytes(StandardCharsets.US_ASCII));
         return first + "_" + HexFormat.of().formatHex(digest, 0, DIGEST_BYTES);
     }
 
     /** Returns what the event adds to the body of a batch, with the comma or bracket after it. */
-    long bytesInBatch(RenderedEvent event) {
-        return event.json().length + 1L + (isWrapped() ? WebhookBody.attributes(source, event).length + 1 : 0);
+    long bytesInBatch(SinkEvent event) {
+        return event.body().length + 1L + (isWrapped() ? WebhookBody.attributes(source, event).length + 1 : 0);
     }
 
     private boolean isWrapped() {

@@ -2,7 +2,7 @@ package dev.penstock.broker.webhooks;
 
 import dev.penstock.broker.events.EventRenderer;
 import dev.penstock.broker.events.Offsets;
-import dev.penstock.broker.events.RenderedEvent;
+import dev.penstock.sinks.SinkEvent;
 import dev.penstock.storage.model.Action;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -24,10 +24,10 @@ public record WebhookBody(String contentType, byte[] bytes) {
     private static final Set<Action> OF_ROWS = EnumSet.of(Action.INSERT, Action.UPDATE, Action.DELETE, Action.READ);
 
     /** The events as the API has them. */
-    public static WebhookBody events(List<RenderedEvent> events, boolean batch) {
+    public static WebhookBody events(List<SinkEvent> events, boolean batch) {
         byte[] bytes = batch
                 ? joined(events, true, event -> new byte[0])
-                : events.get(0).json();
+                : events.get(0).body();
         return new WebhookBody("application/json", bytes);
     }
 
@@ -36,18 +36,18 @@ public record WebhookBody(String contentType, byte[] bytes) {
      *
      * @param source URI reference of the stream; an event's id is unique within it
      */
-    public static WebhookBody cloudEvents(String source, List<RenderedEvent> events, boolean batch) {
+    public static WebhookBody cloudEvents(String source, List<SinkEvent> events, boolean batch) {
         String type = batch ? "application/cloudevents-batch+json" : "application/cloudevents+json";
         return new WebhookBody(type, joined(events, batch, event -> attributes(source, event)));
     }
 
     /** A CloudEvent up to its data. */
-    static byte[] attributes(String source, RenderedEvent event) {
+    static byte[] attributes(String source, SinkEvent event) {
         String action = event.action().word();
         String subject = event.table().isEmpty()
                 ? ""
                 : ",\"subject\":" + EventRenderer.quoted(event.schema() + "." + event.table());
-        String attributes = "{\"specversion\":\"1.0\",\"id\":\"" + event.ulid() + "\",\"source\":"
+        String attributes = "{\"specversion\":\"1.0\",\"id\":\"" + event.id() + "\",\"source\":"
                 + EventRenderer.quoted(source) + ",\"type\":\"io.penstock."
                 + (OF_ROWS.contains(event.action()) ? "row." : "") + action + ".v1\",\"time\":\""
                 + EventRenderer.timestamp(event.commitMicros()) + "\",\"sequence\":\""
@@ -57,12 +57,12 @@ public record WebhookBody(String contentType, byte[] bytes) {
     }
 
     /** @param wrapper gives the start of an object around the event, or nothing */
-    private static byte[] joined(List<RenderedEvent> events, boolean batch, Function<RenderedEvent, byte[]> wrapper) {
+    private static byte[] joined(List<SinkEvent> events, boolean batch, Function<SinkEvent, byte[]> wrapper) {
         List<byte[]> pieces = new ArrayList<>();
-        for (RenderedEvent event : events) {
+        for (SinkEvent event : events) {
             byte[] start = wrapper.apply(event);
             pieces.add(ascii(!batch ? "" : pieces.isEmpty() ? "[" : ","));
-            pieces.addAll(List.of(start, event.json(), ascii(start.length == 0 ? "" : "}")));
+            pieces.addAll(List.of(start, event.body(), ascii(start.length == 0 ? "" : "}")));
         }
         pieces.add(ascii(batch ? "]" : ""));
         ByteBuffer all = ByteBuffer.allocate(

@@ -3,12 +3,11 @@ package dev.penstock.broker.webhooks;
 import dev.penstock.broker.events.EventId;
 import dev.penstock.broker.events.EventRenderer;
 import dev.penstock.broker.events.Offsets;
-import dev.penstock.broker.events.RenderedEvent;
-import dev.penstock.broker.sinks.Outcome;
-import dev.penstock.broker.sinks.Sink;
-import dev.penstock.broker.sinks.SinkBatch;
+import dev.penstock.sinks.Outcome;
+import dev.penstock.sinks.Sink;
+import dev.penstock.sinks.SinkBatch;
+import dev.penstock.sinks.SinkEvent;
 import dev.penstock.storage.model.Action;
-import dev.penstock.storage.model.Lsn;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.Arrays;
@@ -43,7 +42,7 @@ record WebhookSink(Endpoint endpoint, EndpointClient client, Clock wallClock, Co
                         + "\"transactional\":false},\"changes\":{},\"unchanged\":[],\"metadata\":{\"commit_timestamp\":\""
                         + EventRenderer.timestamp(micros) + "\"}}")
                 .getBytes(StandardCharsets.UTF_8);
-        RenderedEvent event = new RenderedEvent(0, id, json, Action.MESSAGE, "", "", new Lsn(0), micros);
+        SinkEvent event = new SinkEvent(0, EventId.text(id), Action.MESSAGE, "", "", micros, new byte[0], json, json);
         return client.send(endpoint.request(List.of(event), micros / 1_000));
     }
 
@@ -51,7 +50,7 @@ record WebhookSink(Endpoint endpoint, EndpointClient client, Clock wallClock, Co
     public CompletableFuture<List<Outcome>> send(SinkBatch batch) {
         long wallMillis = wallClock.millis();
         // The callback keeps only the ids, so that a request in flight holds its events once, in its body.
-        List<String> ids = batch.events().stream().map(RenderedEvent::ulid).toList();
+        List<String> ids = batch.events().stream().map(SinkEvent::id).toList();
         int deliveries = batch.deliveries();
         return CompletableFuture.completedFuture(batch.events())
                 .thenCompose(events -> client.send(endpoint.request(events, wallMillis)))

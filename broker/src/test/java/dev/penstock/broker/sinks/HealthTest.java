@@ -2,6 +2,8 @@ package dev.penstock.broker.sinks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.penstock.sinks.FileSink;
+import dev.penstock.sinks.Outcome;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,9 @@
 package dev.penstock.broker.sinks;
 
 import dev.penstock.broker.groups.GroupService;
+import dev.penstock.sinks.Outcome;
+import dev.penstock.sinks.Sink;
+import dev.penstock.sinks.SinkBatch;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.StartPosition;

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.penstock.broker.events.Events;
-import dev.penstock.broker.events.RenderedEvent;
+import dev.penstock.sinks.Outcome;
+import dev.penstock.sinks.SinkBatch;
+import dev.penstock.sinks.SinkEvent;
 import dev.penstock.storage.command.CommandCodec;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.GroupConfig;
@@ -60,7 +62,7 @@ class SinkRunnerTest {
 
     private List<List<Long>> offsets() {
         return sent.stream()
-                .map(batch -> batch.events().stream().map(RenderedEvent::offset).toList())
+                .map(batch -> batch.events().stream().map(SinkEvent::offset).toList())
                 .toList();
     }
 

@@ -3,7 +3,9 @@ package dev.penstock.broker.sinks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.broker.events.KeyedEvents;
-import dev.penstock.broker.events.RenderedEvent;
+import dev.penstock.sinks.Outcome;
+import dev.penstock.sinks.SinkBatch;
+import dev.penstock.sinks.SinkEvent;
 import dev.penstock.storage.command.CommandCodec;
 import dev.penstock.storage.model.GroupConfig;
 import java.io.IOException;
@@ -47,7 +49,7 @@ class SinkSimulationTest {
             }
             highestTerm = term;
             List<Outcome> outcomes = new ArrayList<>();
-            for (RenderedEvent event : batch.events()) {
+            for (SinkEvent event : batch.events()) {
                 Outcome outcome = nextOutcome();
                 faults.merge(outcome.fault(), 1, Integer::sum);
                 outcomes.add(outcome);
@@ -88,7 +90,7 @@ class SinkSimulationTest {
         KeyedEvents events = new KeyedEvents(stepped.log, random, 10);
         ScriptedSinks sinks = new ScriptedSinks(stepped.groups.service());
         SinkSpec.Limits limits =
-                new SinkSpec.Limits(batchSize, 1 << 20, event -> event.json().length, concurrency, 1_000, true);
+                new SinkSpec.Limits(batchSize, 1 << 20, event -> event.body().length, concurrency, 1_000, true);
         Destination byKey = new Destination(random, events.seen());
         Destination anyOrder = new Destination(random, events.seen());
         sinks.add("by-key", new GroupConfig.Builder().ordering(GroupConfig.Ordering.KEY), limits, byKey);

@@ -2,7 +2,7 @@ package dev.penstock.broker.webhooks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.penstock.broker.sinks.Outcome;
+import dev.penstock.sinks.Outcome;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;

@@ -2,9 +2,9 @@ package dev.penstock.broker.webhooks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.penstock.broker.events.RenderedEvent;
+import dev.penstock.broker.events.EventId;
+import dev.penstock.sinks.SinkEvent;
 import dev.penstock.storage.model.Action;
-import dev.penstock.storage.model.Lsn;
 import io.cloudevents.CloudEvent;
 import io.cloudevents.core.provider.EventFormatProvider;
 import io.cloudevents.jackson.JsonFormat;
@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 
 class WebhookBodyTest {
 
-    private static final RenderedEvent UPDATE = event(4711, Action.UPDATE, "public", "or\"ders");
-    private static final RenderedEvent MESSAGE = event(4712, Action.MESSAGE, "", "");
+    private static final SinkEvent UPDATE = event(4711, Action.UPDATE, "public", "or\"ders");
+    private static final SinkEvent MESSAGE = event(4712, Action.MESSAGE, "", "");
 
     @Test
     void shouldHaveTheEventsOfTheApi() {
@@ -37,7 +37,7 @@ class WebhookBodyTest {
 
         // then
         assertThat(body.contentType()).isEqualTo(JsonFormat.CONTENT_TYPE);
-        assertThat(event.getId()).isEqualTo(UPDATE.ulid());
+        assertThat(event.getId()).isEqualTo(UPDATE.id());
         assertThat(event.getSource()).hasToString("/penstock/main");
         assertThat(event.getType()).isEqualTo("io.penstock.row.update.v1");
         assertThat(event.getSubject()).isEqualTo("public.or\"ders");
@@ -67,15 +67,9 @@ class WebhookBodyTest {
         return body.contentType() + " " + new String(body.bytes(), StandardCharsets.UTF_8);
     }
 
-    private static RenderedEvent event(long offset, Action action, String schema, String table) {
-        return new RenderedEvent(
-                offset,
-                new UUID(1, offset),
-                ("{\"offset\":" + offset + "}").getBytes(StandardCharsets.UTF_8),
-                action,
-                schema,
-                table,
-                new Lsn(1),
-                1_795_255_200_123_456L);
+    private static SinkEvent event(long offset, Action action, String schema, String table) {
+        byte[] json = ("{\"offset\":" + offset + "}").getBytes(StandardCharsets.UTF_8);
+        String id = EventId.text(new UUID(1, offset));
+        return new SinkEvent(offset, id, action, schema, table, 1_795_255_200_123_456L, new byte[0], json, json);
     }
 }

@@ -1,7 +1,7 @@
 package dev.penstock.broker.webhooks;
 
-import dev.penstock.broker.sinks.Sink;
-import dev.penstock.broker.sinks.SinkContract;
+import dev.penstock.sinks.Sink;
+import dev.penstock.sinks.SinkContract;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.time.Clock;

@@ -1,6 +1,5 @@
-package dev.penstock.broker.sinks;
+package dev.penstock.sinks;
 
-import dev.penstock.broker.events.RenderedEvent;
 import java.util.List;
 
 /**
@@ -9,4 +8,4 @@ import java.util.List;
  * @param generation rises with each seek of the group, after which offsets that were accepted are wanted again
  * @param deliveries how often the first event has been delivered, including this time
  */
-public record SinkBatch(List<RenderedEvent> events, long generation, int deliveries) {}
+public record SinkBatch(List<SinkEvent> events, long generation, int deliveries) {}

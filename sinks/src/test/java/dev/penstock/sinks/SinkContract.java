@@ -1,26 +1,20 @@
-package dev.penstock.broker.sinks;
+package dev.penstock.sinks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.penstock.broker.events.EventReader;
-import dev.penstock.broker.events.EventSelector;
-import dev.penstock.broker.events.Events;
-import dev.penstock.broker.events.RenderedEvent;
-import dev.penstock.broker.plan.BatchCache;
-import dev.penstock.broker.ports.LocalLog;
-import dev.penstock.storage.kv.InMemoryStore;
-import dev.penstock.storage.machine.Machine;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What every sink must do. The test of a sink extends this class, and provides an empty destination for each method. */
+/**
+ * What every sink must do. The test of a sink extends this class, and provides an empty destination for each method. The
+ * events are inserts into the tables orders and customers, which have the key id and the text column note.
+ */
 public abstract class SinkContract {
 
-    private final LocalLog log = new LocalLog(new Machine(new InMemoryStore()));
-    private final Events events = Events.open(log);
+    private final TestEvents events = new TestEvents();
     private final SinkCalls calls = new SinkCalls();
     private long term = 1;
 
@@ -41,19 +35,22 @@ public abstract class SinkContract {
         calls.close();
     }
 
-    private List<Outcome> send(Supplier<Sink> sinks, long from, int count) {
-        List<RenderedEvent> batch = new EventReader(log, new BatchCache(1 << 20))
-                .read("main", from, EventSelector.ALL, count, Long.MAX_VALUE)
-                .events();
-        SinkSpec spec = new SinkSpec("contract", 1, "", true, 0, SinkSpec.Limits.DEFAULT, sinks);
-        return calls.send(spec, term, new SinkBatch(batch, 1, 1)).join();
+    private void insert(String table, int rows) {
+        for (int i = 0; i < rows; i++) {
+            events.insert(table, "\"plain\"");
+        }
+    }
+
+    private List<Outcome> send(Supplier<Sink> sinks, int from, int count) {
+        return calls.send("contract", sinks, term, new SinkBatch(events.range(from, count), 1, 1))
+                .join();
     }
 
     @Test
     void shouldStoreWhatItAcceptsInOrder() throws Exception {
-        events.insert(Events.ORDERS, 60);
-        events.insert(Events.CUSTOMERS, 40);
-        events.insert(Events.ORDERS, "{\"id\":101,\"note\":\"\\\"'; \\n Zo\u00eb\"}");
+        insert("orders", 60);
+        insert("customers", 40);
+        events.insert("orders", "\"\\\"'; \\n Zo\u00eb\"");
 
         assertThat(send(this::newSink, 0, 100)).hasSize(100).allMatch(Outcome::isAccepted);
         assertThat(send(this::newSink, 100, 1)).containsExactly(Outcome.ACCEPTED);
@@ -63,7 +60,7 @@ public abstract class SinkContract {
 
     @Test
     void shouldAcceptEventsAgainFromTheNextLeader() throws Exception {
-        events.insert(Events.ORDERS, 3);
+        insert("orders", 3);
         send(this::newSink, 0, 2);
         calls.close();
         term++;
@@ -75,7 +72,7 @@ public abstract class SinkContract {
 
     @Test
     void shouldBlameTheDestinationWhileItIsDownAndGoOnAfterwards() throws Exception {
-        events.insert(Events.ORDERS, 3);
+        insert("orders", 3);
         send(this::newSink, 0, 1);
 
         setReachable(false);
@@ -91,7 +88,7 @@ public abstract class SinkContract {
 
     @Test
     void shouldBlameSettingsThatCannotWork() throws Exception {
-        events.insert(Events.ORDERS, 2);
+        insert("orders", 2);
         Sink checked = newMisconfiguredSink();
 
         assertThat(checked.check().join().fault()).isEqualTo(Outcome.Fault.CONFIGURATION);
@@ -104,7 +101,7 @@ public abstract class SinkContract {
 
     @Test
     void shouldCheckWithoutDisturbingASinkThatIsOpen() throws Exception {
-        events.insert(Events.ORDERS, 2);
+        insert("orders", 2);
         send(this::newSink, 0, 1);
         Sink checked = newSink();
 

@@ -1,11 +1,11 @@
-package dev.penstock.broker.sinks;
+package dev.penstock.sinks;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
  * Writes events to one destination. The runner takes care of leases, order, retries, memory and pace. It makes all calls
- * from one thread, and they may block unless {@link SinkSpec.Limits#blocks} is false. An exception counts as {@link
+ * from one thread, and they may block unless the sink's limits forbid it. An exception counts as {@link
  * Outcome#unavailable}, and its message is shown to users. After one, the runner closes the sink and opens a new one.
  */
 public interface Sink {

@@ -1,4 +1,4 @@
-package dev.penstock.broker.sinks;
+package dev.penstock.sinks;
 
 /**
  * What became of one event at the destination.

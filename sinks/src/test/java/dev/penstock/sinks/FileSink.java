@@ -1,9 +1,8 @@
-package dev.penstock.broker.sinks;
+package dev.penstock.sinks;
 
 import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
 
-import dev.penstock.broker.events.RenderedEvent;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -14,11 +13,11 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** Appends each event to a file as one line. It is the example of docs/writing-a-sink.md. */
-final class FileSink implements Sink {
+public final class FileSink implements Sink {
 
     private final Path file;
 
-    FileSink(Path file) {
+    public FileSink(Path file) {
         this.file = file;
     }
 
@@ -36,9 +35,9 @@ final class FileSink implements Sink {
     @Override
     public CompletableFuture<List<Outcome>> send(SinkBatch batch) throws IOException {
         try (FileChannel out = FileChannel.open(file, CREATE, APPEND)) {
-            for (RenderedEvent event : batch.events()) {
-                ByteBuffer line = ByteBuffer.allocate(event.json().length + 1);
-                line.put(event.json()).put((byte) '\n').flip();
+            for (SinkEvent event : batch.events()) {
+                ByteBuffer line = ByteBuffer.allocate(event.body().length + 1);
+                line.put(event.body()).put((byte) '\n').flip();
                 while (line.hasRemaining()) {
                     out.write(line);
                 }

@@ -1,14 +1,15 @@
-package dev.penstock.broker.sinks;
+package dev.penstock.sinks;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Calls the sinks of one group. It opens one when a batch needs it, and turns its exceptions into outcomes. */
-final class SinkCalls {
+public final class SinkCalls {
 
     private static final Logger LOG = LoggerFactory.getLogger(SinkCalls.class);
 
@@ -17,26 +18,27 @@ final class SinkCalls {
     private volatile boolean broken;
 
     /** The future never fails, and has an outcome at least for the first event. */
-    CompletableFuture<List<Outcome>> send(SinkSpec spec, long term, SinkBatch batch) {
+    public CompletableFuture<List<Outcome>> send(String name, Supplier<Sink> sinks, long term, SinkBatch batch) {
         int events = batch.events().size();
         CompletableFuture<List<Outcome>> outcomes;
         try {
-            outcomes = openAndSend(spec, term, batch);
+            outcomes = openAndSend(sinks, term, batch);
         } catch (Exception | LinkageError | AssertionError | VirtualMachineError e) {
             outcomes = CompletableFuture.failedFuture(e);
         }
         return outcomes.thenApply(all -> checked(all, events)).exceptionally(failure -> {
             Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-            LOG.warn("Sink {} failed, and is opened again for its next batch: {}", spec.group(), String.valueOf(cause));
+            LOG.warn("Sink {} failed, and is opened again for its next batch: {}", name, String.valueOf(cause));
             broken = true;
             return List.of(Outcome.unavailable(String.valueOf(cause)));
         });
     }
 
-    private CompletableFuture<List<Outcome>> openAndSend(SinkSpec spec, long term, SinkBatch batch) throws Exception {
+    private CompletableFuture<List<Outcome>> openAndSend(Supplier<Sink> sinks, long term, SinkBatch batch)
+            throws Exception {
         if (sink == null || broken) {
             close();
-            sink = spec.sinks().get();
+            sink = sinks.get();
             Outcome opened = sink.open(term);
             broken = !opened.isAccepted();
             if (broken) {
@@ -55,7 +57,7 @@ final class SinkCalls {
         return List.copyOf(all);
     }
 
-    void close() {
+    public void close() {
         try {
             if (sink != null) {
                 sink.close();

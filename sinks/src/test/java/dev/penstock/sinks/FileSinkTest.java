@@ -1,4 +1,4 @@
-package dev.penstock.broker.sinks;
+package dev.penstock.sinks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -46,7 +46,7 @@ class FileSinkTest extends SinkContract {
 
     @Test
     void shouldBeTheExampleOfTheManual() throws IOException {
-        String source = Files.readString(Path.of("src/test/java/dev/penstock/broker/sinks/FileSink.java"));
+        String source = Files.readString(Path.of("src/test/java/dev/penstock/sinks/FileSink.java"));
 
         assertThat(source.lines()).hasSizeLessThan(100);
         assertThat(Files.readString(Path.of("../docs/writing-a-sink.md")))

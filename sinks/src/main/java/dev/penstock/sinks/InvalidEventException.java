@@ -1,0 +1,11 @@
+package dev.penstock.sinks;
+
+/** Says that one event cannot be written, so that the sink rejects it. Users see the message, which has no values of rows. */
+public final class InvalidEventException extends RuntimeException {
+
+    private static final long serialVersionUID = 1;
+
+    public InvalidEventException(String reason) {
+        super(reason, null, false, false);
+    }
+}
