@@ -46,6 +46,7 @@ public record SourceConfig(
      *     also the longest pause between these
      * @param maxOutstandingBytes limit of proposed batches that are not committed yet
      * @param walSenderTimeoutMillis set on the replication connection: time until a dead predecessor frees the slot
+     * @param paced whether small batches pause, so that consumers are back in time for the next one
      */
     public record Limits(
             int maxEventBytes,
@@ -53,7 +54,27 @@ public record SourceConfig(
             int maxBatchEvents,
             long lingerMillis,
             int maxOutstandingBytes,
-            long walSenderTimeoutMillis) {
+            long walSenderTimeoutMillis,
+            boolean paced) {
+
+        /** Limits with paced batches. */
+        public Limits(
+                int maxEventBytes,
+                int targetBatchBytes,
+                int maxBatchEvents,
+                long lingerMillis,
+                int maxOutstandingBytes,
+                long walSenderTimeoutMillis) {
+            this(
+                    maxEventBytes,
+                    targetBatchBytes,
+                    maxBatchEvents,
+                    lingerMillis,
+                    maxOutstandingBytes,
+                    walSenderTimeoutMillis,
+                    true);
+        }
+
         public static Limits defaults() {
             return new Limits(16 << 20, 512 << 10, 20_000, 10, 8 << 20, 15_000);
         }

@@ -141,7 +141,8 @@ public final class NodeSettings {
                         defaults.maxBatchEvents(),
                         defaults.lingerMillis(),
                         defaults.maxOutstandingBytes(),
-                        source.walSenderTimeoutMillis()),
+                        source.walSenderTimeoutMillis(),
+                        config.delivery().grantsWithAppends()),
                 source.adoptsSlot());
     }
 

@@ -12,6 +12,6 @@ public record DeliverySettings(
         @Setting(
                 key = "grants_with_appends",
                 doc =
-                        "Waiting receives get new events in [the same commit](decisions.md#grants-follow-the-append-that-they-are-for) that stores them.",
+                        "Waiting receives get new events in [the same commit](decisions.md#grants-follow-the-append-that-they-are-for) that stores them, and small batches pause for this.",
                 fallback = "true")
         boolean grantsWithAppends) {}

@@ -57,7 +57,7 @@ public final class BatchAssembler {
             return;
         }
         // Senders wait until their messages are in the log.
-        if (held.action() != Action.MESSAGE) {
+        if (limits.paced() && held.action() != Action.MESSAGE) {
             pace.transactionEnded();
         }
         EventBatch.Builder into = put(held, nowNanos);

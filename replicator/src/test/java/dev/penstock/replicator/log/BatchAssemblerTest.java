@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The pause between small batches. */
 class BatchAssemblerTest {
     private final List<EventBatch> closed = new ArrayList<>();
-    private final BatchAssembler batches =
+    private BatchAssembler batches =
             new BatchAssembler("main", "shop", SourceConfig.Limits.defaults(), SourcePosition.ORIGIN, closed::add);
     private long lsn = 100;
     private long nanos = -3_000_000;
@@ -60,6 +60,16 @@ class BatchAssemblerTest {
         assertThat(closedAfter(3)).isOne();
         assertThat(batches.restNanos(nanos)).isEqualTo(TimeUnit.MILLISECONDS.toNanos(1));
         assertThat(closedAfter(1)).isEqualTo(2);
+    }
+
+    @Test
+    void shouldNotPauseIfThePaceIsSwitchedOff() {
+        SourceConfig.Limits unpaced = new SourceConfig.Limits(1 << 20, 1 << 20, 100, 10, 1 << 20, 15_000, false);
+        batches = new BatchAssembler("main", "shop", unpaced, SourcePosition.ORIGIN, closed::add);
+
+        store(Action.INSERT, 2, 2);
+
+        assertThat(closedAfter(0)).isEqualTo(2);
     }
 
     @Test
