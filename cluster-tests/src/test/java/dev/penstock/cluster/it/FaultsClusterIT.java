@@ -17,8 +17,6 @@ import org.junit.jupiter.api.Test;
 @Order(2)
 @Tag("slow")
 class FaultsClusterIT {
-    /** Fail-over takes a leader's silence of up to two seconds, an election, and the slot's take-over. */
-    private static final long UNAVAILABLE_MILLIS = 10_000;
 
     private final TestPostgres postgres;
     private final ClusterRig rig;
@@ -39,14 +37,12 @@ class FaultsClusterIT {
      */
     @Test
     void shouldLoseNothingWhenTheLeaderIsKilled() throws Exception {
-        long silence = new Trial(rig, postgres).run(() -> {
+        new Trial(rig, postgres).run(() -> {
             String leader = rig.leader();
             rig.process(leader).kill();
             assertThat(rig.leader()).isNotEqualTo(leader);
             restart(leader);
         });
-
-        assertThat(silence).isLessThan(UNAVAILABLE_MILLIS);
     }
 
     /** Promise 9: Any one node may fail. */

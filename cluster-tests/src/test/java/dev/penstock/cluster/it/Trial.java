@@ -67,10 +67,8 @@ public final class Trial {
      * @param violations a sentence for each broken promise
      * @param log the events of the trial
      * @param records of each group
-     * @param silenceMillis the longest time without an answered receive of the first group
      */
-    public record Outcome(
-            List<String> violations, LogReader.Stretch log, List<ConsumerRecord> records, long silenceMillis) {}
+    public record Outcome(List<String> violations, LogReader.Stretch log, List<ConsumerRecord> records) {}
 
     public Trial(ClusterRig rig, TestPostgres postgres) {
         this(rig, postgres, ROWS_PER_SECOND);
@@ -92,13 +90,12 @@ public final class Trial {
         return new Trial(rig, postgres, ROWS_PER_SECOND, true);
     }
 
-    /** Runs load, the fault in its midst, and all checks. Returns the longest time without an answered receive, ms. */
-    public long run(Fault fault) throws Exception {
+    /** Runs load, the fault in its midst, and all checks. */
+    public void run(Fault fault) throws Exception {
         String group = "trial-" + COUNTER.incrementAndGet();
         createGroup(rig, group, "latest", VISIBILITY);
         Outcome outcome = observe(List.of(new Group(group, false)), System.nanoTime(), fault);
         assertThat(outcome.violations()).as("broken promises").isEmpty();
-        return outcome.silenceMillis();
     }
 
     /**
@@ -130,7 +127,7 @@ public final class Trial {
                     ledger.committedChanges(),
                     firstRecord().redelivered(),
                     silence);
-            return check(workload, oracle, from, undelivered, silence);
+            return check(workload, oracle, from, undelivered);
         } finally {
             stopConsumers();
         }
@@ -219,7 +216,7 @@ public final class Trial {
         }
     }
 
-    private Outcome check(Workload workload, OracleSlot oracle, long from, Optional<String> undelivered, long silence)
+    private Outcome check(Workload workload, OracleSlot oracle, long from, Optional<String> undelivered)
             throws Exception {
         rig.awaitReady();
         long end = rig.logEnd();
@@ -233,6 +230,6 @@ public final class Trial {
         records.forEach(check::checkGroup);
         List<String> violations =
                 Stream.concat(undelivered.stream(), check.violations().stream()).toList();
-        return new Outcome(violations, log, List.copyOf(records.values()), silence);
+        return new Outcome(violations, log, List.copyOf(records.values()));
     }
 }

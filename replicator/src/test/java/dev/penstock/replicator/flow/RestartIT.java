@@ -25,6 +25,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -78,20 +79,29 @@ class RestartIT {
         }
     }
 
+    /** A fast shutdown waits until the client of each walsender has confirmed everything. */
+    @Test
+    @Tag("faults")
+    void shouldNotDelayAFastShutdown() throws Exception {
+        sql("insert into t values (1)", "create table other(a int)", "insert into other values (1)");
+
+        long began = System.nanoTime();
+        postgres.close();
+
+        assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(Duration.ofSeconds(5));
+    }
+
     @Test
     void shouldLetPostgresStopAndGoOnAfterwards() throws Exception {
         // given
         sql("insert into t values (1)", "create table other(a int)", "insert into other values (1)");
 
-        // when: a fast shutdown, which waits until each walsender's client has confirmed everything
-        long began = System.nanoTime();
+        // when: a fast shutdown
         postgres.close();
-        Duration stopping = Duration.ofNanos(System.nanoTime() - began);
         postgres = start(port);
         sql("insert into t values (2)");
 
         // then
-        assertThat(stopping).isLessThan(Duration.ofSeconds(5));
         awaitEvents(2);
 
         // when: the postmaster gets an immediate shutdown
