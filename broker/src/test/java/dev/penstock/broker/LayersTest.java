@@ -154,6 +154,7 @@ class LayersTest {
                 "com.fasterxml.jackson..",
                 "dev.penstock.broker.plan.filter..",
                 "dev.penstock.broker.settings..",
+                "dev.penstock.broker.sinks.*",
                 "dev.penstock.broker.webhooks..",
                 "dev.penstock.broker.http..",
                 "dev.penstock.broker.config..",

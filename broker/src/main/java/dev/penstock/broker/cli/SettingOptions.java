@@ -68,18 +68,19 @@ final class SettingOptions {
                 (setting.description() + beforeDefault + setting.defaultInWords() + ".").replace("%", "%%");
         OptionSpec.Builder option =
                 OptionSpec.builder(setting.option()).description(description).arity("1");
-        if (setting.isSecret()) {
+        if (setting.isReadFromFile()) {
             // Other users of the machine can see the arguments of a command.
             return option.paramLabel("FILE").type(Path.class).build();
         }
         option.paramLabel(setting.type().label());
         List<String> words = List.of(setting.type().label().split("\\|", -1));
         OptionSpec.Builder typed = switch (setting.type().argument()) {
-            case TEXT -> option.type(String.class);
+            case TEXT, PEM -> option.type(String.class);
             case INTEGER -> option.type(Integer.class);
             case DURATION -> option.type(Duration.class);
             case WORD -> option.type(String.class).completionCandidates(words).converters(text -> word(text, words));
-            case JSON -> option.type(Object.class).converters(SettingOptions::json);
+            case LIST -> option.type(Object.class).converters(text -> List.of(text.strip().split("\\s*,\\s*", -1)));
+            case FLAG, JSON -> option.type(Object.class).converters(SettingOptions::json);
         };
         return typed.build();
     }

@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
- * The definition of one setting of a group or a source. Its value is stored as JSON in a {@linkplain TaggedFields tagged
+ * The definition of one setting of a group, a source or a type of sink. Its value is stored as JSON in a {@linkplain TaggedFields tagged
  * field}, unless it equals the default. So the tag, the type and the default never change after a release.
  *
  * @param name the member in the HTTP API; the option of the command line has hyphens for its underscores
@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param level the feature level that the cluster needs before the setting can be given
  * @param defaultMeaning what the default stands for, such as {@code no limit}; may be empty
  * @param isSecret true if the value is sealed with the master key, and never shown
+ * @param isRequired true if a sink cannot be without a value
  */
 public record Setting<T>(
         String name,
@@ -27,12 +28,13 @@ public record Setting<T>(
         int level,
         Optional<T> defaultValue,
         String defaultMeaning,
-        boolean isSecret) {
+        boolean isSecret,
+        boolean isRequired) {
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
     public static <T> Setting<T> tagged(int tag, int level, String name, ValueType<T> type, String description) {
-        return new Setting<>(name, type, description, tag, level, Optional.empty(), "", false);
+        return new Setting<>(name, type, description, tag, level, Optional.empty(), "", false, false);
     }
 
     static <T> Setting<T> released(String name, ValueType<T> type, String description) {
@@ -44,11 +46,15 @@ public record Setting<T>(
     }
 
     public Setting<T> byDefault(T value, String meaning) {
-        return new Setting<>(name, type, description, tag, level, Optional.of(value), meaning, isSecret);
+        return new Setting<>(name, type, description, tag, level, Optional.of(value), meaning, isSecret, isRequired);
     }
 
     public Setting<T> secret() {
-        return new Setting<>(name, type, description, tag, level, defaultValue, defaultMeaning, true);
+        return new Setting<>(name, type, description, tag, level, defaultValue, defaultMeaning, true, isRequired);
+    }
+
+    public Setting<T> required() {
+        return new Setting<>(name, type, description, tag, level, defaultValue, defaultMeaning, isSecret, true);
     }
 
     public boolean isTagged() {
@@ -85,7 +91,12 @@ public record Setting<T>(
     }
 
     public String option() {
-        return "--" + name.replace('_', '-') + (isSecret ? "-file" : "");
+        return "--" + name.replace('_', '-') + (isReadFromFile() ? "-file" : "");
+    }
+
+    /** Returns whether the option of the command line takes the name of a file with the value. */
+    public boolean isReadFromFile() {
+        return isSecret || type.argument() == ValueType.Argument.PEM;
     }
 
     T read(JsonNode value) {

@@ -45,6 +45,21 @@ public final class SettingValues {
         return new SettingValues(given);
     }
 
+    /** Reads the members of an object, and ignores those that are no settings. */
+    public static SettingValues read(List<Setting<?>> settings, JsonNode object) {
+        return read(settings, new Members() {
+            @Override
+            public boolean has(String name) {
+                return object.has(name);
+            }
+
+            @Override
+            public Optional<JsonNode> any(String name) {
+                return Optional.ofNullable(object.get(name)).filter(value -> !value.isNull());
+            }
+        });
+    }
+
     /** Returns the value unless it is missing or null. */
     public <T> Optional<T> get(Setting<T> setting) {
         return Optional.ofNullable(given.get(setting))

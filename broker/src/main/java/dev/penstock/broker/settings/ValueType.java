@@ -1,5 +1,11 @@
 package dev.penstock.broker.settings;
 
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.ArrayList;
+import java.util.Locale;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.IntNode;
@@ -33,8 +39,17 @@ public record ValueType<T>(
         WORD,
         INTEGER,
         DURATION,
+        FLAG,
+        /** Texts with commas between them. */
+        LIST,
+        /** The name of a file with the value. */
+        PEM,
         JSON
     }
+
+    private static final int MAX_TEXT_CHARACTERS = 4_096;
+    private static final int MAX_TEXTS = 100;
+    private static final int MAX_PEM_CHARACTERS = 32_768;
 
     public static ValueType<Boolean> flag() {
         return new ValueType<>(
@@ -45,7 +60,7 @@ public record ValueType<T>(
                 BooleanNode::valueOf,
                 "type: boolean",
                 "type: boolean",
-                Argument.JSON,
+                Argument.FLAG,
                 "true|false");
     }
 
@@ -69,6 +84,10 @@ public record ValueType<T>(
 
     /** A duration in milliseconds. */
     public static ValueType<Long> duration(long maxMillis) {
+        return duration(0, maxMillis);
+    }
+
+    public static ValueType<Long> duration(long minMillis, long maxMillis) {
         return new ValueType<>(
                 (value, name) -> {
                     require(
@@ -77,6 +96,7 @@ public record ValueType<T>(
                             name);
                     long millis = millis(value.asText(), name);
                     require(millis <= maxMillis, "a duration of at most " + DurationText.ofMillis(maxMillis), name);
+                    require(millis >= minMillis, "a duration of at least " + DurationText.ofMillis(minMillis), name);
                     return millis;
                 },
                 millis -> TextNode.valueOf(DurationText.ofMillis(millis)),
@@ -117,6 +137,62 @@ public record ValueType<T>(
                 label);
     }
 
+    /** A text that is not empty. Its errors do not quote it, so it can be a secret. */
+    public static ValueType<String> text(String label) {
+        return text(label, ValueType::requireShort);
+    }
+
+    /** A list of texts that is not empty. The check gets each text, as that of {@link #text(String, BiConsumer)} does. */
+    public static ValueType<List<String>> texts(String label, BiConsumer<String, String> check) {
+        String schema = "type: array, items: { type: string }, minItems: 1, maxItems: " + MAX_TEXTS;
+        return new ValueType<>(
+                (value, name) -> {
+                    String expected = "an array of 1 to " + MAX_TEXTS + " strings";
+                    require(value.isArray() && !value.isEmpty() && value.size() <= MAX_TEXTS, expected, name);
+                    List<String> texts = new ArrayList<>();
+                    for (JsonNode item : value) {
+                        require(item.isTextual(), expected, name);
+                        requireShort(item.textValue(), name);
+                        check.accept(item.textValue(), name);
+                        texts.add(item.textValue());
+                    }
+                    return List.copyOf(texts);
+                },
+                texts -> {
+                    ArrayNode array = JsonNodeFactory.instance.arrayNode();
+                    texts.forEach(array::add);
+                    return array;
+                },
+                schema,
+                schema,
+                Argument.LIST,
+                label);
+    }
+
+    /** Certificates or a key. Whoever uses the text parses it. */
+    public static ValueType<String> pem() {
+        ValueType<String> text = text(
+                "FILE",
+                (pem, name) -> require(
+                        pem.contains("-----BEGIN ") && pem.length() <= MAX_PEM_CHARACTERS,
+                        "PEM text of at most " + MAX_PEM_CHARACTERS + " characters",
+                        name));
+        return new ValueType<>(text.reader, text.writer, text.requestSchema, text.responseSchema, Argument.PEM, "FILE");
+    }
+
+    /** A URL that can be shown, because it has no user and no query. Its errors do not quote it. */
+    public static ValueType<URI> url(String... schemes) {
+        List<String> known = List.of(schemes);
+        ValueType<String> text = text("URL");
+        return new ValueType<>(
+                (value, name) -> parseUrl(text.reader.apply(value, name), known, name),
+                url -> TextNode.valueOf(url.toString()),
+                text.requestSchema,
+                text.responseSchema,
+                Argument.TEXT,
+                text.label);
+    }
+
     /** A nested value, which the command line takes as JSON. */
     public static <T> ValueType<T> json(
             String schema, BiFunction<JsonNode, String, T> reader, Function<T, JsonNode> writer) {
@@ -132,6 +208,33 @@ public record ValueType<T>(
         if (!valid) {
             throw new IllegalArgumentException("expected " + expected + " for '" + name + "'");
         }
+    }
+
+    private static void requireShort(String text, String name) {
+        require(
+                !text.isEmpty() && text.length() <= MAX_TEXT_CHARACTERS,
+                "a text of 1 to " + MAX_TEXT_CHARACTERS + " characters",
+                name);
+    }
+
+    private static URI parseUrl(String text, List<String> schemes, String name) {
+        // A password with a slash in it would be parsed as a part of the path.
+        require(
+                text.chars().noneMatch(c -> c == '@' || c == '?' || c == '#'),
+                "a URL without credentials, query and fragment",
+                name);
+        try {
+            URI url = new URI(text);
+            if (url.getScheme() != null
+                    && schemes.contains(url.getScheme().toLowerCase(Locale.ROOT))
+                    && url.getRawAuthority() != null) {
+                return url;
+            }
+        } catch (URISyntaxException e) {
+            // Its message quotes the text.
+        }
+        throw new IllegalArgumentException(
+                "expected a URL with " + String.join(" or ", schemes) + " and a host for '" + name + "'");
     }
 
     private static long millis(String text, String name) {

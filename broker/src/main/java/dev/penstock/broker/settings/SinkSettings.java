@@ -1,0 +1,29 @@
+package dev.penstock.broker.settings;
+
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** The settings that all sinks have. They are stored among the tagged fields of the sink's group. Stateless. */
+public final class SinkSettings {
+
+    /** The feature level from which a group can be a sink's. */
+    public static final int LEVEL = 5;
+
+    public static final long MAX_TIMEOUT_MILLIS = TimeUnit.HOURS.toMillis(1);
+
+    public static final Setting<Long> TIMEOUT = Setting.tagged(
+                    12,
+                    LEVEL,
+                    "timeout",
+                    ValueType.duration(1_000, MAX_TIMEOUT_MILLIS),
+                    "Time that the destination may take for a batch, from 1s to 1h.")
+            .byDefault(30_000L);
+
+    public static final Setting<Integer> BATCH_SIZE = Setting.tagged(
+                    13, LEVEL, "batch_size", ValueType.integer(1, 1_000), "Maximum number of events in a batch.")
+            .byDefault(1_000);
+
+    public static final List<Setting<?>> SHARED = List.of(TIMEOUT, BATCH_SIZE);
+
+    private SinkSettings() {}
+}

@@ -1,0 +1,13 @@
+package dev.penstock.broker.sinks.types;
+
+import dev.penstock.broker.sinks.Sink;
+import dev.penstock.broker.sinks.SinkSpec;
+import java.util.function.Supplier;
+
+/**
+ * Where a sink writes, and how.
+ *
+ * @param address is shown to users, so it has no secrets; it is equal for two revisions that write to the same place
+ * @param sinks makes a sink that is not open yet
+ */
+public record Destination(String address, SinkSpec.Limits limits, Supplier<Sink> sinks) {}

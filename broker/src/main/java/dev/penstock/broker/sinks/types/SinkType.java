@@ -1,0 +1,36 @@
+package dev.penstock.broker.sinks.types;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.broker.settings.Setting;
+import java.util.List;
+
+/**
+ * One type of sink. Validation, the JSON of requests and responses, the stored form, the options of the command line, the
+ * OpenAPI document and the manual follow from it. It is stateless, and {@link SinkTypes} lists it.
+ */
+public interface SinkType {
+
+    /** Returns the word for {@code type} in the API. It is stored, so it never changes. */
+    String name();
+
+    /** Returns one sentence that says what the sink does. */
+    String description();
+
+    /** Returns {@linkplain Setting#tagged tagged} settings. Each type has tags of its own, which begin with 1. */
+    List<Setting<?>> settings();
+
+    /**
+     * Returns the destination of a sink with these settings. It does no IO and loads no class of a client library, because
+     * it is called on threads that must not wait.
+     *
+     * @throws IllegalArgumentException with a message for the user if the settings do not fit together
+     */
+    Destination destination(SinkConfig config, SinkPorts ports);
+
+    /**
+     * Rewrites a request before its members are read, for example to move the password of a URL into a secret setting.
+     *
+     * @throws IllegalArgumentException with a message for the user
+     */
+    default void normalize(ObjectNode request) {}
+}

@@ -1,0 +1,12 @@
+package dev.penstock.broker.sinks.types;
+
+import java.util.List;
+
+/** Lists the types of sinks. */
+public final class SinkTypes {
+
+    /** The console and the command line offer them in this order. */
+    public static final List<SinkType> ALL = List.of();
+
+    private SinkTypes() {}
+}
