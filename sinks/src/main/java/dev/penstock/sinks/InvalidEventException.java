@@ -1,6 +1,6 @@
 package dev.penstock.sinks;
 
-/** Says that one event cannot be written, so that the sink rejects it. Users see the message, which has no values of rows. */
+/** Says that one event cannot be written, so that its outcome is {@link Outcome#invalid}. The message has no values of rows. */
 public final class InvalidEventException extends RuntimeException {
 
     private static final long serialVersionUID = 1;

@@ -13,6 +13,8 @@ public record Outcome(Fault fault, String reason, boolean counts, long retryAfte
     public enum Fault {
         NONE,
         EVENT,
+        /** The event can never be accepted. */
+        INVALID_EVENT,
         BATCH_SIZE,
         /** Either the event or the destination is at fault. The runner slows down after ten such batches in a row. */
         UNKNOWN,
@@ -27,7 +29,12 @@ public record Outcome(Fault fault, String reason, boolean counts, long retryAfte
         return new Outcome(Fault.EVENT, reason, true, 0);
     }
 
-    /** The events are sent again in smaller batches. If the batch had only one event, that event is rejected. */
+    /** Sending this event again cannot help, so it becomes a dead letter at once. */
+    public static Outcome invalid(String reason) {
+        return new Outcome(Fault.INVALID_EVENT, reason, true, 0);
+    }
+
+    /** The events are sent again in smaller batches. If the batch had only one event, that event is invalid. */
     public static Outcome tooLarge(String reason) {
         return new Outcome(Fault.BATCH_SIZE, reason, false, 0);
     }

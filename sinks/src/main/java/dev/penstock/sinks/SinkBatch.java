@@ -7,5 +7,24 @@ import java.util.List;
  *
  * @param generation rises with each seek of the group, after which offsets that were accepted are wanted again
  * @param deliveries how often the first event has been delivered, including this time
+ * @param lowWatermark no offset below it comes again in this generation, except that of a redriven dead letter
  */
-public record SinkBatch(List<SinkEvent> events, long generation, int deliveries) {}
+public record SinkBatch(List<SinkEvent> events, long generation, int deliveries, Origin origin, long lowWatermark) {
+
+    /**
+     * Says where the events come from. Both texts are opaque, and have at most 200 characters.
+     *
+     * @param stream offsets can be compared only if this is equal
+     * @param group terms and generations can be compared only if this is equal; it differs between clusters, and for a
+     *     group that is deleted and created again
+     */
+    public record Origin(String stream, String group) {
+
+        public static final Origin NONE = new Origin("", "");
+    }
+
+    /** Makes a batch for a sink that does not store its position. */
+    public SinkBatch(List<SinkEvent> events, long generation, int deliveries) {
+        this(events, generation, deliveries, Origin.NONE, 0);
+    }
+}

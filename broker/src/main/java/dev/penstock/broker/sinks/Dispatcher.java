@@ -143,7 +143,7 @@ final class Dispatcher {
     private void judge(Leases batch, Outcome gravest, long tookMillis, Now now) {
         if (gravest.fault() == Fault.BATCH_SIZE) {
             limit = limit.refused(batch.batchBytes, now.millis);
-        } else if (gravest.isAccepted() || gravest.fault() == Fault.EVENT) {
+        } else if (gravest.fault().compareTo(Fault.INVALID_EVENT) <= 0) {
             intake.batchTook(tookMillis);
             limit = limit.accepted(now.millis);
             setPace(pace.succeeded(spec.limits().concurrency()), now);

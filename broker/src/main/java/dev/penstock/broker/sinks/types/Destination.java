@@ -1,6 +1,6 @@
 package dev.penstock.broker.sinks.types;
 
-import dev.penstock.broker.sinks.Sink;
+import dev.penstock.sinks.Sink;
 import dev.penstock.broker.sinks.SinkSpec;
 import java.util.function.Supplier;
 
