@@ -79,7 +79,9 @@ final class SettingOptions {
             case INTEGER -> option.type(Integer.class);
             case DURATION -> option.type(Duration.class);
             case WORD -> option.type(String.class).completionCandidates(words).converters(text -> word(text, words));
-            case LIST -> option.type(Object.class).converters(text -> List.of(text.strip().split("\\s*,\\s*", -1)));
+            case LIST ->
+                option.type(Object.class)
+                        .converters(text -> List.of(text.strip().split("\\s*,\\s*", -1)));
             case FLAG, JSON -> option.type(Object.class).converters(SettingOptions::json);
         };
         return typed.build();

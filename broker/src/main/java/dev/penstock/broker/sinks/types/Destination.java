@@ -1,7 +1,7 @@
 package dev.penstock.broker.sinks.types;
 
-import dev.penstock.sinks.Sink;
 import dev.penstock.broker.sinks.SinkSpec;
+import dev.penstock.sinks.Sink;
 import java.util.function.Supplier;
 
 /**
