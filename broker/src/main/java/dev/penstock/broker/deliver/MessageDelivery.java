@@ -9,6 +9,7 @@ import dev.penstock.broker.ports.LeaderView;
 import dev.penstock.broker.ports.Readers;
 import dev.penstock.broker.ports.Refused;
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.DeadLetterCommand;
 import dev.penstock.storage.model.ErrorText;
 import dev.penstock.storage.model.UnsettledMessage;
 import java.time.Clock;
@@ -175,6 +176,20 @@ public final class MessageDelivery implements AutoCloseable {
             Command.Nack nack = new Command.Nack(state.id(), state.generation(), leases, delayMillis);
             return error.isEmpty() ? nack : new Command.NackWithError(nack, ErrorText.cut(error));
         });
+    }
+
+    /**
+     * Makes dead letters of messages that no further delivery can help.
+     *
+     * @param reason a constant of {@link dev.penstock.storage.model.DeadLetter}
+     * @param error not empty. A long text is cut
+     */
+    public CompletableFuture<ReceiptResults> reject(String group, List<String> receipts, String reason, String error) {
+        return acknowledgements.nack(
+                group,
+                receipts,
+                (state, leases) -> new DeadLetterCommand.Reject(
+                        state.id(), state.generation(), leases, reason, ErrorText.cut(error)));
     }
 
     public CompletableFuture<ReceiptResults> extend(

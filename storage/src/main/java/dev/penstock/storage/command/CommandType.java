@@ -279,6 +279,17 @@ public enum CommandType {
                     in.integer(),
                     in.zigzag(),
                     in.list("dead messages", 3, () -> new DeadLetterCommand.Dead(in.zigzag(), in.text(), in.sized())))),
+    REJECT(
+            74,
+            5,
+            DeadLetterCommand.Reject.class,
+            (out, c) -> LeaseCodec.write(out, c.groupId(), c.generation(), c.leases())
+                    .text(c.reason())
+                    .text(c.error()),
+            in -> LeaseCodec.read(
+                    in,
+                    (group, generation, leases) ->
+                            new DeadLetterCommand.Reject(group, generation, leases, in.text(), in.text()))),
     REDRIVE(
             38,
             DeadLetterCommand.Redrive.class,

@@ -1,5 +1,6 @@
 package dev.penstock.storage.command;
 
+import dev.penstock.storage.model.LeaseRef;
 import java.util.List;
 
 /** Commands that store, redrive and drop dead letters. */
@@ -15,6 +16,17 @@ public sealed interface DeadLetterCommand extends Command {
             messages = List.copyOf(messages);
         }
     }
+
+    /**
+     * Exhausts messages whatever the group's limit of deliveries is, because no further delivery can succeed. Needs the
+     * newest lease, which may have ended.
+     * Repeated: changes nothing.
+     *
+     * @param reason becomes the reason of the dead letters
+     * @param error becomes their last error
+     */
+    record Reject(int groupId, long generation, List<LeaseRef> leases, String reason, String error)
+            implements DeadLetterCommand {}
 
     /** @param batch encoded batch of this one event, as in the log */
     record Dead(long offset, String reason, byte[] batch) {}

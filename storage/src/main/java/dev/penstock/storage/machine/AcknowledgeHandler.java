@@ -1,8 +1,10 @@
 package dev.penstock.storage.machine;
 
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.DeadLetterCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.command.Reply.ItemResult;
+import dev.penstock.storage.model.DeadLetter;
 import dev.penstock.storage.model.ErrorText;
 import dev.penstock.storage.model.LeaseRef;
 import dev.penstock.storage.model.RedrivenOffset;
@@ -13,7 +15,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Applies ack, nack, extend, release and discard. Results are per lease, so a command is refused as a whole only if its group is
+ * Applies ack, nack, reject, extend, release and discard. Results are per lease, so a command is refused as a whole only if its group is
  * gone. Touches at most six rows per lease.
  *
  * <p>A lease of another generation, or of a message not yet delivered, is lost. Unordered groups: any lease
@@ -62,6 +64,22 @@ final class AcknowledgeHandler {
                 c.leases(),
                 ItemResult.SETTLED,
                 (e, group, row, lease) -> nackOne(e, group, row, lease, c.delayMillis(), error));
+    }
+
+    Reply reject(ApplyContext entry, DeadLetterCommand.Reject c) {
+        if (c.reason().isEmpty()
+                || c.reason().length() > DeadLetter.MAX_REASON_CHARACTERS
+                || !ErrorText.isValid(c.error())) {
+            return Refusal.malformed("expected a reason of 1 to " + DeadLetter.MAX_REASON_CHARACTERS
+                    + " characters, and an error of 1 to " + ErrorText.MAX_BYTES + " bytes");
+        }
+        return each(entry, c.groupId(), c.generation(), c.leases(), ItemResult.SETTLED, (e, group, row, lease) -> {
+            if (!isNewest(row.message(), lease)) {
+                return ItemResult.LEASE_LOST;
+            }
+            messages.reject(e, group, row, c.reason(), c.error());
+            return ItemResult.OK;
+        });
     }
 
     Reply extend(ApplyContext entry, Command.Extend c) {

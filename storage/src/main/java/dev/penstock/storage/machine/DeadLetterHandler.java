@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Moves exhausted messages to the dead letters, and redrives or drops dead letters. The state of each message decides,
- * so every command may be proposed again, also after a change of the leader. Touches at most ten rows and the payload
+ * so every command may be proposed again, also after a change of the leader. Touches at most twelve rows and the payload
  * per message, {@link #MAX_MESSAGES} of them.
  */
 final class DeadLetterHandler {
@@ -130,6 +130,7 @@ final class DeadLetterHandler {
             }
             messages.takeRedriven(entry, group, row);
         }
+        deadLetters.passOn(entry, group, to, deadLetter);
         messages.redrive(entry, to, deadLetter.of(to.id));
         return true;
     }

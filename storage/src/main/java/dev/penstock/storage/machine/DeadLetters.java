@@ -1,6 +1,5 @@
 package dev.penstock.storage.machine;
 
-import dev.penstock.storage.command.DeadLetterCommand;
 import dev.penstock.storage.kv.BrokenStateException;
 import dev.penstock.storage.model.BatchHeader;
 import dev.penstock.storage.model.DeadLetter;
@@ -15,7 +14,9 @@ import dev.penstock.storage.table.DeadLetterTable.Stored;
 import dev.penstock.storage.table.ErrorTable;
 import dev.penstock.storage.table.LogTable;
 import dev.penstock.storage.table.MetaTable;
+import dev.penstock.storage.table.PassedGroupsTable;
 import dev.penstock.storage.table.StreamChain;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -37,10 +38,11 @@ final class DeadLetters {
             ApplyContext entry,
             Group group,
             UnsettledMessage message,
-            DeadLetterCommand.Dead dead,
-            BatchHeader header) {
+            byte[] batch,
+            BatchHeader header,
+            String reason) {
         StreamState stream = streamFor(group);
-        state.put(AppendHandler.storeAtEnd(entry, stream, header, dead.batch(), List.of()));
+        state.put(AppendHandler.storeAtEnd(entry, stream, header, batch, List.of()));
         return new DeadLetter(
                 stream.end(),
                 stream.id(),
@@ -50,7 +52,7 @@ final class DeadLetters {
                 message.firstDeliveredWallMillis(),
                 message.lastDeliveredWallMillis(),
                 entry.wallMillis,
-                dead.reason(),
+                reason,
                 message.order());
     }
 
@@ -58,7 +60,7 @@ final class DeadLetters {
      * Takes a redriven message that is exhausted again: its payload stays in place, and the caller decides where the
      * dead letter goes.
      */
-    DeadLetter takeExhausted(ApplyContext entry, Group group, UnsettledMessage redriven) {
+    DeadLetter takeExhausted(ApplyContext entry, Group group, UnsettledMessage redriven, String reason) {
         DeadLetter before = takeRedriven(entry, group, redriven.offset());
         long deliveries = (long) before.deliveries() + redriven.deliveries();
         return new DeadLetter(
@@ -70,8 +72,29 @@ final class DeadLetters {
                 before.firstDeliveredWallMillis(),
                 redriven.lastDeliveredWallMillis(),
                 entry.wallMillis,
-                DeadLetter.MAX_DELIVERIES,
+                reason,
                 before.order());
+    }
+
+    /**
+     * Notes that a dead letter leaves a group, so that the columns which this group hides stay hidden. If it returns to a
+     * group, the groups that held it in between are forgotten. Nothing is stored unless a transform is involved.
+     */
+    void passOn(ApplyContext entry, Group from, Group to, DeadLetter deadLetter) {
+        List<Integer> passed = PassedGroupsTable.get(entry.tx, deadLetter);
+        byte[] transform = from.config.settings().get(PassedGroupsTable.TRANSFORM_TAG);
+        if (passed.contains(to.id)) {
+            PassedGroupsTable.put(entry.tx, deadLetter, passed.subList(0, passed.indexOf(to.id)));
+        } else if (to != from
+                && to.id != deadLetter.origin()
+                && (!passed.isEmpty()
+                        || transform.length > 0
+                        || to.config.settings().get(PassedGroupsTable.TRANSFORM_TAG).length > 0)) {
+            List<Integer> longer = new ArrayList<>(passed);
+            longer.add(from.id);
+            PassedGroupsTable.put(entry.tx, deadLetter, longer);
+            PassedGroupsTable.keepTransform(entry.tx, from.id, transform);
+        }
     }
 
     void keep(ApplyContext entry, Group group, DeadLetter deadLetter) {
@@ -146,6 +169,7 @@ final class DeadLetters {
         DeadLetter deadLetter = stored.deadLetter();
         DeadLetterTable.delete(entry.tx, groupId, place, stored);
         ErrorTable.delete(entry.tx, ErrorTable.key(deadLetter));
+        PassedGroupsTable.put(entry.tx, deadLetter, List.of());
         StreamState stream = state.stream(deadLetter.streamId());
         BatchMetadata metadata = BatchMetadata.get(entry.tx, deadLetter.streamId(), deadLetter.number())
                 .orElseThrow(() -> new BrokenStateException(

@@ -248,6 +248,7 @@ public final class Machine {
             case ACK -> acknowledges.ack(entry, (Command.Ack) command);
             case NACK -> acknowledges.nack(entry, (Command.Nack) command);
             case NACK_WITH_ERROR -> acknowledges.nack(entry, (Command.NackWithError) command);
+            case REJECT -> acknowledges.reject(entry, (DeadLetterCommand.Reject) command);
             case DISCARD -> acknowledges.discard(entry, (Command.Discard) command);
             case EXTEND -> acknowledges.extend(entry, (Command.Extend) command);
             case RELEASE -> acknowledges.release(entry, (Command.Release) command);

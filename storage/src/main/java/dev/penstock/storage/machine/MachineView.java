@@ -36,6 +36,7 @@ import dev.penstock.storage.table.ExhaustedTable;
 import dev.penstock.storage.table.GroupTable;
 import dev.penstock.storage.table.MetaTable;
 import dev.penstock.storage.table.MoveTable;
+import dev.penstock.storage.table.PassedGroupsTable;
 import dev.penstock.storage.table.PausedSourceTable;
 import dev.penstock.storage.table.PublishedTable;
 import dev.penstock.storage.table.ReadyTable;
@@ -248,6 +249,11 @@ public final class MachineView implements AutoCloseable {
 
     public Optional<String> lastError(DeadLetter deadLetter) {
         return ErrorTable.get(view, ErrorTable.key(deadLetter));
+    }
+
+    /** Returns the stored transforms of the groups that held the dead letter before this group. */
+    public List<byte[]> earlierTransforms(DeadLetter deadLetter, GroupState holder) {
+        return PassedGroupsTable.transforms(view, deadLetter, holder.id());
     }
 
     /** True if a receive of the last minutes had this attempt id, and messages. */

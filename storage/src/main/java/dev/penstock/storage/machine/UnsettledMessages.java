@@ -100,9 +100,25 @@ final class UnsettledMessages {
     void failDelivery(ApplyContext entry, Group group, Stored prior, UnsettledMessage next) {
         if (!group.isLastDelivery(next.deliveries())) {
             replace(entry, group, prior, next);
-        } else if (RedrivenOffset.isRedriven(next.offset())) {
+        } else {
+            exhaust(entry, group, prior, next, DeadLetter.MAX_DELIVERIES);
+        }
+    }
+
+    /** Exhausts a message at once. Until it is stored as a dead letter, the reason waits in the row of its error. */
+    void reject(ApplyContext entry, Group group, Stored prior, String reason, String error) {
+        Stored row = putError(entry, group, prior, error);
+        long offset = row.message().offset();
+        if (!RedrivenOffset.isRedriven(offset)) {
+            ErrorTable.put(entry.tx, ErrorTable.key(group.id, group.generation, offset), error, reason);
+        }
+        exhaust(entry, group, row, row.message(), reason);
+    }
+
+    private void exhaust(ApplyContext entry, Group group, Stored prior, UnsettledMessage next, String reason) {
+        if (RedrivenOffset.isRedriven(next.offset())) {
             takeOut(entry, group, prior);
-            moveToDeadLetters(entry, group, deadLetters.takeExhausted(entry, group, next));
+            moveToDeadLetters(entry, group, deadLetters.takeExhausted(entry, group, next, reason));
         } else {
             replace(entry, group, prior, with(next, State.EXHAUSTED, 0));
         }
@@ -124,12 +140,13 @@ final class UnsettledMessages {
     /** Stores an exhausted message as a dead letter, and removes it from the group. */
     void moveToDeadLetters(
             ApplyContext entry, Group group, Stored exhausted, DeadLetterCommand.Dead dead, BatchHeader header) {
-        Optional<String> error = exhausted.hasError()
-                ? ErrorTable.get(entry.tx, ErrorTable.key(group.id, group.generation, dead.offset()))
+        Optional<ErrorTable.Row> error = exhausted.hasError()
+                ? ErrorTable.row(entry.tx, ErrorTable.key(group.id, group.generation, dead.offset()))
                 : Optional.empty();
+        String reason = error.flatMap(ErrorTable.Row::reason).orElse(dead.reason());
         takeOut(entry, group, exhausted);
-        DeadLetter deadLetter = deadLetters.store(entry, group, exhausted.message(), dead, header);
-        error.ifPresent(text -> ErrorTable.put(entry.tx, ErrorTable.key(deadLetter), text));
+        DeadLetter deadLetter = deadLetters.store(entry, group, exhausted.message(), dead.batch(), header, reason);
+        error.ifPresent(row -> ErrorTable.put(entry.tx, ErrorTable.key(deadLetter), row.error()));
         moveToDeadLetters(entry, group, deadLetter);
     }
 
@@ -148,6 +165,7 @@ final class UnsettledMessages {
         if (deadLetterTarget == null) {
             deadLetters.keep(entry, group, deadLetter);
         } else {
+            deadLetters.passOn(entry, group, deadLetterTarget, deadLetter);
             redrive(entry, deadLetterTarget, deadLetter);
         }
     }

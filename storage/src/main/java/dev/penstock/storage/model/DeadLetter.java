@@ -28,6 +28,11 @@ public record DeadLetter(
 
     public static final String MAX_DELIVERIES = "max_deliveries";
 
+    public static final String TRANSFORM_FAILED = "transform_failed";
+
+    /** The destination of a sink can never accept the event. */
+    public static final String REJECTED = "rejected";
+
     public static final int MAX_REASON_CHARACTERS = 64;
 
     public DeadLetter of(int group) {

@@ -14,6 +14,9 @@ import java.util.Optional;
  */
 public final class ErrorTable {
 
+    /** @param reason of the dead letter that a rejected message is about to become */
+    public record Row(String error, Optional<String> reason) {}
+
     private ErrorTable() {}
 
     public static byte[] key(int groupId, long generation, long offset) {
@@ -25,14 +28,18 @@ public final class ErrorTable {
     }
 
     public static Optional<String> get(KeyReader reader, byte[] key) {
+        return row(reader, key).map(Row::error);
+    }
+
+    public static Optional<Row> row(KeyReader reader, byte[] key) {
         byte[] value = reader.get(ColumnFamily.STATE, key);
         if (value == null) {
             return Optional.empty();
         }
         ByteReader in = RowValue.read("error row", value);
-        String error = in.text();
+        Row row = new Row(in.text(), in.remaining() > 0 ? Optional.of(in.text()) : Optional.empty());
         in.finish();
-        return Optional.of(error);
+        return Optional.of(row);
     }
 
     public static void put(Transaction tx, byte[] key, String error) {
@@ -40,6 +47,13 @@ public final class ErrorTable {
                 ColumnFamily.STATE,
                 key,
                 RowValue.write(error.length() + 4).text(error).toBytes());
+    }
+
+    public static void put(Transaction tx, byte[] key, String error, String reason) {
+        tx.upsert(
+                ColumnFamily.STATE,
+                key,
+                RowValue.write(error.length() + 24).text(error).text(reason).toBytes());
     }
 
     /** Does nothing if there is no such row. */

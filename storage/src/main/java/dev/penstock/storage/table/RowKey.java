@@ -42,6 +42,7 @@ final class RowKey {
     static final int DEAD_LETTER_ERROR = 0x22;
     static final int GROUP_SETTINGS = 0x23;
     static final int SOURCE_SETTINGS = 0x24;
+    static final int PASSED_GROUPS = 0x25;
 
     /** Value of a row whose key says everything. */
     static final byte[] NOTHING = new byte[0];

@@ -31,6 +31,7 @@ class CommandCodecTest {
                     GoldenCommands.ofDiskShares(),
                     GoldenCommands.ofFailedMessages(),
                     GoldenCommands.ofExclusiveBackfills(),
+                    GoldenCommands.ofRejections(),
                     GoldenCommands.ofQueues(),
                     GoldenCommands.ofSettings(),
                     GoldenCommands.ofWebhooks())

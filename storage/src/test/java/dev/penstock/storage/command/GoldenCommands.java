@@ -336,6 +336,13 @@ public final class GoldenCommands {
                 new Command.Discard(-1, Long.MIN_VALUE, Long.MIN_VALUE));
     }
 
+    /** Commands of feature level 5 that make dead letters at once. */
+    public static List<Command> ofRejections() {
+        return List.of(
+                new DeadLetterCommand.Reject(4, 1234, List.of(new LeaseRef(7, 1240, 2)), "rejected", "ä 日本"),
+                new DeadLetterCommand.Reject(-1, Long.MIN_VALUE, List.of(), "", ""));
+    }
+
     /** Commands of feature level 5 that start backfills. */
     public static List<Command> ofExclusiveBackfills() {
         return List.of(

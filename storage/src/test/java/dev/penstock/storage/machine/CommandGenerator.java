@@ -89,6 +89,8 @@ final class CommandGenerator {
             return dice < 720 ? leases.ack() : leases.discard(anyGroup());
         } else if (dice < 740) {
             return leases.repeat();
+        } else if (dice < 746) {
+            return leases.reject();
         } else if (dice < 790) {
             return leases.nack(random.nextInt(20) == 0 ? -1 : random.nextInt(3) * 40L);
         } else if (dice < 860) {

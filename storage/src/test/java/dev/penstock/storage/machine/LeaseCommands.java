@@ -1,6 +1,7 @@
 package dev.penstock.storage.machine;
 
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.DeadLetterCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.Model.GroupModel;
 import dev.penstock.storage.machine.Model.Message;
@@ -73,6 +74,16 @@ final class LeaseCommands {
         return random.nextBoolean()
                 ? nack
                 : new Command.NackWithError(nack, rarely() ? "" : "error " + random.nextInt(9));
+    }
+
+    Command reject() {
+        Held held = anyHeld();
+        return new DeadLetterCommand.Reject(
+                held.group,
+                generationOf(held),
+                someLeases(held),
+                rarely() ? "" : "rejected",
+                rarely() ? "" : "too large");
     }
 
     Command discard(GroupModel g) {

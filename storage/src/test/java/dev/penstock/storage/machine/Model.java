@@ -45,6 +45,9 @@ final class Model {
         long lastWall;
         KeyOrder order = KeyOrder.NONE;
         Optional<String> error = Optional.empty();
+
+        /** Of a rejected message, until another error replaces its own. */
+        Optional<String> reason = Optional.empty();
     }
 
     static final class GroupModel {
@@ -181,6 +184,7 @@ final class Model {
             case ACK -> leases.ack((Command.Ack) command);
             case NACK -> leases.nack((Command.Nack) command, Optional.empty());
             case NACK_WITH_ERROR -> leases.nack((Command.NackWithError) command);
+            case REJECT -> leases.reject((DeadLetterCommand.Reject) command);
             case DISCARD -> leases.discard((Command.Discard) command);
             case EXTEND -> leases.extend((Command.Extend) command);
             case RELEASE -> leases.release((Command.Release) command, m -> true);

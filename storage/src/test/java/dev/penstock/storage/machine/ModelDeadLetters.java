@@ -57,7 +57,8 @@ final class ModelDeadLetters {
                 m.error.ifPresent(text -> kept.errors.put(number, text));
                 moveToDeadLetters(
                         g,
-                        g.deadLetters.exhausted(number, kept.streamId, m, dead.reason(), model.envelope.wallMillis()));
+                        g.deadLetters.exhausted(
+                                number, kept.streamId, m, m.reason.orElse(dead.reason()), model.envelope.wallMillis()));
                 count++;
             }
         }

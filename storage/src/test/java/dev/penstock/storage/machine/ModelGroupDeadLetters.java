@@ -25,7 +25,7 @@ final class ModelGroupDeadLetters {
                 number, stream, group, m.offset, m.deliveries, m.firstWall, m.lastWall, wall, reason, m.order);
     }
 
-    DeadLetter exhaustedAgain(Message m, long wall) {
+    DeadLetter exhaustedAgain(Message m, String reason, long wall) {
         long number = RedrivenOffset.deadLetter(m.offset);
         DeadLetter was = redriven.remove(number);
         if (was == null) {
@@ -40,7 +40,7 @@ final class ModelGroupDeadLetters {
                 was.firstDeliveredWallMillis(),
                 m.lastWall,
                 wall,
-                "max_deliveries",
+                reason,
                 was.order());
     }
 

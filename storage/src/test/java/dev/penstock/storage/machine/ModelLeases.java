@@ -1,6 +1,7 @@
 package dev.penstock.storage.machine;
 
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.DeadLetterCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.command.Reply.ItemResult;
 import dev.penstock.storage.command.Reply.Rejected;
@@ -204,12 +205,16 @@ final class ModelLeases {
         m.state = state;
         m.due = due;
         if (g.isLast(m.deliveries)) {
-            m.state = State.EXHAUSTED;
-            m.due = 0;
-            if (RedrivenOffset.isRedriven(m.offset)) {
-                g.messages.remove(m.offset);
-                deadLetters.moveToDeadLetters(g, g.deadLetters.exhaustedAgain(m, model.envelope.wallMillis()));
-            }
+            exhaust(g, m, "max_deliveries");
+        }
+    }
+
+    private void exhaust(GroupModel g, Message m, String reason) {
+        m.state = State.EXHAUSTED;
+        m.due = 0;
+        if (RedrivenOffset.isRedriven(m.offset)) {
+            g.messages.remove(m.offset);
+            deadLetters.moveToDeadLetters(g, g.deadLetters.exhaustedAgain(m, reason, model.envelope.wallMillis()));
         }
     }
 
@@ -299,12 +304,33 @@ final class ModelLeases {
                 error.ifPresent(text -> deadLetters.errors(g.stream).put(RedrivenOffset.deadLetter(m.offset), text));
             } else if (error.isPresent()) {
                 m.error = error;
+                m.reason = Optional.empty();
             }
             if (m.state != State.EXHAUSTED) {
                 boolean now = c.delayMillis() == 0;
                 failed(g, m, now ? State.READY : State.DELAYED, now ? 0 : model.clock + c.delayMillis());
                 leaseEnded(g, m);
             }
+            return ItemResult.OK;
+        });
+    }
+
+    Reply reject(DeadLetterCommand.Reject c) {
+        if (c.reason().isEmpty() || c.error().isEmpty()) {
+            return Model.no(Rejection.MALFORMED);
+        }
+        return each(c.groupId(), c.generation(), c.leases(), ItemResult.SETTLED, (g, m, lease) -> {
+            if (!m.lease.equals(lease)) {
+                return ItemResult.LEASE_LOST;
+            }
+            if (RedrivenOffset.isRedriven(m.offset)) {
+                deadLetters.errors(g.stream).put(RedrivenOffset.deadLetter(m.offset), c.error());
+            } else {
+                m.error = Optional.of(c.error());
+                m.reason = Optional.of(c.reason());
+            }
+            exhaust(g, m, c.reason());
+            leaseEnded(g, m);
             return ItemResult.OK;
         });
     }

@@ -61,6 +61,7 @@ public final class Invariants {
         invariants.indexRows();
         invariants.deadLetters();
         invariants.errors();
+        invariants.passedGroups();
         for (StreamState stream : StreamTable.all(reader)) {
             invariants.endOf(stream);
         }
@@ -352,6 +353,19 @@ public final class Invariants {
                         BatchMetadata.get(reader, RowKey.intAt(cursor.key(), 1), number)
                                 .isPresent(),
                         "an error has its dead letter",
+                        number);
+            }
+        }
+    }
+
+    private void passedGroups() {
+        try (Cursor cursor = reader.cursor(ColumnFamily.STATE, table(RowKey.PASSED_GROUPS))) {
+            for (; cursor.isValid(); cursor.next()) {
+                int stream = RowKey.intAt(cursor.key(), 1);
+                long number = RowKey.longAt(cursor.key(), 5);
+                require(
+                        stream == 0 || BatchMetadata.get(reader, stream, number).isPresent(),
+                        "passed groups have their dead letter",
                         number);
             }
         }
