@@ -50,6 +50,7 @@
     <json-schema-validator.version>2.0.1</json-schema-validator.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>5.14.4</junit.version>
+    <kafka.version>4.3.0</kafka.version>
     <logback.version>1.6.6</logback.version>
     <lz4-java.version>1.13.0</lz4-java.version>
     <micrometer.version>1.17.2</micrometer.version>
@@ -240,6 +241,11 @@
         <groupId>at.yawk.lz4</groupId>
         <artifactId>lz4-java</artifactId>
         <version>${lz4-java.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.kafka</groupId>
+        <artifactId>kafka-clients</artifactId>
+        <version>${kafka.version}</version>
       </dependency>
       <dependency>
         <groupId>org.postgresql</groupId>
@@ -872,6 +878,9 @@
     <!-- Only the tests of sinks that need a server of their own. -->
     <profile>
       <id>sinks</id>
+      <modules>
+        <module>sinks/servers/kafka</module>
+      </modules>
       <properties>
         <test.excluded-tags/>
         <groups>sinks</groups>

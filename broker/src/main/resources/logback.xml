@@ -21,6 +21,9 @@
   <!-- That a connection to such a node takes seconds to close. -->
   <logger name="org.apache.ratis.grpc.GrpcUtil" level="ERROR"/>
 
+  <!-- Warns at every attempt to connect. The sink reports each failure as its outcome. -->
+  <logger name="org.apache.kafka" level="OFF"/>
+
   <root level="WARN">
     <appender-ref ref="stderr"/>
   </root>

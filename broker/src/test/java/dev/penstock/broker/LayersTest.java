@@ -162,6 +162,7 @@ class LayersTest {
                 "dev.penstock.sinks..",
                 "dev.penstock.client..");
         confine("org.postgresql..", "dev.penstock.replicator.postgres..", "dev.penstock.sinks.postgres..");
+        confine("org.apache.kafka..", "dev.penstock.sinks.kafka..");
         confine("io.micrometer..", "dev.penstock.broker.metrics..");
         confine("picocli..", "dev.penstock.broker.cli..");
         confine("org.bouncycastle..", "dev.penstock.broker.tls..");
