@@ -59,6 +59,10 @@
     <openapi-generator.version>7.17.0</openapi-generator.version>
     <jakarta.annotation.version>1.3.5</jakarta.annotation.version>
     <jsr305.version>3.0.2</jsr305.version>
+    <!-- The profile sinks alone: the last OpenSearch for JDK 17, and the Netty and Log4j that it is built with. -->
+    <opensearch.version>2.19.6</opensearch.version>
+    <opensearch.log4j.version>2.25.4</opensearch.log4j.version>
+    <opensearch.netty.version>4.1.135.Final</opensearch.netty.version>
     <picocli.version>4.7.7</picocli.version>
     <postgresql.version>42.7.14</postgresql.version>
     <ratis.version>3.3.0</ratis.version>
@@ -880,6 +884,7 @@
       <id>sinks</id>
       <modules>
         <module>sinks/servers/kafka</module>
+        <module>sinks/servers/opensearch</module>
       </modules>
       <properties>
         <test.excluded-tags/>
