@@ -47,7 +47,7 @@ class ManualTest {
                         + " arrays of 100,000 elements")
                 .contains("20 million steps");
         assertThat(Where.MAX_CHARACTERS).isEqualTo(4_096);
-        assertThat(Parser.MAX_DEPTH).isEqualTo(32);
+        assertThat(Tokens.MAX_DEPTH).isEqualTo(32);
         assertThat(Parser.MAX_LIST).isEqualTo(1_000);
         assertThat(Paths.MAX_STEPS).isEqualTo(16);
         assertThat(FragmentReader.MAX_ELEMENTS).isEqualTo(100_000);
