@@ -139,9 +139,7 @@ public final class GroupWriter {
     private Command command(GroupState group, GroupChange change, Function<GroupState, GroupParts> parts) {
         requireReadable(change.applyTo(group.config()));
         change.filter()
-                .filter(filter ->
-                        !filter.tables().equals(group.config().filter().tables()))
-                .ifPresent(filter -> PatternLevel.require(state, filter));
+                .ifPresent(filter -> PatternLevel.require(state, group.config().filter(), filter));
         // A setting that keeps its value needs no feature level.
         GroupChange effective = change.withSettings(
                 change.settings().differingFrom(group.config().settings()));

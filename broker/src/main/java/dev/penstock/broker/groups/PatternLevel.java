@@ -1,5 +1,7 @@
 package dev.penstock.broker.groups;
 
+import dev.penstock.broker.plan.filter.ExpressionRefused;
+import dev.penstock.broker.plan.filter.Where;
 import dev.penstock.broker.ports.AppliedState;
 import dev.penstock.broker.ports.ErrorCode;
 import dev.penstock.broker.ports.Refused;
@@ -11,21 +13,44 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Refuses table patterns until the upgrade is finished. A node of the release before selects nothing with them: as the
- * leader it would move a group past its events, and it would do the same to a reader that reconnects to it. Stateless.
+ * Refuses table patterns, and expressions that compute, until the upgrade is finished. A node of the release before selects
+ * nothing with a pattern: as the leader it would move a group past its events, and it would do the same to a reader that
+ * reconnects to it. It cannot parse such an expression, so it would deliver nothing. Stateless.
  */
 public final class PatternLevel {
     private PatternLevel() {}
 
     /** Throws {@link Refused} if some node may not understand the filter. */
     public static void require(AppliedState state, EventFilter filter) {
-        require(state, patterns(filter));
+        require(state, EventFilter.ALL, filter);
+    }
+
+    /** Tables that a group has already need no feature level. */
+    static void require(AppliedState state, EventFilter before, EventFilter filter) {
+        if (!filter.tables().equals(before.tables())) {
+            require(state, patterns(filter));
+        }
+        if (!state.hasFeatureLevel(Where.COMPUTING_FEATURE_LEVEL) && computes(filter.where())) {
+            throw new Refused(
+                    ErrorCode.UPGRADE_UNFINISHED,
+                    "arithmetic, concatenation, ? :, objects, lists and functions can be used in a filter when the"
+                            + " upgrade of the cluster is finished, because a node of the version before cannot read them");
+        }
     }
 
     /** Throws {@link Refused} if some node may not understand the filter or the key columns. */
     static void require(AppliedState state, GroupConfig config) {
         require(state, config.filter());
         require(state, config.keyColumns().keySet().stream().flatMap(key -> KeyColumns.pattern(key).stream()));
+    }
+
+    /** An expression that is empty or does not compile is for the caller to accept or refuse. */
+    private static boolean computes(String where) {
+        try {
+            return Where.compile(where).computes();
+        } catch (ExpressionRefused invalid) {
+            return false;
+        }
     }
 
     private static Stream<TablePattern> patterns(EventFilter filter) {

@@ -19,12 +19,13 @@ import dev.penstock.storage.model.TablePattern;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Groups with table patterns in a cluster of feature level 4. */
+/** Groups with table patterns, or with expressions that compute, in a cluster of feature level 4. */
 class PatternLevelTest {
     private static final GroupConfig TENANTS = of("tenant_*.orders");
 
@@ -74,6 +75,32 @@ class PatternLevelTest {
         assertThat(create("ordered", ordered).join().existed()).isFalse();
         assertThat(groups.update("schema", change).join().group().config().filter())
                 .isEqualTo(TENANTS.filter());
+    }
+
+    @Test
+    void shouldStoreNoExpressionThatAnOldLeaderCannotRead() {
+        GroupConfig old = new GroupConfig.Builder()
+                .where("record.a > -1 and record.b in [-2]")
+                .build();
+        create("old", old).join();
+        List<GroupConfig> computing = Stream.of(
+                        "record.a + 1 > 2",
+                        "-record.a > 2",
+                        "not lower(record.a) == 'x'",
+                        "record.a ? true : false",
+                        "[] != null")
+                .map(where -> new GroupConfig.Builder().where(where).build())
+                .toList();
+
+        for (GroupConfig config : computing) {
+            GroupChange change =
+                    new GroupChange.Builder().filter(config.filter()).build();
+            assertWaitsForTheUpgrade(() -> create("new", config).join());
+            assertWaitsForTheUpgrade(() -> groups.update("old", change).join());
+        }
+
+        log.submit(List.of(new Command.RaiseFeatureLevel(5))).join();
+        assertThat(create("new", computing.get(0)).join().existed()).isFalse();
     }
 
     @Test

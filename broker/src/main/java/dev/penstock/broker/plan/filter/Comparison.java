@@ -83,7 +83,7 @@ final class Comparison {
             case TIME -> Mode.TIME;
             case BOOL -> Mode.BOOL;
             case TEXT -> Mode.TEXT;
-            case ANY, NULL -> Mode.OPEN;
+            case ANY, NULL, OBJECT, LIST -> Mode.OPEN;
         };
     }
 

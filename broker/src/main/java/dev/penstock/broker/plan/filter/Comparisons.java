@@ -139,6 +139,13 @@ record Comparisons(SourceText source) {
 
     /** All of a row is an object: it can be tested for null only. */
     private void checkValue(Part part) {
+        if (part.expression().kind().isStructure()) {
+            throw source.refused(
+                    part.from(),
+                    part.to(),
+                    "expected a single value, but this is "
+                            + part.expression().kind().words());
+        }
         if (part.expression() instanceof Expression.Member member
                 && member.path().isEmpty()) {
             throw source.refused(

@@ -8,9 +8,18 @@ import org.jspecify.annotations.Nullable;
 /** One expression on one event: reads fragments when first asked, counts the work. One use, one thread. */
 final class Evaluation {
 
-    private static final String UNREADABLE = "the stored event could not be read";
+    static final String UNREADABLE = "the stored event could not be read";
 
-    private final EventAt event;
+    /** No result is larger than the largest event. */
+    static final int MAX_OUTPUT_BYTES = 16 << 20;
+
+    /** Responses and batches are limited by the stored size of their events, so a result must stay near that size. */
+    static final int OUTPUT_BYTES_PER_EVENT_BYTE = 4;
+
+    /** Room for the literals of the longest expression. */
+    static final int OUTPUT_BYTES_OF_ANY_EVENT = 32 << 10;
+
+    private final EventValues event;
     private final Map<Fragment, MemberTree> trees;
     private final Value[] slots;
     private final Steps steps = new Steps();
@@ -19,12 +28,16 @@ final class Evaluation {
     private @Nullable List<String> unchanged;
 
     Evaluation(EventAt event, Map<Fragment, MemberTree> trees, int slotCount) {
+        this(new EventValues.Stored(event), trees, slotCount);
+    }
+
+    Evaluation(EventValues event, Map<Fragment, MemberTree> trees, int slotCount) {
         this.event = event;
         this.trees = trees;
         this.slots = FragmentReader.slots(slotCount);
     }
 
-    EventAt event() {
+    EventValues event() {
         return event;
     }
 
@@ -34,6 +47,21 @@ final class Evaluation {
 
     long cost() {
         return bytesRead + steps.taken();
+    }
+
+    /** A filter reads an unchanged value as missing. In a message that would turn it into null. */
+    boolean failsOnUnchanged() {
+        return event instanceof EventValues.Delivered;
+    }
+
+    /** Throws {@link ExpressionFailed} if a result of this many characters or bytes is too large. */
+    void requireRoom(long size) {
+        long limit = Math.min(
+                MAX_OUTPUT_BYTES, OUTPUT_BYTES_OF_ANY_EVENT + (long) OUTPUT_BYTES_PER_EVENT_BYTE * event.bytes());
+        if (size > limit) {
+            throw new ExpressionFailed("expected a result of at most " + limit + " bytes; the limit is 32 KiB more"
+                    + " than four times the event, and 16 MiB at most");
+        }
     }
 
     Value member(Fragment fragment, int slot) {
@@ -47,22 +75,20 @@ final class Evaluation {
 
     private void read(Fragment fragment) {
         MemberTree tree = trees.get(fragment);
-        byte[] bodies = event.bodies().get();
-        int start = start(bodies, fragment);
-        int length = intAt(bodies, start - Integer.BYTES);
+        JsonSlice json = event.fragment(fragment);
         if (tree == null) {
             return;
         }
-        if (length == 0) {
+        if (json.length() == 0) {
             // The fragment's default: an empty object for changes, else null.
             if (fragment == Fragment.CHANGES && tree.slot() >= 0) {
                 slots[tree.slot()] = Value.Structure.OBJECT;
             }
             return;
         }
-        bytesRead += length;
+        bytesRead += json.length();
         try {
-            FragmentReader.read(bodies, start, length, tree, slots);
+            FragmentReader.read(json, tree, slots);
         } catch (IOException notJson) {
             for (int slot : tree.slots()) {
                 slots[slot] = new Value.Failed(UNREADABLE);
@@ -74,33 +100,15 @@ final class Evaluation {
     boolean isUnchanged(String column) {
         List<String> names = unchanged;
         if (names == null) {
-            byte[] bodies = event.bodies().get();
-            int start = start(bodies, Fragment.UNCHANGED);
-            int length = intAt(bodies, start - Integer.BYTES);
+            JsonSlice json = event.fragment(Fragment.UNCHANGED);
             try {
-                names = length == 0 ? List.of() : FragmentReader.texts(bodies, start, length);
+                names = json.length() == 0 ? List.of() : FragmentReader.texts(json);
             } catch (IOException notJson) {
                 names = List.of();
             }
             unchanged = names;
-            bytesRead += length;
+            bytesRead += json.length();
         }
         return names.contains(column);
-    }
-
-    /** A part of the fragment's text, behind its length. */
-    private int start(byte[] bodies, Fragment fragment) {
-        int at = event.columns().bodyStart(event.index());
-        for (int i = 0; i < fragment.place(); i++) {
-            at += Integer.BYTES + intAt(bodies, at);
-        }
-        return at + Integer.BYTES;
-    }
-
-    private static int intAt(byte[] bytes, int at) {
-        return (bytes[at] & 0xff) << 24
-                | (bytes[at + 1] & 0xff) << 16
-                | (bytes[at + 2] & 0xff) << 8
-                | (bytes[at + 3] & 0xff);
     }
 }

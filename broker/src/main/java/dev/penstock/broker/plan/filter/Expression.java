@@ -7,11 +7,22 @@ import java.util.Optional;
  * A part of an expression, checked. Evaluated over three truths and failure: false decides an {@code and}, true an
  * {@code or}, whatever the other operand is; else a failure, else null. Immutable.
  */
-sealed interface Expression {
+sealed interface Expression
+        permits Computed,
+                Expression.Literal,
+                Expression.Member,
+                Expression.Metadata,
+                Expression.Condition,
+                Expression.CastTo {
 
     Value on(Evaluation evaluation);
 
     ValueType kind();
+
+    /** Evaluates where an absent member is no fault, even if it is absent because its large value did not change. */
+    default Value orAbsent(Evaluation evaluation) {
+        return on(evaluation);
+    }
 
     /** A value written in the expression. */
     record Literal(Value value, ValueType kind) implements Expression {
@@ -30,6 +41,18 @@ sealed interface Expression {
 
         @Override
         public Value on(Evaluation evaluation) {
+            Value value = orAbsent(evaluation);
+            if (value == Value.Missing.ABSENT
+                    && evaluation.failsOnUnchanged()
+                    && column().filter(evaluation::isUnchanged).isPresent()) {
+                return new Value.Failed(place + ": the update did not change this large value, so the event does not"
+                        + " have it; test for it with has(), or set REPLICA IDENTITY FULL");
+            }
+            return value;
+        }
+
+        @Override
+        public Value orAbsent(Evaluation evaluation) {
             evaluation.steps().take(1);
             Value value = evaluation.member(fragment, slot);
             return value instanceof Value.Failed failed ? new Value.Failed(place + ": " + failed.reason()) : value;
@@ -42,7 +65,12 @@ sealed interface Expression {
 
         /** The column of the row that it is in. */
         Optional<String> column() {
-            return fragment == Fragment.RECORD && !path.isEmpty() && path.get(0) instanceof MemberTree.Step.Name name
+            return fragment == Fragment.RECORD ? rowColumn() : Optional.empty();
+        }
+
+        /** The column that it is in, of the row, the changes or the key. */
+        Optional<String> rowColumn() {
+            return fragment != Fragment.EVENT && !path.isEmpty() && path.get(0) instanceof MemberTree.Step.Name name
                     ? Optional.of(name.name())
                     : Optional.empty();
         }
@@ -53,7 +81,7 @@ sealed interface Expression {
         @Override
         public Value on(Evaluation evaluation) {
             evaluation.steps().take(1);
-            return member.of(evaluation.event());
+            return evaluation.event().metadata(member);
         }
 
         @Override
@@ -138,7 +166,8 @@ sealed interface Expression {
     record NullTest(Expression of, boolean wantsNull) implements Condition {
         @Override
         public Value on(Evaluation evaluation) {
-            Value value = of.on(evaluation);
+            boolean isColumn = of instanceof Member member && member.path().size() == 1;
+            Value value = isColumn ? of.orAbsent(evaluation) : of.on(evaluation);
             if (value instanceof Value.Failed) {
                 return value;
             }
@@ -157,7 +186,7 @@ sealed interface Expression {
     record Has(Member member) implements Condition {
         @Override
         public Value on(Evaluation evaluation) {
-            Value value = member.on(evaluation);
+            Value value = member.orAbsent(evaluation);
             return value instanceof Value.Failed ? value : Value.Bool.of(value != Value.Missing.ABSENT);
         }
     }

@@ -5,7 +5,9 @@ enum Fragment {
     RECORD(0),
     CHANGES(1),
     UNCHANGED(2),
-    KEY(3);
+    KEY(3),
+    /** The whole native JSON, which only a delivered event has. */
+    EVENT(4);
 
     private final int place;
 

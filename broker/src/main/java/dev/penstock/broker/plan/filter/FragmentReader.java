@@ -11,7 +11,7 @@ import java.util.List;
 
 /**
  * Reads the members that an expression names out of a fragment, and skips all others. Of a member that is there twice (the
- * type json keeps both) the last counts, as in Postgres. Stateless.
+ * type json keeps both) the last counts, as in Postgres. One use.
  */
 final class FragmentReader {
 
@@ -29,21 +29,34 @@ final class FragmentReader {
                     .build())
             .build();
 
-    private FragmentReader() {}
+    private final JsonSlice json;
+    private final JsonParser parser;
+    private final Value[] slots;
+
+    private FragmentReader(JsonSlice json, JsonParser parser, Value[] slots) {
+        this.json = json;
+        this.parser = parser;
+        this.slots = slots;
+    }
+
+    static JsonParser parser(JsonSlice json) throws IOException {
+        return FACTORY.createParser(json.bytes(), json.from(), json.length());
+    }
 
     /** Fills the slots of the tree; those of members that are not there become {@link Value.Missing#ABSENT}. */
-    static void read(byte[] json, int from, int length, MemberTree tree, Value[] slots) throws IOException {
-        clear(tree, slots);
-        try (JsonParser parser = FACTORY.createParser(json, from, length)) {
+    static void read(JsonSlice json, MemberTree tree, Value[] slots) throws IOException {
+        try (JsonParser parser = parser(json)) {
+            FragmentReader reader = new FragmentReader(json, parser, slots);
+            reader.clear(tree);
             parser.nextToken();
-            readMember(parser, tree, slots, true);
+            reader.readMember(tree, true);
         }
     }
 
     /** The strings of an array of strings. */
-    static List<String> texts(byte[] json, int from, int length) throws IOException {
+    static List<String> texts(JsonSlice json) throws IOException {
         List<String> texts = new ArrayList<>();
-        try (JsonParser parser = FACTORY.createParser(json, from, length)) {
+        try (JsonParser parser = parser(json)) {
             while (parser.nextToken() != null) {
                 if (parser.currentToken() == JsonToken.VALUE_STRING) {
                     texts.add(parser.getText());
@@ -53,7 +66,7 @@ final class FragmentReader {
         return texts;
     }
 
-    private static void clear(MemberTree tree, Value[] slots) {
+    private void clear(MemberTree tree) {
         for (int slot : tree.slots()) {
             slots[slot] = Value.Missing.ABSENT;
         }
@@ -64,30 +77,37 @@ final class FragmentReader {
      *
      * @param outermost the columns of a row are there once each: the rest needs no look when all are found
      */
-    private static void readMember(JsonParser parser, MemberTree tree, Value[] slots, boolean outermost)
-            throws IOException {
+    private void readMember(MemberTree tree, boolean outermost) throws IOException {
         JsonToken token = parser.currentToken();
+        int start = tree.keepsJson() || tree.withElements() ? json.startOfToken(parser) : 0;
         if (token == JsonToken.START_OBJECT) {
-            put(tree, slots, Value.Structure.OBJECT);
+            put(tree, Value.Structure.OBJECT);
             if (tree.names().isEmpty()) {
                 parser.skipChildren();
             } else {
-                readObject(parser, tree, slots, outermost);
+                readObject(tree, outermost);
             }
         } else if (token == JsonToken.START_ARRAY) {
-            put(tree, slots, Value.Structure.ARRAY);
+            put(tree, Value.Structure.ARRAY);
             if (tree.indexes().isEmpty() && !tree.withElements()) {
                 parser.skipChildren();
             } else {
-                readArray(parser, tree, slots);
+                readArray(tree, start);
             }
         } else if (tree.slot() >= 0) {
-            put(tree, slots, scalar(parser));
+            put(tree, scalar(parser));
+        }
+        if (tree.keepsJson() && slots[tree.slot()] instanceof Value.Structure) {
+            put(tree, new Value.Json(outermost ? json : upToHere(start)));
         }
     }
 
-    private static void readObject(JsonParser parser, MemberTree tree, Value[] slots, boolean outermost)
-            throws IOException {
+    /** The parser stands at the bracket that ends the value. */
+    private JsonSlice upToHere(int start) {
+        return new JsonSlice(json.bytes(), start, json.startOfToken(parser) + 1 - start);
+    }
+
+    private void readObject(MemberTree tree, boolean outermost) throws IOException {
         int missing = tree.names().size();
         while (parser.nextToken() == JsonToken.FIELD_NAME) {
             MemberTree member = tree.names().get(parser.currentName());
@@ -97,16 +117,16 @@ final class FragmentReader {
                 continue;
             }
             if (!outermost) {
-                clear(member, slots);
+                clear(member);
             }
-            readMember(parser, member, slots, false);
+            readMember(member, false);
             if (outermost && --missing == 0) {
                 return;
             }
         }
     }
 
-    private static void readArray(JsonParser parser, MemberTree tree, Value[] slots) throws IOException {
+    private void readArray(MemberTree tree, int start) throws IOException {
         List<Value> elements = new ArrayList<>();
         for (int i = 0; parser.nextToken() != JsonToken.END_ARRAY; i++) {
             if (parser.currentToken() == null) {
@@ -119,15 +139,15 @@ final class FragmentReader {
             if (member == null) {
                 parser.skipChildren();
             } else {
-                readMember(parser, member, slots, false);
+                readMember(member, false);
             }
         }
         if (tree.withElements()) {
-            put(tree, slots, new Value.Elements(elements));
+            put(tree, new Value.Elements(elements, upToHere(start)));
         }
     }
 
-    private static void put(MemberTree tree, Value[] slots, Value value) {
+    private void put(MemberTree tree, Value value) {
         if (tree.slot() >= 0) {
             slots[tree.slot()] = value;
         }
@@ -147,7 +167,7 @@ final class FragmentReader {
         };
     }
 
-    private static Value number(String text) {
+    static Value number(String text) {
         Numeral numeral = Numeral.parse(text);
         return numeral == null
                 ? new Value.Failed("a number with an exponent too large")

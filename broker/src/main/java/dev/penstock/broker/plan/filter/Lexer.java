@@ -6,8 +6,9 @@ import java.util.List;
 final class Lexer {
 
     /** Two characters first: they are not to be taken for one and one. */
-    private static final List<String> SIGNS =
-            List.of("==", "!=", "<=", ">=", "&&", "||", "<>", "<", ">", "!", "=", "(", ")", "[", "]", ",", ".", "-");
+    private static final List<String> SIGNS = List.of(
+            "==", "!=", "<=", ">=", "&&", "||", "<>", "<", ">", "!", "=", "(", ")", "[", "]", ",", ".", "-", "+", "*",
+            "/", "%", "?", ":", "{", "}");
 
     private final SourceText source;
     private final String text;
@@ -50,9 +51,6 @@ final class Lexer {
             case '‘', '’', '“', '”', '„', '«', '»', '`' -> "expected ' or \" around text, but this is another quote";
             case '&' -> "expected &&";
             case '|' -> "expected ||";
-            case '+', '*', '/', '%' -> "expected no arithmetic: an expression only compares";
-            case '?', ':' -> "expected no '? :': an expression only compares";
-            case '{' -> "expected no object here: an expression only compares";
             case ';' -> "expected the end of the expression, without a semicolon";
             case '~' -> "expected no regular expression: write like, with % and _";
             default -> "expected a name, a value or a sign, but this character begins none";

@@ -22,6 +22,7 @@ final class MemberTree {
     private final Map<Integer, MemberTree> indexes = new LinkedHashMap<>();
     private int slot = -1;
     private boolean elements;
+    private boolean json;
 
     /**
      * The member at the end of the path.
@@ -60,6 +61,18 @@ final class MemberTree {
 
     boolean withElements() {
         return elements;
+    }
+
+    /** Whether the text of an object or array is wanted. */
+    boolean keepsJson() {
+        return json;
+    }
+
+    /** Asks for the text of objects and arrays, at this member and all below it. */
+    void keepJson() {
+        json = slot >= 0;
+        names.values().forEach(MemberTree::keepJson);
+        indexes.values().forEach(MemberTree::keepJson);
     }
 
     /** The slots of this member and of all below it. */

@@ -4,6 +4,10 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
+import java.time.temporal.ChronoField;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +21,9 @@ final class Moments {
     private static final int MAX_CHARACTERS = 50;
 
     private static final int MAX_YEAR_DIGITS = 7;
+
+    private static final DateTimeFormatter MICROS =
+            new DateTimeFormatterBuilder().appendInstant(6).toFormatter(Locale.ROOT);
 
     private final String text;
     private int at;
@@ -64,6 +71,18 @@ final class Moments {
             return "infinity";
         }
         return moment.equals(Instant.MIN) ? "-infinity" : moment.toString();
+    }
+
+    /** RFC 3339 with six decimals, as an event has its commit timestamp. */
+    static String formatMicros(Instant moment) {
+        return isFinite(moment) && moment.get(ChronoField.NANO_OF_SECOND) % 1_000 == 0
+                ? MICROS.format(moment)
+                : format(moment);
+    }
+
+    /** False for the infinities, and for seconds since 1970 that are far beyond any date of Postgres. */
+    static boolean isFinite(Instant moment) {
+        return Math.abs(moment.getEpochSecond()) < Long.MAX_VALUE / 1_000;
     }
 
     private @Nullable Instant read() {

@@ -156,6 +156,10 @@ record Numeral(int rank, int sign, String digits, long exponent) implements Comp
         }
     }
 
+    boolean isFinite() {
+        return rank == NUMBER;
+    }
+
     boolean isWhole() {
         return rank == NUMBER && digits.length() <= Math.max(0, exponent);
     }

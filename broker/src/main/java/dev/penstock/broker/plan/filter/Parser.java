@@ -3,12 +3,14 @@ package dev.penstock.broker.plan.filter;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Reads an expression by recursive descent; the grammar is in docs/filters.md. One use. */
+/** Reads an expression by recursive descent; the grammar is in docs/expressions.md. One use. */
 final class Parser {
 
     static final int MAX_LIST = 1_000;
@@ -17,28 +19,44 @@ final class Parser {
     private final Tokens tokens;
     private final Map<Fragment, MemberTree> members = new EnumMap<>(Fragment.class);
     private final Set<String> optional = new HashSet<>();
+    private final Map<String, Part> columns = new LinkedHashMap<>();
     private final Paths paths;
+    private final ValueSyntax values;
+    private final Purpose purpose;
     private int slots;
     private List<String> lastJoined = List.of();
 
-    Parser(String text) {
+    Parser(String text, Purpose purpose) {
         this.source = new SourceText(text);
         this.tokens = new Tokens(source);
-        this.paths = new Paths(source);
+        this.paths = new Paths(source, purpose);
+        this.values = new ValueSyntax(source, tokens, purpose);
+        this.purpose = purpose;
     }
 
     /** A part with its place. */
     record Part(Expression expression, int from, int to) {}
 
-    Expression parse() {
+    Expression condition() {
+        return condition(whole());
+    }
+
+    Part whole() {
         if (tokens.current().type() == Token.Type.END) {
-            throw tokens.refused("expected a condition such as record.amount > 100");
+            throw tokens.refused(
+                    purpose == Purpose.FILTER
+                            ? "expected a condition such as record.amount > 100"
+                            : "expected a value such as record.id");
         }
-        Part whole = or();
+        Part whole = expression();
         if (tokens.current().type() != Token.Type.END) {
-            throw tokens.refused(Hints.instead(tokens.current(), "expected a comparison, && or ||, or the end"));
+            String next = purpose == Purpose.FILTER ? "a comparison, && or ||" : "an operator such as +";
+            throw tokens.refused(Hints.instead(tokens.current(), "expected " + next + ", or the end"));
         }
-        return condition(whole);
+        if (purpose == Purpose.VALUE || values.isUsed()) {
+            members.values().forEach(MemberTree::keepJson);
+        }
+        return whole;
     }
 
     Map<Fragment, MemberTree> members() {
@@ -50,6 +68,13 @@ final class Parser {
         return optional;
     }
 
+    /** Returns the first place of each column that is not {@link #optional}. */
+    Map<String, Part> requiredColumns() {
+        Map<String, Part> required = new LinkedHashMap<>(columns);
+        required.keySet().removeAll(optional);
+        return required;
+    }
+
     int slots() {
         return slots;
     }
@@ -57,6 +82,10 @@ final class Parser {
     /** The texts of the operands of the {@code and} or {@code or} that was completed last. */
     List<String> lastJoined() {
         return lastJoined;
+    }
+
+    private Part expression() {
+        return values.choice(this::or, this::condition);
     }
 
     private Part or() {
@@ -97,10 +126,10 @@ final class Parser {
     }
 
     private Part comparison() {
-        Part left = unary();
+        Part left = values.sum(this::unary);
         if (Comparisons.opOf(tokens.current()).isPresent()) {
             Token sign = tokens.advance();
-            Part right = unary();
+            Part right = values.sum(this::unary);
             return new Comparisons(source).compared(left, sign, right);
         }
         Token not = tokens.current();
@@ -138,23 +167,24 @@ final class Parser {
             throw tokens.refused("expected a list such as ['new', 'paid'] after 'in'");
         }
         tokens.advance();
-        List<Part> values = new ArrayList<>();
+        List<Part> literals = new ArrayList<>();
         do {
-            if (!values.isEmpty()) {
+            if (!literals.isEmpty()) {
                 tokens.advance();
             }
-            if (values.size() == MAX_LIST) {
+            if (literals.size() == MAX_LIST) {
                 throw tokens.refused("expected at most " + MAX_LIST + " values in a list");
             }
-            values.add(listed(open));
+            literals.add(listed(open));
         } while (tokens.isSign(","));
         tokens.expect("]", "expected , or ] after a value of the list");
-        return new Comparisons(source).in(left, values, tokens.end());
+        return new Comparisons(source).in(left, literals, tokens.end());
     }
 
     private Part listed(Token open) {
         if (tokens.isSign("]")) {
-            throw source.refused(open.from(), tokens.current().to(), "expected at least one value, and none missing, in a list");
+            throw source.refused(
+                    open.from(), tokens.current().to(), "expected at least one value, and none missing, in a list");
         }
         Part value = operand();
         if (value.expression() instanceof Expression.Literal literal && literal.kind() != ValueType.NULL) {
@@ -213,7 +243,9 @@ final class Parser {
                             start.from(), start.to(), "expected \\% and \\_ in the pattern of a like only");
                 }
                 return new Part(
-                        new Expression.Literal(new Value.Text(start.text()), ValueType.TEXT), start.from(), tokens.end());
+                        new Expression.Literal(new Value.Text(start.text()), ValueType.TEXT),
+                        start.from(),
+                        tokens.end());
             }
             case NUMBER -> {
                 tokens.advance();
@@ -226,14 +258,14 @@ final class Parser {
                 if (start.isSign("(")) {
                     return group(start);
                 }
+                if (start.isSign("{")) {
+                    return values.object(this::expression);
+                }
+                if (start.isSign("[")) {
+                    return values.list(this::expression);
+                }
                 if (start.isSign("-")) {
-                    tokens.advance();
-                    Token digits = tokens.current();
-                    if (digits.type() != Token.Type.NUMBER) {
-                        throw source.refused(start.from(), start.to(), "expected a number after -");
-                    }
-                    tokens.advance();
-                    return number(start, "-" + digits.text());
+                    return negative(tokens.advance());
                 }
             }
             case END -> {}
@@ -242,20 +274,29 @@ final class Parser {
                 start.from(), start.to(), "expected record, changes, metadata, action, a value, a cast or (");
     }
 
+    private Part negative(Token minus) {
+        return tokens.current().type() == Token.Type.NUMBER
+                ? number(minus, "-" + tokens.advance().text())
+                : values.negated(minus, this::operand);
+    }
+
     private Part number(Token start, String digits) {
         Numeral numeral = Numeral.parse(digits);
         if (numeral == null) {
             throw source.refused(start.from(), tokens.end(), "expected an exponent of at most 15 digits");
         }
         return new Part(
-                new Expression.Literal(new Value.Numeric(numeral, digits), ValueType.NUMBER), start.from(), tokens.end());
+                new Expression.Literal(new Value.Numeric(numeral, digits), ValueType.NUMBER),
+                start.from(),
+                tokens.end());
     }
 
     private Part group(Token open) {
         tokens.advance();
-        Part inner = tokens.nested(open, this::or);
+        Part inner = tokens.nested(open, this::expression);
         if (!tokens.isSign(")")) {
-            throw tokens.refused(Hints.instead(tokens.current(), "expected ) for the ( at column " + source.column(open.from())));
+            throw tokens.refused(
+                    Hints.instead(tokens.current(), "expected ) for the ( at column " + source.column(open.from())));
         }
         tokens.advance();
         return new Part(inner.expression(), open.from(), tokens.end());
@@ -279,10 +320,14 @@ final class Parser {
     }
 
     private Part call(Token name) {
+        Optional<BuiltIn> function = BuiltIn.named(name.text());
+        if (function.isPresent()) {
+            return values.call(function.get(), name, this::expression);
+        }
         Token open = tokens.advance();
         boolean has = name.text().equals("has");
         Cast cast = has ? Cast.BOOL : paths.cast(name);
-        Part argument = tokens.nested(name, this::or);
+        Part argument = tokens.nested(name, this::expression);
         tokens.expect(")", "expected ) for the ( at column " + source.column(open.from()));
         if (has) {
             if (argument.expression() instanceof Expression.Member member
@@ -334,10 +379,13 @@ final class Parser {
 
     private Part resolved(Token root, List<MemberTree.Step> steps, int to) {
         Expression expression = paths.resolve(root, steps, to, members, slots);
-        if (expression instanceof Expression.Member member) {
+        Part part = new Part(expression, root.from(), to);
+        if ((expression instanceof Expression.CastTo cast ? cast.of() : expression)
+                instanceof Expression.Member member) {
             slots = Math.max(slots, member.slot() + 1);
+            member.rowColumn().ifPresent(column -> columns.putIfAbsent(column, part));
         }
-        return new Part(expression, root.from(), to);
+        return part;
     }
 
     private Part method(Part of, Token dot) {
@@ -356,7 +404,7 @@ final class Parser {
         TextMethod method = paths.method(name);
         new Comparisons(source).checkText(of);
         tokens.advance();
-        Part argument = tokens.nested(name, this::operand);
+        Part argument = tokens.nested(name, this::expression);
         new Comparisons(source).checkText(argument);
         tokens.expect(")", "expected ) after the text of " + name.text());
         Expression test =

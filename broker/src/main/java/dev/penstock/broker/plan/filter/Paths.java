@@ -11,17 +11,28 @@ final class Paths {
     static final int MAX_STEPS = 16;
 
     private static final List<String> ROOTS = List.of("record", "changes", "metadata", "action");
+    private static final List<String> ROOTS_OF_VALUES =
+            List.of("record", "changes", "metadata", "action", "id", "offset", "unchanged", "event");
     private static final int MAX_INDEX_DIGITS = 6;
 
     private final SourceText source;
+    private final Purpose purpose;
 
-    Paths(SourceText source) {
+    Paths(SourceText source, Purpose purpose) {
         this.source = source;
+        this.purpose = purpose;
     }
 
     /** @param nextSlot the slot of a member that no other part has named yet */
     Expression resolve(
             Token root, List<MemberTree.Step> steps, int to, Map<Fragment, MemberTree> members, int nextSlot) {
+        List<String> roots = purpose == Purpose.FILTER ? ROOTS : ROOTS_OF_VALUES;
+        if (!roots.contains(root.text())) {
+            throw source.refused(
+                    root.from(),
+                    root.to(),
+                    "unknown name '" + root.text() + "'" + NearestName.instead(root.text(), roots));
+        }
         return switch (root.text()) {
             case "record" -> member(Fragment.RECORD, root, steps, to, members, nextSlot);
             case "changes" -> member(Fragment.CHANGES, root, steps, to, members, nextSlot);
@@ -32,18 +43,30 @@ final class Paths {
                 }
                 yield new Expression.Metadata(MetadataMember.ACTION);
             }
-            default ->
-                throw source.refused(
-                        root.from(),
-                        root.to(),
-                        "unknown name '" + root.text() + "'" + NearestName.instead(root.text(), ROOTS));
+            case "unchanged" -> member(Fragment.UNCHANGED, root, steps, to, members, nextSlot);
+            case "event" -> member(Fragment.EVENT, root, steps, to, members, nextSlot);
+            default -> {
+                if (!steps.isEmpty()) {
+                    throw source.refused(root.from(), to, "expected '" + root.text() + "' alone: it is text");
+                }
+                yield new Expression.CastTo(
+                        Cast.STRING, ofEvent(root, members, nextSlot), source.place(root.from(), to));
+            }
         };
+    }
+
+    private Expression ofEvent(Token root, Map<Fragment, MemberTree> members, int nextSlot) {
+        return member(
+                Fragment.EVENT, root, List.of(new MemberTree.Step.Name(root.text())), root.to(), members, nextSlot);
     }
 
     private Expression metadata(
             Token root, List<MemberTree.Step> steps, int to, Map<Fragment, MemberTree> members, int nextSlot) {
         List<String> known = new ArrayList<>(MetadataMember.words());
         known.add("key");
+        if (steps.isEmpty() && purpose == Purpose.VALUE) {
+            return ofEvent(root, members, nextSlot);
+        }
         if (steps.isEmpty() || !(steps.get(0) instanceof MemberTree.Step.Name first)) {
             throw source.refused(root.from(), to, "expected a member of metadata: " + String.join(", ", known));
         }
@@ -99,6 +122,7 @@ final class Paths {
     Cast cast(Token name) {
         List<String> known = new ArrayList<>(Cast.words());
         known.add("has");
+        known.addAll(BuiltIn.words());
         return Cast.named(name.text())
                 .orElseThrow(() -> source.refused(
                         name.from(),
@@ -118,6 +142,9 @@ final class Paths {
 
     /** Whether a cast can succeed for some operand of this type. */
     boolean canCast(Cast cast, ValueType from) {
+        if (from.isStructure()) {
+            return false;
+        }
         return switch (cast) {
             case STRING -> from != ValueType.NULL;
             case DOUBLE, INT -> from == ValueType.ANY || from == ValueType.NUMBER || from == ValueType.TEXT;

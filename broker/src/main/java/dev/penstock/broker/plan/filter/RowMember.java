@@ -23,7 +23,7 @@ public record RowMember(Part part, String column) {
         Part part = switch (member.fragment()) {
             case CHANGES -> Part.CHANGES;
             case KEY -> Part.KEY;
-            case RECORD, UNCHANGED -> Part.RECORD;
+            case RECORD, UNCHANGED, EVENT -> Part.RECORD;
         };
         boolean named = !member.path().isEmpty() && member.path().get(0) instanceof MemberTree.Step.Name;
         return new RowMember(part, named ? ((MemberTree.Step.Name) member.path().get(0)).name() : "");

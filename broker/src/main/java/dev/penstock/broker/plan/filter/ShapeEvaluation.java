@@ -125,6 +125,9 @@ record ShapeEvaluation(EventShape shape) {
         if (operand instanceof Expression.CastTo cast) {
             return isMissing(value(cast.of())) ? Value.Missing.NULL : null;
         }
+        if (operand instanceof Computed.Strict) {
+            return operands(operand).stream().anyMatch(one -> isMissing(value(one))) ? Value.Missing.NULL : null;
+        }
         if (operand instanceof Expression.Metadata metadata) {
             return switch (metadata.member()) {
                 case ACTION -> new Value.Text(shape.action().word());
@@ -153,8 +156,12 @@ record ShapeEvaluation(EventShape shape) {
         }
     }
 
-    private static List<Expression> operands(Expression part) {
-        if (part instanceof Expression.Joined joined) {
+    static List<Expression> operands(Expression part) {
+        if (part instanceof Computed computed) {
+            return computed.operands().stream()
+                    .map(Computed.Operand::expression)
+                    .toList();
+        } else if (part instanceof Expression.Joined joined) {
             return joined.parts();
         } else if (part instanceof Expression.Not not) {
             return List.of(not.of());

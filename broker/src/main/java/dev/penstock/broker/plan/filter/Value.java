@@ -44,8 +44,11 @@ sealed interface Value {
         ARRAY
     }
 
+    /** An object or array with its text, for an expression that may write it. */
+    record Json(JsonSlice slice) implements Value {}
+
     /** An array whose elements were asked for. */
-    record Elements(List<Value> values) implements Value {
+    record Elements(List<Value> values, JsonSlice slice) implements Value {
         public Elements {
             values = List.copyOf(values);
         }
@@ -75,6 +78,7 @@ sealed interface Value {
         if (this instanceof Time) {
             return "a time";
         }
-        return this == Structure.OBJECT ? "an object" : "an array";
+        boolean isObject = this instanceof Json json ? json.slice().isObject() : this == Structure.OBJECT;
+        return isObject ? "an object" : "an array";
     }
 }

@@ -7,6 +7,8 @@ enum ValueType {
     TEXT("text"),
     TIME("a time"),
     NULL("null"),
+    OBJECT("an object"),
+    LIST("a list"),
     /** A member of an event: whatever is there. */
     ANY("a member");
 
@@ -14,6 +16,10 @@ enum ValueType {
 
     ValueType(String words) {
         this.words = words;
+    }
+
+    boolean isStructure() {
+        return this == OBJECT || this == LIST;
     }
 
     String words() {

@@ -15,6 +15,9 @@ public final class Where {
 
     public static final int MAX_CHARACTERS = 4_096;
 
+    /** Nodes of a lower feature level cannot read an expression that {@link #computes}. */
+    public static final int COMPUTING_FEATURE_LEVEL = 5;
+
     /**
      * A condition that is not true for an event.
      *
@@ -53,8 +56,8 @@ public final class Where {
             throw new ExpressionRefused(
                     "expected at most " + MAX_CHARACTERS + " characters, but got " + text.length(), 1, 1);
         }
-        Parser parser = new Parser(text);
-        Expression expression = parser.parse();
+        Parser parser = new Parser(text, Purpose.FILTER);
+        Expression expression = parser.condition();
         List<String> conditions = conjuncts(expression).size() > 1 ? parser.lastJoined() : List.of(text.strip());
         return new Where(
                 expression,
@@ -103,6 +106,16 @@ public final class Where {
         Set<RowMember> read = new LinkedHashSet<>();
         new ShapeEvaluation(shape).addMembers(expression, read);
         return read;
+    }
+
+    /** Whether the expression has arithmetic, concatenation, {@code ? :}, an object, a list or a function. */
+    public boolean computes() {
+        return computes(expression);
+    }
+
+    private static boolean computes(Expression part) {
+        return part instanceof Computed
+                || ShapeEvaluation.operands(part).stream().anyMatch(Where::computes);
     }
 
     public AskedNames askedNames() {

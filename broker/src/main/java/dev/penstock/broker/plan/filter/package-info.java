@@ -1,4 +1,4 @@
-/** The {@code where} of a group: text to typed expression to a verdict on one event. Pure; no state, no clock. */
+/** Expressions: text to typed expression to a verdict on one event, or to a value of it. Pure; no state, no clock. */
 @NullMarked
 package dev.penstock.broker.plan.filter;
 
