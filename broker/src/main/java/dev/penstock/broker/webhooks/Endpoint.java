@@ -66,7 +66,9 @@ record Endpoint(
 
     /** Returns what the event adds to the body of a batch, with the comma or bracket after it. */
     long bytesInBatch(SinkEvent event) {
-        return event.body().length + 1L + (isWrapped() ? WebhookBody.attributes(source, event).length + 1 : 0);
+        return event.body().length
+                + 1L
+                + (isWrapped() ? WebhookBody.cloudEvent(source, event).envelopeBytes() : 0);
     }
 
     private boolean isWrapped() {

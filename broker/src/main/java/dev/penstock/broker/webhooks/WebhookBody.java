@@ -2,14 +2,10 @@ package dev.penstock.broker.webhooks;
 
 import dev.penstock.broker.events.EventRenderer;
 import dev.penstock.broker.events.Offsets;
+import dev.penstock.broker.plan.format.CloudEvent;
 import dev.penstock.sinks.SinkEvent;
-import dev.penstock.storage.model.Action;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -21,14 +17,9 @@ import java.util.function.Function;
  */
 public record WebhookBody(String contentType, byte[] bytes) {
 
-    private static final Set<Action> OF_ROWS = EnumSet.of(Action.INSERT, Action.UPDATE, Action.DELETE, Action.READ);
-
     /** The events as the API has them. */
     public static WebhookBody events(List<SinkEvent> events, boolean batch) {
-        byte[] bytes = batch
-                ? joined(events, true, event -> new byte[0])
-                : events.get(0).body();
-        return new WebhookBody("application/json", bytes);
+        return new WebhookBody("application/json", joined(events, batch, SinkEvent::body));
     }
 
     /**
@@ -38,40 +29,25 @@ public record WebhookBody(String contentType, byte[] bytes) {
      */
     public static WebhookBody cloudEvents(String source, List<SinkEvent> events, boolean batch) {
         String type = batch ? "application/cloudevents-batch+json" : "application/cloudevents+json";
-        return new WebhookBody(type, joined(events, batch, event -> attributes(source, event)));
+        return new WebhookBody(
+                type, joined(events, batch, event -> cloudEvent(source, event).around(event.body())));
     }
 
-    /** A CloudEvent up to its data. */
-    static byte[] attributes(String source, SinkEvent event) {
-        String action = event.action().word();
-        String subject = event.table().isEmpty()
-                ? ""
-                : ",\"subject\":" + EventRenderer.quoted(event.schema() + "." + event.table());
-        String attributes = "{\"specversion\":\"1.0\",\"id\":\"" + event.id() + "\",\"source\":"
-                + EventRenderer.quoted(source) + ",\"type\":\"io.penstock."
-                + (OF_ROWS.contains(event.action()) ? "row." : "") + action + ".v1\",\"time\":\""
-                + EventRenderer.timestamp(event.commitMicros()) + "\",\"sequence\":\""
-                + Offsets.format(event.offset()) + "\"" + subject
-                + ",\"datacontenttype\":\"application/json\",\"data\":";
-        return attributes.getBytes(StandardCharsets.UTF_8);
+    static CloudEvent cloudEvent(String source, SinkEvent event) {
+        String time = EventRenderer.timestamp(event.commitMicros());
+        String sequence = Offsets.format(event.offset());
+        return new CloudEvent(source, event.id(), event.action(), time, sequence, event.schema(), event.table());
     }
 
-    /** @param wrapper gives the start of an object around the event, or nothing */
-    private static byte[] joined(List<SinkEvent> events, boolean batch, Function<SinkEvent, byte[]> wrapper) {
-        List<byte[]> pieces = new ArrayList<>();
-        for (SinkEvent event : events) {
-            byte[] start = wrapper.apply(event);
-            pieces.add(ascii(!batch ? "" : pieces.isEmpty() ? "[" : ","));
-            pieces.addAll(List.of(start, event.body(), ascii(start.length == 0 ? "" : "}")));
+    private static byte[] joined(List<SinkEvent> events, boolean batch, Function<SinkEvent, byte[]> message) {
+        if (!batch) {
+            return message.apply(events.get(0));
         }
-        pieces.add(ascii(batch ? "]" : ""));
+        List<byte[]> messages = events.stream().map(message).toList();
         ByteBuffer all = ByteBuffer.allocate(
-                pieces.stream().mapToInt(piece -> piece.length).sum());
-        pieces.forEach(all::put);
-        return all.array();
-    }
-
-    private static byte[] ascii(String text) {
-        return text.getBytes(StandardCharsets.US_ASCII);
+                1 + messages.stream().mapToInt(one -> one.length + 1).sum());
+        messages.forEach(
+                one -> all.put((byte) (all.position() == 0 ? '[' : ',')).put(one));
+        return all.put((byte) ']').array();
     }
 }

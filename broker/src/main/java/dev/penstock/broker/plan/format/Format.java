@@ -1,0 +1,36 @@
+package dev.penstock.broker.plan.format;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** The ready-made forms of a message, which docs/formats.md describes. */
+public enum Format implements MessageShape {
+    NATIVE,
+    ROW,
+    CLOUDEVENTS,
+    DEBEZIUM;
+
+    public String word() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    public static Optional<Format> named(String word) {
+        return Arrays.stream(values()).filter(one -> one.word().equals(word)).findFirst();
+    }
+
+    public static List<String> words() {
+        return Arrays.stream(values()).map(Format::word).toList();
+    }
+
+    @Override
+    public byte[] message(byte[] event) {
+        return switch (this) {
+            case NATIVE -> event;
+            case ROW -> BareRow.of(event);
+            case CLOUDEVENTS -> CloudEvent.of(new NativeEvent(event)).around(event);
+            case DEBEZIUM -> DebeziumEnvelope.of(new NativeEvent(event));
+        };
+    }
+}

@@ -1,0 +1,54 @@
+package dev.penstock.broker.plan.format;
+
+import dev.penstock.broker.plan.filter.ExpressionFailed;
+import dev.penstock.broker.plan.filter.ExpressionRefused;
+import dev.penstock.broker.plan.filter.ValueExpression;
+import dev.penstock.storage.model.Action;
+import java.util.Collection;
+import java.util.Optional;
+
+/** Makes the message that a reader gets of an event. Immutable, thread-safe and equal by value. */
+public sealed interface MessageShape permits Format, MessageShape.Body {
+
+    static MessageShape of(Format format) {
+        return format;
+    }
+
+    /** Throws {@link ExpressionRefused}. */
+    static MessageShape ofBody(String expression) {
+        ValueExpression compiled = ValueExpression.compile(expression);
+        return new Body(compiled, compiled.namesAction(Action.GAP.word()));
+    }
+
+    /**
+     * Returns one JSON value in UTF-8, or throws {@link ExpressionFailed}.
+     *
+     * @param event the native JSON, after the rules for columns
+     */
+    byte[] message(byte[] event);
+
+    default boolean isNative() {
+        return this == Format.NATIVE;
+    }
+
+    /** See {@link ValueExpression#unknownColumn}. */
+    default Optional<ExpressionRefused> unknownColumn(Collection<String> known) {
+        return Optional.empty();
+    }
+
+    /**
+     * A message from an expression. Every reader gets gaps, whatever its filter, so an expression that does not expect them
+     * would make a gap look like a change. Such a gap stays the native event.
+     */
+    record Body(ValueExpression expression, boolean expectsGaps) implements MessageShape {
+        @Override
+        public byte[] message(byte[] event) {
+            return !expectsGaps && NativeEvent.isGap(event) ? event : expression.json(event);
+        }
+
+        @Override
+        public Optional<ExpressionRefused> unknownColumn(Collection<String> known) {
+            return expression.unknownColumn(known);
+        }
+    }
+}
