@@ -68,7 +68,18 @@ async function acceptLoss(tab, node) {
     await sees(tab, 'Lost to retention');
 }
 
-/** A second source, with a slot and a publication that exist, loses that slot. @param {Tab} tab @param {string} url of the database */
+/** @param {Tab} tab @param {string} url of the database */
+async function loseTheSlot(tab, url) {
+    await visit(tab, '#/sources/second');
+    await press(tab, 'Pause');
+    await confirm(tab, 'Pause');
+    await until('the end of the slot', () => sql(url, 'select pg_drop_replication_slot(\'own\')').then(() => true, () => false));
+    await sees(tab, 'Slot missing');
+    await press(tab, 'Resume');
+    await sees(tab, 'The stream has a gap, so the source waits for your decision.');
+}
+
+/** A second source, with a slot and a publication that exist, loses that slot twice. @param {Tab} tab @param {string} url of the database */
 async function crossAGap(tab, url) {
     await sql(url, 'create table parcels (id int primary key)', 'create publication own for table parcels',
         'select pg_create_logical_replication_slot(\'own\', \'pgoutput\')', 'insert into parcels values (4711)');
@@ -86,17 +97,19 @@ async function crossAGap(tab, url) {
     await visit(tab, '#/events?stream=second');
     await sees(tab.getByRole('table'), '4711');
 
-    await visit(tab, '#/sources/second');
-    await press(tab, 'Pause');
-    await confirm(tab, 'Pause');
-    await until('the end of the slot', () => sql(url, 'select pg_drop_replication_slot(\'own\')').then(() => true, () => false));
-    await sees(tab, 'Slot missing');
-    await press(tab, 'Resume');
-    await sees(tab, 'The stream has a gap, so the source waits for your decision.');
+    await loseTheSlot(tab, url);
     await press(tab, 'Resync');
     await confirm(tab, 'Resync');
     await visit(tab, '#/events?stream=second');
     await sees(tab.getByRole('row', {name: /read/i}), '4711');
+
+    await loseTheSlot(tab, url);
+    await press(tab, 'Accept the gap');
+    await confirm(tab, 'Accept the gap');
+    await sees(tab, 'Streaming');
+    await sql(url, 'insert into parcels values (4712)');
+    await visit(tab, '#/events?stream=second');
+    await sees(tab.getByRole('row', {name: /insert/i}), '4712');
 }
 
 /**
