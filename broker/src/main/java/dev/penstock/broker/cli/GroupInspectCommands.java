@@ -63,8 +63,11 @@ final class GroupInspectCommands {
                     .row("oldest unsettled", Quantities.age(group.oldestUnsettledAge()));
             for (Setting<?> setting : GroupSettings.FURTHER) {
                 JsonNode value = group.json().path(setting.name());
-                table.row(
-                        setting.name().replace('_', ' '), value.isContainerNode() ? value.toString() : value.asText());
+                if (!value.isMissingNode() && !value.isNull()) {
+                    table.row(
+                            setting.name().replace('_', ' '),
+                            value.isContainerNode() ? value.toString() : value.asText());
+                }
             }
             table.print(out);
         }
