@@ -79,7 +79,10 @@ async function loseTheSlot(tab, url) {
     await sees(tab, 'The stream has a gap, so the source waits for your decision.');
 }
 
-/** A second source, with a slot and a publication that exist, loses that slot twice. @param {Tab} tab @param {string} url of the database */
+/**
+ * A second source, with a slot and a publication that exist, loses that slot twice.
+ * @param {Tab} tab @param {string} url of the database
+ */
 async function crossAGap(tab, url) {
     await sql(url, 'create table parcels (id int primary key)', 'create publication own for table parcels',
         'select pg_create_logical_replication_slot(\'own\', \'pgoutput\')', 'insert into parcels values (4711)');
