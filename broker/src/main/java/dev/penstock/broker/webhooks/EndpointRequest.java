@@ -10,6 +10,7 @@ import java.util.Map;
  * @param body nobody changes it
  * @param timeoutMillis for all of it, from the look-up of the name to the last byte of the response
  * @param batch whether the body of a 2xx response may name failed events, so that its end must be awaited
+ * @param maxBodyBytes how much of the response's body is read
  */
 public record EndpointRequest(
         URI url,
@@ -18,7 +19,22 @@ public record EndpointRequest(
         byte[] body,
         long timeoutMillis,
         boolean batch,
-        EndpointTransport transport) {
+        EndpointTransport transport,
+        int maxBodyBytes) {
+
+    /** How much of the response to a webhook's request is read. */
+    public static final int WEBHOOK_BODY_BYTES = 64 * 1024;
+
+    public EndpointRequest(
+            URI url,
+            String method,
+            Map<String, String> headers,
+            byte[] body,
+            long timeoutMillis,
+            boolean batch,
+            EndpointTransport transport) {
+        this(url, method, headers, body, timeoutMillis, batch, transport, WEBHOOK_BODY_BYTES);
+    }
 
     /** Without the values of the headers, and without the path, which may be secret too. */
     @Override

@@ -12,7 +12,7 @@ import java.util.TreeMap;
  * @param failure why there is no response, or not all of its body, as a sentence; or empty
  * @param retryAfterMillis how long the endpoint wants to be left alone, from now on
  * @param headers the header fields that explain the response, by name in lower case
- * @param body the first bytes of the response's body, at most 64 KiB
+ * @param body the first bytes of the response's body, at most {@link EndpointRequest#maxBodyBytes}
  * @param millis how long it took
  */
 public record EndpointResponse(

@@ -107,11 +107,7 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
         } else {
             close();
         }
-        done.end(
-                whole
-                        ? ""
-                        : "the body is longer than " + PendingRequest.MAX_BODY_BYTES
-                                + " bytes, and the rest was not read");
+        done.end(whole ? "" : "the body is longer than " + done.maxBodyBytes() + " bytes, and the rest was not read");
     }
 
     void close() {

@@ -32,7 +32,6 @@ import org.jspecify.annotations.Nullable;
 final class PendingRequest {
 
     static final String USER_AGENT = "penstock";
-    static final int MAX_BODY_BYTES = 64 * 1024;
 
     /** How long the result waits for a body that cannot change it. */
     private static final long BODY_MILLIS = 1_000;
@@ -143,9 +142,13 @@ final class PendingRequest {
         }
     }
 
+    int maxBodyBytes() {
+        return request.maxBodyBytes();
+    }
+
     /** Returns false if the body has become too long. */
     boolean append(ByteBuf content) throws IOException {
-        content.readBytes(body, Math.min(content.readableBytes(), MAX_BODY_BYTES - body.size()));
+        content.readBytes(body, Math.min(content.readableBytes(), maxBodyBytes() - body.size()));
         return !content.isReadable();
     }
 
