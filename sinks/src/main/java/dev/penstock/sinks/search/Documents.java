@@ -27,23 +27,30 @@ final class Documents {
     /** Postgres' numeric has 131,072 digits before the point and 16,383 after it. */
     static final int MAX_NUMBER_CHARACTERS = 150_000;
 
-    private static final JsonMapper JSON = JsonMapper.builder(JsonFactory.builder()
-                    .streamReadConstraints(StreamReadConstraints.builder()
-                            .maxNestingDepth(MAX_DEPTH)
-                            .maxNumberLength(MAX_NUMBER_CHARACTERS)
-                            .maxStringLength(Integer.MAX_VALUE)
-                            .maxNameLength(Integer.MAX_VALUE)
-                            .build())
-                    .streamWriteConstraints(StreamWriteConstraints.builder()
-                            .maxNestingDepth(2 * MAX_DEPTH)
-                            .build())
-                    .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
-                    .build())
-            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-            .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
-            .build();
+    private static final JsonMapper EVENTS = mapper(MAX_DEPTH);
+
+    /** Requests and responses put further levels around a document. */
+    private static final JsonMapper JSON = mapper(2 * MAX_DEPTH);
 
     private Documents() {}
+
+    private static JsonMapper mapper(int maxDepth) {
+        return JsonMapper.builder(JsonFactory.builder()
+                        .streamReadConstraints(StreamReadConstraints.builder()
+                                .maxNestingDepth(maxDepth)
+                                .maxNumberLength(MAX_NUMBER_CHARACTERS)
+                                .maxStringLength(Integer.MAX_VALUE)
+                                .maxNameLength(Integer.MAX_VALUE)
+                                .build())
+                        .streamWriteConstraints(StreamWriteConstraints.builder()
+                                .maxNestingDepth(maxDepth)
+                                .build())
+                        .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+                        .build())
+                .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+                .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
+                .build();
+    }
 
     static ObjectNode empty() {
         return JSON.createObjectNode();
@@ -51,12 +58,17 @@ final class Documents {
 
     /** Returns the missing node if the bytes are not JSON within the limits. The parser's message would quote values. */
     static JsonNode parse(byte[] json) {
-        return parse(json, 0, json.length);
+        return parse(JSON, json, 0, json.length);
     }
 
-    private static JsonNode parse(byte[] json, int from, int to) {
+    /** Also returns the missing node if the JSON is deeper than {@link #MAX_DEPTH}. */
+    static JsonNode parseEvent(byte[] json) {
+        return parse(EVENTS, json, 0, json.length);
+    }
+
+    private static JsonNode parse(JsonMapper mapper, byte[] json, int from, int to) {
         try {
-            return JSON.readTree(json, from, to - from);
+            return mapper.readTree(json, from, to - from);
         } catch (IOException | NumberFormatException e) {
             return MissingNode.getInstance();
         }
@@ -69,7 +81,7 @@ final class Documents {
         for (int i = 0; i <= lines.length; i++) {
             if (i == lines.length || lines[i] == '\n') {
                 if (i > start) {
-                    values.add(parse(lines, start, i));
+                    values.add(parse(JSON, lines, start, i));
                 }
                 start = i + 1;
             }

@@ -136,7 +136,7 @@ record EventChanges(SearchSettings.Mapping mapping, Names names) {
     }
 
     private static JsonNode parse(byte[] json) {
-        JsonNode value = Documents.parse(json);
+        JsonNode value = Documents.parseEvent(json);
         if (value.isMissingNode()) {
             throw new InvalidEventException("the event has JSON that is nested deeper than " + Documents.MAX_DEPTH
                     + " levels, or a number with more than " + Documents.MAX_NUMBER_CHARACTERS + " digits");

@@ -109,6 +109,16 @@ class OpenSearchSinkTest extends SearchSinkContract {
     }
 
     @Test
+    void shouldReadBackTheDeepestValueThatItWrites() throws Exception {
+        String deep = "[".repeat(Documents.MAX_DEPTH - 2) + "]".repeat(Documents.MAX_DEPTH - 2);
+        write(rows.insert("{'id':'a','large':" + deep + "}"));
+
+        write(rows.update("{'id':'a','note':'new'}", "large"));
+
+        assertThat(documents("docs").get("a").path("large")).hasToString(deep);
+    }
+
+    @Test
     void shouldIgnoreLateRequestsOfAFormerLeader() throws Exception {
         List<SearchHttp.Request> requests = new ArrayList<>();
         Sink former = sink(TRUNCATING, request -> {
