@@ -216,7 +216,14 @@ public final class Webhooks {
     }
 
     public WebhookInfo update(String webhook, Settings changed) {
-        return client.call("PATCH", path(webhook, ""), Json.write(changed.toJson()), true, WebhookInfo.class);
+        return update(webhook, changed, Map.of());
+    }
+
+    /** @param further members by their names in the HTTP API, such as {@code path} and {@code event_headers} */
+    public WebhookInfo update(String webhook, Settings changed, Map<String, ?> further) {
+        Map<String, @Nullable Object> body = new LinkedHashMap<>(changed.toJson());
+        body.putAll(further);
+        return client.call("PATCH", path(webhook, ""), Json.write(body), true, WebhookInfo.class);
     }
 
     /** Deletes the webhook with its group and all unsent messages. */

@@ -7,6 +7,7 @@ import dev.penstock.broker.DurationText;
 import dev.penstock.broker.settings.AddedSourceSettings;
 import dev.penstock.broker.settings.Setting;
 import dev.penstock.broker.settings.ValueType;
+import dev.penstock.broker.webhooks.RouteSettings;
 import dev.penstock.client.GroupUpdate;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,6 +32,10 @@ final class SettingOptions {
 
     static SettingOptions ofGroup(List<Setting<?>> settings) {
         return new SettingOptions(settings, " Default of a new group: ");
+    }
+
+    static SettingOptions ofWebhook() {
+        return new SettingOptions(RouteSettings.ALL, " Default of a new webhook: ");
     }
 
     static SettingOptions ofSource() {

@@ -117,10 +117,13 @@ final class WebhooksCommand extends ParentCommand {
         @Mixin
         private final EndpointOptions endpoint = new EndpointOptions();
 
+        @Mixin
+        private final SettingOptions routes = SettingOptions.ofWebhook();
+
         @Override
         public void run() {
             GroupSpec group = newGroup.of(webhook).with(settings.update());
-            group = ordering == Ordering.key ? group.inOrder() : group;
+            group = (ordering == Ordering.key ? group.inOrder() : group).with(routes.update());
             group = backfill.applyTo(group, session, consent);
             show(session, session.client().webhooks().create(group, endpoint.settings(url)));
             session.err().println("next: ./penstock webhooks test " + webhook);
@@ -186,17 +189,20 @@ final class WebhooksCommand extends ParentCommand {
         @Mixin
         private final EndpointOptions endpoint = new EndpointOptions();
 
+        @Mixin
+        private final SettingOptions routes = SettingOptions.ofWebhook();
+
         @Override
         public void run() {
             Webhooks.Settings settings = endpoint.settings(url);
-            if (settings.isNone()) {
+            if (settings.isNone() && routes.given().isEmpty()) {
                 throw new CommandFailed(ExitCode.USAGE, "nothing to change was given", WHICH_URL);
             }
             // An endpoint that is given as --url by mistake would get the key.
             if (url == null && session.urlIsOfNoNode()) {
                 throw new CommandFailed(ExitCode.USAGE, "no node of Penstock responds at --url", WHICH_URL);
             }
-            WebhooksCommand.show(session, session.client().webhooks().update(webhook, settings));
+            WebhooksCommand.show(session, session.client().webhooks().update(webhook, settings, routes.given()));
         }
     }
 

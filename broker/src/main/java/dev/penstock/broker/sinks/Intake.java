@@ -28,6 +28,9 @@ final class Intake {
     private long usualMillis = AHEAD_MILLIS;
     private long usualEventBytes = PushMemory.EVENT_OVERHEAD_BYTES;
     private long lastGrantBytes = 1;
+    /** If targets keep the batches small, messages for full batches would be leased in vain. */
+    private int eventsPerTarget = MAX_RECEIVED;
+
     /** The memory that the group's next event needs and did not get, or 0. */
     private long wantedBytes;
 
@@ -69,6 +72,7 @@ final class Intake {
             return false;
         }
         Leases batch = first.take(maxBytes);
+        eventsPerTarget = Math.min(MAX_RECEIVED, 2 * (first.hasOtherTargets ? batch.messages.size() : eventsPerTarget));
         effects.add(new Effect.Send(batch.handOver(), batch));
         if (first.spec.ordered() || first.messages.isEmpty()) {
             // In a batch of its own, the rest of an ordered receive could overtake earlier changes of its rows.
@@ -85,7 +89,8 @@ final class Intake {
 
     /** Begins the receives that the window of batches and the memory allow. */
     void receive(SinkSpec spec, int window, int inFlight, long maxBytes, boolean mayLeaseAhead) {
-        long perBatch = Math.max(1, Math.min(spec.limits().events(), maxBytes / usualEventBytes));
+        long perBatch =
+                Math.max(1, Math.min(Math.min(spec.limits().events(), eventsPerTarget), maxBytes / usualEventBytes));
         long readyBatches = spec.ordered()
                 ? ready.size()
                 : (ready.stream().mapToInt(leases -> leases.messages.size()).sum() + perBatch - 1) / perBatch;

@@ -8,7 +8,9 @@ import dev.penstock.sinks.SinkEvent;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Leased messages of one receive, in order, with the memory that is claimed for them. */
 final class Leases {
@@ -25,6 +27,10 @@ final class Leases {
     /** For a batch in flight, this is its size as the sink measures it. */
     long batchBytes;
 
+    /** Whether the last batch that was taken had to leave out a message because of its target. */
+    boolean hasOtherTargets;
+
+    private final Map<Long, Object> targetsByOffset = new HashMap<>();
     private long jsonBytes;
 
     Leases(SinkSpec spec, ReceiveResult of, List<DeliveredMessage> messages, PushMemory.Claim memory) {
@@ -35,12 +41,20 @@ final class Leases {
         this.jsonBytes = jsonBytes(messages);
     }
 
-    /** Takes the first message, and as many more as fit. Each takes its JSON and an even part of the other memory along. */
+    /**
+     * Takes the first message, and as many more with its target as fit. In an ordered group none may pass another. Each
+     * takes its JSON and an even part of the other memory along.
+     */
     Leases take(long maxBytes) {
         SinkSpec.Limits limits = spec.limits();
         List<DeliveredMessage> taken = new ArrayList<>();
         long bytes = 0;
-        while (taken.size() < limits.events() && !messages.isEmpty()) {
+        ArrayDeque<DeliveredMessage> passed = new ArrayDeque<>();
+        while (taken.size() < limits.events() && !messages.isEmpty() && (passed.isEmpty() || !spec.ordered())) {
+            if (!taken.isEmpty() && !target(messages.element()).equals(target(taken.get(0)))) {
+                passed.push(messages.remove());
+                continue;
+            }
             long more = limits.events() == 1 ? 0 : nextBytes();
             if (bytes + more >= maxBytes && !taken.isEmpty()) {
                 break;
@@ -48,6 +62,8 @@ final class Leases {
             bytes += more;
             taken.add(messages.remove());
         }
+        hasOtherTargets = !passed.isEmpty();
+        passed.forEach(messages::addFirst);
         long json = jsonBytes(taken);
         long overhead = Math.max(0, memory.bytes - jsonBytes) * taken.size() / (taken.size() + messages.size());
         jsonBytes -= json;
@@ -63,6 +79,11 @@ final class Leases {
         all.forEach(message -> messages.add(message.withoutJson()));
         List<SinkEvent> events = all.stream().map(Leases::sinkEvent).toList();
         return new SinkBatch(events, all.get(0).lease().generation(), all.get(0).deliveryCount());
+    }
+
+    private Object target(DeliveredMessage message) {
+        return targetsByOffset.computeIfAbsent(
+                message.event().offset(), offset -> spec.limits().target().apply(sinkEvent(message)));
     }
 
     long nextBytes() {

@@ -2,6 +2,7 @@ package dev.penstock.broker.sinks;
 
 import dev.penstock.sinks.Sink;
 import dev.penstock.sinks.SinkEvent;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
@@ -27,6 +28,7 @@ public record SinkSpec(
      * @param concurrency the most batches in flight
      * @param timeoutMillis the time that a batch may take
      * @param blocks whether calls of the sink may block, so that it needs a thread of its own
+     * @param target is equal for the events that may share a batch
      */
     public record Limits(
             int events,
@@ -34,8 +36,20 @@ public record SinkSpec(
             ToLongFunction<SinkEvent> size,
             int concurrency,
             long timeoutMillis,
-            boolean blocks) {
+            boolean blocks,
+            Function<SinkEvent, ?> target) {
 
         public static final Limits DEFAULT = new Limits(1_000, 4 << 20, event -> event.body().length, 1, 30_000, true);
+
+        /** Any events may share a batch. */
+        public Limits(
+                int events,
+                long bytes,
+                ToLongFunction<SinkEvent> size,
+                int concurrency,
+                long timeoutMillis,
+                boolean blocks) {
+            this(events, bytes, size, concurrency, timeoutMillis, blocks, event -> "");
+        }
     }
 }

@@ -1,5 +1,10 @@
 package dev.penstock.broker.webhooks;
 
+import dev.penstock.broker.plan.filter.ExpressionFailed;
+import dev.penstock.broker.plan.format.Format;
+import dev.penstock.broker.plan.format.MessageShape;
+import dev.penstock.broker.ports.ErrorCode;
+import dev.penstock.broker.ports.Refused;
 import dev.penstock.sinks.SinkEvent;
 import dev.penstock.storage.codec.Digests;
 import dev.penstock.storage.model.Webhook;
@@ -15,12 +20,13 @@ import java.util.stream.Collectors;
 /**
  * What requests to a group's endpoint need, its secrets open. Printing one never shows them.
  *
- * @param revision of the stored webhook
+ * @param revision Raft index of the last change of the webhook, or of the settings of its group
  * @param source URI reference of the stream, for CloudEvents
  * @param ordered whether the group's messages come in order of their keys
  * @param webhook with the timeout that applies
  * @param headers further header fields
  * @param previousSecret signs too, until {@link Webhook#previousUntilWallMillis}
+ * @param shape of the group's transform
  */
 record Endpoint(
         String group,
@@ -32,25 +38,36 @@ record Endpoint(
         Map<String, String> headers,
         SigningSecret secret,
         Optional<SigningSecret> previousSecret,
-        EndpointTransport transport) {
+        EndpointTransport transport,
+        MessageShape shape,
+        EventRoutes routes) {
 
     /** The id of a batch has this many bytes of a digest. */
     private static final int DIGEST_BYTES = 8;
 
     /** Makes the request for these events, signed at the time of the attempt. */
-    EndpointRequest request(List<SinkEvent> events, long wallMillis) {
+    EndpointRequest request(List<SinkEvent> events, EventRoutes.Route route, long wallMillis) {
         boolean batch = webhook.batchSize() > 1;
-        WebhookBody body =
-                isWrapped() ? WebhookBody.cloudEvents(source, events, batch) : WebhookBody.events(events, batch);
+        WebhookBody body = isWrapped()
+                ? WebhookBody.cloudEvents(
+                        source, events.stream().map(this::unwrapped).toList(), batch)
+                : WebhookBody.events(events, batch);
         List<SigningSecret> secrets = previousSecret
                 .filter(previous -> wallMillis < webhook.previousUntilWallMillis())
                 .map(previous -> List.of(secret, previous))
                 .orElse(List.of(secret));
-        Map<String, String> all = new TreeMap<>(headers);
+        Map<String, String> all = new TreeMap<>(route.headers());
+        all.putAll(headers);
         all.put("content-type", body.contentType());
         all.putAll(SigningSecret.headers(idOf(events), wallMillis / 1_000, body.bytes(), secrets));
         return new EndpointRequest(
-                url, webhook.method().name(), all, body.bytes(), webhook.timeoutMillis(), batch, transport);
+                route.under(url),
+                webhook.method().name(),
+                all,
+                body.bytes(),
+                webhook.timeoutMillis(),
+                batch,
+                transport);
     }
 
     /** The id of several events has a digest of all, because a receiver that ignores known ids must not miss an event. */
@@ -66,13 +83,44 @@ record Endpoint(
 
     /** Returns what the event adds to the body of a batch, with the comma or bracket after it. */
     long bytesInBatch(SinkEvent event) {
-        return event.body().length
+        return unwrapped(event).body().length
                 + 1L
                 + (isWrapped() ? WebhookBody.cloudEvent(source, event).envelopeBytes() : 0);
     }
 
     private boolean isWrapped() {
-        return webhook.format() == Webhook.Format.CLOUDEVENTS;
+        return webhook.format() == Webhook.Format.CLOUDEVENTS || shape == Format.CLOUDEVENTS;
+    }
+
+    /** A transform's CloudEvent gives way to that of the webhook, whose source also names the cluster. */
+    private SinkEvent unwrapped(SinkEvent event) {
+        return shape == Format.CLOUDEVENTS ? withBody(event, event.json()) : event;
+    }
+
+    /** Returns the test event in the webhook's format. A body that expects rows would make it look like a real change. */
+    SinkEvent shapedTest(SinkEvent event) {
+        if (shape instanceof MessageShape.Body body
+                && !body.expression().namesAction(event.action().word())) {
+            return event;
+        }
+        try {
+            return withBody(event, shape.message(event.json()));
+        } catch (ExpressionFailed failed) {
+            throw new Refused(ErrorCode.INVALID_REQUEST, "the body fails on the test event: " + failed.getMessage());
+        }
+    }
+
+    private static SinkEvent withBody(SinkEvent of, byte[] body) {
+        return new SinkEvent(
+                of.offset(),
+                of.id(),
+                of.action(),
+                of.schema(),
+                of.table(),
+                of.commitMicros(),
+                of.key(),
+                of.json(),
+                body);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.penstock.broker.webhooks;
 
+import dev.penstock.broker.plan.format.Format;
 import dev.penstock.storage.model.Webhook;
 import dev.penstock.storage.model.WebhookTransport;
 import java.net.URI;
@@ -81,7 +82,9 @@ public record WebhookChange(
                 applyTo(Map.of()),
                 secret,
                 Optional.empty(),
-                transport);
+                transport,
+                Format.NATIVE,
+                EventRoutes.NONE);
     }
 
     /** Without the values of the headers, the proxy and the certificate. */

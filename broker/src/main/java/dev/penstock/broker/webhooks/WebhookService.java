@@ -5,6 +5,7 @@ import dev.penstock.broker.groups.GroupDescription;
 import dev.penstock.broker.groups.GroupService;
 import dev.penstock.broker.groups.RetryService;
 import dev.penstock.broker.keys.MasterKey;
+import dev.penstock.broker.plan.format.Format;
 import dev.penstock.broker.ports.AppliedState;
 import dev.penstock.broker.ports.ErrorCode;
 import dev.penstock.broker.ports.GroupCommandExecutor;
@@ -19,6 +20,7 @@ import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupParts;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.StartPosition;
+import dev.penstock.storage.model.TaggedFields;
 import dev.penstock.storage.model.Webhook;
 import dev.penstock.storage.model.WebhookState;
 import dev.penstock.storage.model.WebhookTransport;
@@ -138,17 +140,22 @@ public final class WebhookService {
         }
     }
 
-    /** A new URL gets the messages that wait for a retry at once. */
     public CompletableFuture<Long> update(String name, WebhookChange settings) {
+        return update(name, settings, TaggedFields.NONE);
+    }
+
+    /** A new URL or route gets the messages that wait for a retry at once. */
+    public CompletableFuture<Long> update(String name, WebhookChange settings, TaggedFields routes) {
         AtomicBoolean moved = new AtomicBoolean();
-        CompletableFuture<Long> updated = submit(name, NO_CHANGE, before -> {
+        CompletableFuture<Long> updated = submit(name, NO_CHANGE.withSettings(routes), before -> {
             moved.set(settings.url()
                     .filter(url -> !url.equals(URI.create(before.webhook().url())))
                     .isPresent());
             return WebhookWrites.update(name, before, settings, secrets);
         });
-        return updated.thenCompose(
-                index -> moved.get() ? groups.retries().afterRepair(name).thenApply(retried -> index) : updated);
+        return updated.thenCompose(index -> moved.get() || !routes.isEmpty()
+                ? groups.retries().afterRepair(name).thenApply(retried -> index)
+                : updated);
     }
 
     /** See {@link RetryService#retryNow}. Refused for a group without an endpoint. */
@@ -260,11 +267,11 @@ public final class WebhookService {
         return change(name, OptionalLong.empty(), change, webhook);
     }
 
-    /** @param revision that the webhook must have, if any */
+    /** @param revision after which the webhook must not have been changed, if any */
     private CompletableFuture<Long> change(
             String name, OptionalLong revision, GroupChange change, Function<Webhook, Webhook> webhook) {
         return submit(name, change, before -> {
-            if (revision.orElse(before.revision()) != before.revision()) {
+            if (revision.orElse(before.revision()) < before.revision()) {
                 throw new Refused(ErrorCode.GROUP_CHANGED, "webhook '" + name + "' was changed meanwhile");
             }
             return GroupParts.ofWebhook(before.revision(), webhook.apply(before.webhook()), Optional.empty());
@@ -385,7 +392,7 @@ public final class WebhookService {
         }
         return new Endpoint(
                 name,
-                state.revision(),
+                Math.max(state.revision(), group.planVersion()),
                 "/penstock/" + cluster + "/"
                         + view.stream(group.streamId()).orElseThrow().name(),
                 group.config().ordering() == GroupConfig.Ordering.KEY,
@@ -394,6 +401,8 @@ public final class WebhookService {
                 opened.headers(),
                 opened.secret().orElseThrow(),
                 opened.previousSecret(),
-                opened.transport());
+                opened.transport(),
+                Format.NATIVE,
+                EventRoutes.in(group.config().settings()));
     }
 }

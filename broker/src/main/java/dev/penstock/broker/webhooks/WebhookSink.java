@@ -11,6 +11,7 @@ import dev.penstock.storage.model.Action;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -33,7 +34,7 @@ record WebhookSink(Endpoint endpoint, EndpointClient client, Clock wallClock, Co
         return test().thenApply(response -> response.isSuccess() ? Outcome.ACCEPTED : failure(response, 1));
     }
 
-    /** Sends an event that is in no stream. */
+    /** Sends an event that is in no stream. It has no row, so if its route fails, it goes to the plain URL. */
     CompletableFuture<EndpointResponse> test() {
         long micros = wallClock.millis() * 1_000;
         UUID id = EventId.of(micros, 0, 0);
@@ -43,17 +44,24 @@ record WebhookSink(Endpoint endpoint, EndpointClient client, Clock wallClock, Co
                         + EventRenderer.timestamp(micros) + "\"}}")
                 .getBytes(StandardCharsets.UTF_8);
         SinkEvent event = new SinkEvent(0, EventId.text(id), Action.MESSAGE, "", "", micros, new byte[0], json, json);
-        return client.send(endpoint.request(List.of(event), micros / 1_000));
+        EventRoutes.Route route = endpoint.routes().of(event);
+        return client.send(endpoint.request(List.of(endpoint.shapedTest(event)), route, micros / 1_000));
     }
 
     @Override
     public CompletableFuture<List<Outcome>> send(SinkBatch batch) {
+        // The runner puts only events with equal routes into a batch.
+        EventRoutes.Route route = endpoint.routes().of(batch.events().get(0));
+        if (!route.failure().isEmpty()) {
+            return CompletableFuture.completedFuture(
+                    Collections.nCopies(batch.events().size(), Outcome.invalid(route.failure())));
+        }
         long wallMillis = wallClock.millis();
         // The callback keeps only the ids, so that a request in flight holds its events once, in its body.
         List<String> ids = batch.events().stream().map(SinkEvent::id).toList();
         int deliveries = batch.deliveries();
         return CompletableFuture.completedFuture(batch.events())
-                .thenCompose(events -> client.send(endpoint.request(events, wallMillis)))
+                .thenCompose(events -> client.send(endpoint.request(events, route, wallMillis)))
                 .handle((response, bug) -> {
                     if (bug != null) {
                         LoggerFactory.getLogger(WebhookSink.class)
@@ -65,7 +73,7 @@ record WebhookSink(Endpoint endpoint, EndpointClient client, Clock wallClock, Co
 
     private List<Outcome> responded(EndpointResponse got, List<String> ids, long sent, int deliveries) {
         FailedEvents failed = FailedEvents.of(got, ids, endpoint.webhook().batchSize() > 1);
-        Outcome failure = failed.ids().isEmpty() ? Outcome.ACCEPTED : failure(got, ids.size());
+        Outcome failure = failed.ids().isEmpty() ? Outcome.ACCEPTED : ofPath(failure(got, ids.size()));
         List<Outcome> outcomes = ids.stream()
                 .map(id -> failed.ids().contains(id) ? failure : Outcome.ACCEPTED)
                 .toList();
@@ -77,6 +85,14 @@ record WebhookSink(Endpoint endpoint, EndpointClient client, Clock wallClock, Co
         attempts.accept(
                 new Attempt(sent, ids, deliveries, again, got.status(), why, got.millis(), got.headers(), body));
         return outcomes;
+    }
+
+    /** If each event chooses its path, a 410 is about that path and must not disable the webhook. */
+    private Outcome ofPath(Outcome failure) {
+        return failure.fault() == Outcome.Fault.CONFIGURATION
+                        && endpoint.routes().path().isPresent()
+                ? Outcome.rejected(failure.reason())
+                : failure;
     }
 
     /** A status code seldom says whose fault a failure is, so every failed request counts as a delivery of its events. */

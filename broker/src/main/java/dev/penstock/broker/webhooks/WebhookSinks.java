@@ -44,7 +44,13 @@ public final class WebhookSinks implements SinkCatalog {
     private SinkSpec spec(Endpoint to) {
         Webhook hook = to.webhook();
         SinkSpec.Limits limits = new SinkSpec.Limits(
-                hook.batchSize(), MAX_BATCH_BYTES, to::bytesInBatch, hook.concurrency(), hook.timeoutMillis(), false);
+                hook.batchSize(),
+                MAX_BATCH_BYTES,
+                to::bytesInBatch,
+                hook.concurrency(),
+                hook.timeoutMillis(),
+                false,
+                to.routes()::of);
         long failingSince = hook.failingSinceWallMillis();
         return new SinkSpec(to.group(), to.revision(), to.url(), to.ordered(), failingSince, limits, () -> sink(to));
     }

@@ -3,6 +3,7 @@ package dev.penstock.broker.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.penstock.broker.webhooks.RouteSettings;
 import dev.penstock.storage.command.CommandCodec;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,7 +47,10 @@ class SettingsReferenceTest {
 
     @Test
     void shouldGiveEachSettingItsOwnNameAndTagAndAKnownLevel() {
-        for (List<Setting<?>> settings : List.of(GroupSettings.ALL, AddedSourceSettings.ALL)) {
+        for (List<Setting<?>> settings : List.of(
+                Stream.concat(GroupSettings.ALL.stream(), RouteSettings.ALL.stream())
+                        .toList(),
+                AddedSourceSettings.ALL)) {
             assertThat(settings.stream().map(Setting::name)).doesNotHaveDuplicates();
             assertThat(settings.stream()
                             .filter(Setting::isTagged)
@@ -63,6 +67,9 @@ class SettingsReferenceTest {
             case "new group" -> GroupSettings.ALL.stream().map(setting -> request(setting, true));
             case "change of a group" -> GroupSettings.ALL.stream().map(setting -> request(setting, false));
             case "new webhook" -> GroupSettings.OF_WEBHOOKS.stream().map(setting -> request(setting, true));
+            case "routes of a webhook" -> RouteSettings.ALL.stream().map(setting -> request(setting, false));
+            case "webhook" -> RouteSettings.ALL.stream().map(SettingsReferenceTest::response);
+            case "webhooks" -> table(RouteSettings.ALL);
             case "new source" -> AddedSourceSettings.ALL.stream().map(setting -> request(setting, true));
             case "group" -> GroupSettings.ALL.stream().map(SettingsReferenceTest::response);
             case "source" -> AddedSourceSettings.ALL.stream().map(SettingsReferenceTest::response);

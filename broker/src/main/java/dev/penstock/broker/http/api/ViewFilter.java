@@ -90,6 +90,8 @@ final class ViewFilter {
                 withhold(webhook, "warnings");
                 URI url = URI.create(webhook.path("url").asText());
                 withhold(webhook, "url");
+                withhold(webhook, "path");
+                withhold(webhook, "event_headers");
                 webhook.put("url", url.getScheme() + "://" + url.getRawAuthority());
             }
         });

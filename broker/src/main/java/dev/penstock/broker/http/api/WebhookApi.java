@@ -19,6 +19,7 @@ import dev.penstock.broker.webhooks.WebhookSinks;
 import dev.penstock.storage.model.ApiKeyState;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.StartPosition;
+import dev.penstock.storage.model.TaggedFields;
 import dev.penstock.storage.model.Webhook;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -75,7 +76,9 @@ final class WebhookApi {
         if (members.has("visibility_timeout")) {
             throw HttpFailure.invalid("expected 'timeout', the time for a request, instead of 'visibility_timeout'");
         }
-        GroupConfig config = CreateGroup.config(members, webhooks.settings(), name);
+        GroupConfig ofGroup = CreateGroup.config(members, webhooks.settings(), name);
+        GroupConfig config = ofGroup.withSettings(
+                ofGroup.settings().changedBy(WebhookMembers.routes(members, webhooks.settings(), name)));
         GroupBackfill.Wanted wanted = GroupBackfill.Wanted.read(members);
         members.end();
         CreateGroup.checkDeadLetterGroup(groups, name, config.deadLetterGroup());
@@ -146,8 +149,9 @@ final class WebhookApi {
         String name = name(exchange);
         JsonMembers members = JsonMembers.ofBody(exchange.request());
         WebhookChange settings = WebhookMembers.change(members);
+        TaggedFields routes = WebhookMembers.routes(members, webhooks.settings(), name);
         members.end();
-        return webhooks.update(name, settings).thenCompose(index -> shown(200, name, index, null));
+        return webhooks.update(name, settings, routes).thenCompose(index -> shown(200, name, index, null));
     }
 
     /** {@code DELETE /v1/webhooks/{webhook}}: 204, with the group. */

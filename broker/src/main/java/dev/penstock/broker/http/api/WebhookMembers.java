@@ -3,10 +3,16 @@ package dev.penstock.broker.http.api;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.JsonMembers;
+import dev.penstock.broker.settings.GroupSettings;
+import dev.penstock.broker.settings.SettingCodec;
+import dev.penstock.broker.settings.SettingValues;
 import dev.penstock.broker.webhooks.ClientCertificate;
 import dev.penstock.broker.webhooks.EndpointAddress;
 import dev.penstock.broker.webhooks.EndpointProxy;
+import dev.penstock.broker.webhooks.HeaderNames;
+import dev.penstock.broker.webhooks.RouteSettings;
 import dev.penstock.broker.webhooks.WebhookChange;
+import dev.penstock.storage.model.TaggedFields;
 import dev.penstock.storage.model.Webhook;
 import dev.penstock.storage.model.WebhookTransport;
 import java.net.URI;
@@ -16,33 +22,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /** Reads the settings of a webhook's endpoint from a body. Stateless. */
 final class WebhookMembers {
 
-    private static final int MAX_HEADERS = 20;
-    private static final int MAX_VALUE_CHARACTERS = 4_096;
-    private static final Pattern HEADER_NAME = Pattern.compile("[a-z0-9!#$%&'*+.^_`|~-]{1,100}");
-    private static final Pattern HEADER_VALUE = Pattern.compile("[\\x20-\\x7e]{0," + MAX_VALUE_CHARACTERS + "}");
-
-    /** Each request has its own, or they belong to the connection. */
-    private static final Set<String> RESERVED = Set.of(
-            "host",
-            "content-length",
-            "content-type",
-            "transfer-encoding",
-            "connection",
-            "keep-alive",
-            "te",
-            "trailer",
-            "upgrade",
-            "expect",
-            "webhook-id",
-            "webhook-timestamp",
-            "webhook-signature");
+    private static final Pattern HEADER_VALUE =
+            Pattern.compile("[\\x20-\\x7e]{0," + HeaderNames.MAX_VALUE_CHARACTERS + "}");
 
     private WebhookMembers() {}
 
@@ -50,14 +37,29 @@ final class WebhookMembers {
         return new WebhookChange(
                 members.text("url").map(WebhookMembers::url),
                 members.word("method", "POST", "PUT").map(Webhook.Method::valueOf),
-                members.word("format", "native", "cloudevents")
-                        .map(word -> Webhook.Format.valueOf(word.toUpperCase(Locale.ROOT))),
+                format(members),
                 timeout(members),
                 integer(members, "batch_size", Webhook.MAX_BATCH_SIZE),
                 integer(members, "concurrency", Webhook.MAX_CONCURRENCY),
                 headers(members),
                 proxy(members),
                 clientCertificate(members));
+    }
+
+    /** Returns the change of the group's tagged settings that gives the webhook its path and event headers. */
+    static TaggedFields routes(JsonMembers members, SettingCodec codec, String name) {
+        return codec.change(
+                SettingValues.read(RouteSettings.ALL, members), GroupSettings.owner(name), TaggedFields.NONE);
+    }
+
+    private static Optional<Webhook.Format> format(JsonMembers members) {
+        String given = members.any("format").map(JsonNode::asText).orElse("");
+        if (given.equals("row") || given.equals("debezium")) {
+            throw HttpFailure.invalid("expected \"native\" or \"cloudevents\" for 'format'; " + given
+                    + " is a format of" + " the group's transform: \"transform\":{\"format\":\"" + given + "\"}");
+        }
+        return members.word("format", "native", "cloudevents")
+                .map(word -> Webhook.Format.valueOf(word.toUpperCase(Locale.ROOT)));
     }
 
     /** Returns an empty text for null, which stands for the default of the nodes. */
@@ -119,7 +121,7 @@ final class WebhookMembers {
         members.object("headers").ifPresent(object -> {
             for (String name : object.names()) {
                 String lower = name.toLowerCase(Locale.ROOT);
-                if (!HEADER_NAME.matcher(lower).matches() || RESERVED.contains(lower)) {
+                if (!HeaderNames.isAllowed(lower)) {
                     throw HttpFailure.invalid("expected names of header fields in 'headers' that requests do not have"
                             + " already, but got '" + HttpFailure.shown(name) + "'");
                 }
@@ -129,14 +131,14 @@ final class WebhookMembers {
                         .orElse("\n");
                 boolean removes = object.any(name).isEmpty();
                 if (!removes && !HEADER_VALUE.matcher(value).matches()) {
-                    throw HttpFailure.invalid("expected a text of at most " + MAX_VALUE_CHARACTERS
+                    throw HttpFailure.invalid("expected a text of at most " + HeaderNames.MAX_VALUE_CHARACTERS
                             + " printable ASCII characters, or null, for the header '" + lower + "'");
                 }
                 headers.put(lower, removes ? "" : value.strip());
             }
         });
-        if (headers.size() > MAX_HEADERS) {
-            throw HttpFailure.invalid("expected at most " + MAX_HEADERS + " 'headers'");
+        if (headers.size() > HeaderNames.MAX_HEADERS) {
+            throw HttpFailure.invalid("expected at most " + HeaderNames.MAX_HEADERS + " 'headers'");
         }
         return headers;
     }

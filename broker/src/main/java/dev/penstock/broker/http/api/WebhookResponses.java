@@ -4,11 +4,13 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import dev.penstock.broker.http.Durations;
 import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.Response;
+import dev.penstock.broker.settings.Setting;
 import dev.penstock.broker.sources.FilterCheck;
 import dev.penstock.broker.webhooks.Attempt;
 import dev.penstock.broker.webhooks.EndpointProxy;
 import dev.penstock.broker.webhooks.EndpointResponse;
 import dev.penstock.broker.webhooks.EndpointTransport;
+import dev.penstock.broker.webhooks.RouteSettings;
 import dev.penstock.broker.webhooks.WebhookService;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
@@ -63,6 +65,12 @@ final class WebhookResponses {
         out.writeNumberField("batch_size", webhook.batchSize());
         out.writeNumberField("concurrency", webhook.concurrency());
         out.writeObjectField("headers", shown.headers());
+        for (Setting<?> route : RouteSettings.ALL) {
+            if (group.config().settings().tags().contains(route.tag())) {
+                out.writeObjectField(
+                        route.name(), route.shownIn(group.config().settings()).orElseThrow());
+            }
+        }
         writeTransport(out, shown.transport());
         boolean disabled = group.paused() && !webhook.disabled().isEmpty();
         out.writeStringField("state", disabled ? "disabled" : group.paused() ? "paused" : "active");

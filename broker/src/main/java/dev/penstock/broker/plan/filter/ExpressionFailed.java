@@ -4,7 +4,7 @@ package dev.penstock.broker.plan.filter;
 public final class ExpressionFailed extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    ExpressionFailed(String reason) {
+    public ExpressionFailed(String reason) {
         super(reason, null, false, false);
     }
 }

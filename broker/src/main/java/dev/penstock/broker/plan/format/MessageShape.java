@@ -2,6 +2,7 @@ package dev.penstock.broker.plan.format;
 
 import dev.penstock.broker.plan.filter.ExpressionFailed;
 import dev.penstock.broker.plan.filter.ExpressionRefused;
+import dev.penstock.broker.plan.filter.JsonSlice;
 import dev.penstock.broker.plan.filter.ValueExpression;
 import dev.penstock.storage.model.Action;
 import java.util.Collection;
@@ -43,7 +44,14 @@ public sealed interface MessageShape permits Format, MessageShape.Body {
     record Body(ValueExpression expression, boolean expectsGaps) implements MessageShape {
         @Override
         public byte[] message(byte[] event) {
-            return !expectsGaps && NativeEvent.isGap(event) ? event : expression.json(event);
+            if (!expectsGaps && NativeEvent.isGap(event)) {
+                return event;
+            }
+            byte[] message = expression.json(event);
+            if (JsonSlice.of(message).isNull()) {
+                throw new ExpressionFailed("expected a message, but the result is null");
+            }
+            return message;
         }
 
         @Override

@@ -999,6 +999,10 @@ paths:
                 headers: { $ref: '#/components/schemas/WebhookHeaders' }
                 proxy: { $ref: '#/components/schemas/WebhookProxy' }
                 client_certificate: { $ref: '#/components/schemas/WebhookClientCertificate' }
+                # settings: routes of a webhook
+                path: { anyOf: [{ type: string }, { type: 'null' }], description: "Expression for a path that is appended to the URL, such as '/orders/' + record.id. Null restores the default." }
+                event_headers: { anyOf: [{ type: object, maxProperties: 20, additionalProperties: { type: string } }, { type: 'null' }], description: "Header fields with an expression for each value, such as {\"idempotency-key\":\"id\"}. Null restores the default." }
+                # end of settings
                 stream: { $ref: '#/components/schemas/Name', description: 'Default: the stream of the default source.' }
                 start: { $ref: '#/components/schemas/Start', default: latest }
                 # settings: new webhook
@@ -1139,6 +1143,10 @@ paths:
                 headers: { $ref: '#/components/schemas/WebhookHeaders' }
                 proxy: { $ref: '#/components/schemas/WebhookProxy' }
                 client_certificate: { $ref: '#/components/schemas/WebhookClientCertificate' }
+                # settings: routes of a webhook
+                path: { anyOf: [{ type: string }, { type: 'null' }], description: "Expression for a path that is appended to the URL, such as '/orders/' + record.id. Null restores the default." }
+                event_headers: { anyOf: [{ type: object, maxProperties: 20, additionalProperties: { type: string } }, { type: 'null' }], description: "Header fields with an expression for each value, such as {\"idempotency-key\":\"id\"}. Null restores the default." }
+                # end of settings
             examples:
               changed:
                 value: { timeout: 5s, format: cloudevents, headers: { authorization: Bearer other } }
@@ -4612,6 +4620,10 @@ components:
         batch_size: { type: integer, minimum: 1 }
         concurrency: { type: integer, minimum: 1 }
         headers: { type: array, items: { type: string }, description: Names of the additional header fields. }
+        # settings: webhook
+        path: { type: string, description: "Expression for a path that is appended to the URL, such as '/orders/' + record.id." }
+        event_headers: { type: object, maxProperties: 20, additionalProperties: { type: string }, description: "Header fields with an expression for each value, such as {\"idempotency-key\":\"id\"}." }
+        # end of settings
         proxy: { $ref: '#/components/schemas/WebhookProxy' }
         client_certificate:
           type: [object, 'null']

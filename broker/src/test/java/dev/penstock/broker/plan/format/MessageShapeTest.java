@@ -1,6 +1,7 @@
 package dev.penstock.broker.plan.format;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -96,6 +97,12 @@ class MessageShapeTest {
         assertThat(debezium(GAP).at("/message/prefix").asText()).isEqualTo("penstock:gap");
         assertThat(NativeJson.text(debezium(GAP).at("/message/content").binaryValue()))
                 .isEqualTo("{\"reason\":\"x\"}");
+    }
+
+    @Test
+    void shouldMakeNoMessageOfNull() {
+        assertThatThrownBy(() -> MessageShape.ofBody("record").message(TRUNCATE))
+                .hasMessage("expected a message, but the result is null");
     }
 
     @Test

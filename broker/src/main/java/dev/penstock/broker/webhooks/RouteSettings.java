@@ -1,0 +1,83 @@
+package dev.penstock.broker.webhooks;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.broker.Excerpt;
+import dev.penstock.broker.plan.filter.ExpressionRefused;
+import dev.penstock.broker.plan.filter.ValueExpression;
+import dev.penstock.broker.settings.Setting;
+import dev.penstock.broker.settings.ValueType;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The settings by which each event chooses the path and headers of its request. They are stored among the tagged settings
+ * of the webhook's group, and only the routes of webhooks take them. Stateless.
+ */
+public final class RouteSettings {
+
+    static final Setting<String> PATH = Setting.tagged(
+                    2,
+                    5,
+                    "path",
+                    ValueType.text("EXPRESSION", (text, name) -> {
+                        if (!text.isEmpty()) {
+                            compiled(text, name);
+                        }
+                    }),
+                    "Expression for a path that is appended to the URL, such as '/orders/' + record.id.")
+            .byDefault("", "the URL as it is");
+
+    static final Setting<Map<String, ValueExpression>> EVENT_HEADERS = Setting.tagged(
+                    3,
+                    5,
+                    "event_headers",
+                    ValueType.json(
+                            "type: object, maxProperties: " + HeaderNames.MAX_HEADERS
+                                    + ", additionalProperties: { type: string }",
+                            RouteSettings::headers,
+                            RouteSettings::written),
+                    "Header fields with an expression for each value, such as {\"idempotency-key\":\"id\"}.")
+            .byDefault(Map.of());
+
+    public static final List<Setting<?>> ALL = List.of(PATH, EVENT_HEADERS);
+
+    private RouteSettings() {}
+
+    private static ValueExpression compiled(String text, String name) {
+        try {
+            return ValueExpression.compileText(text);
+        } catch (ExpressionRefused refused) {
+            String hint = text.startsWith("/") ? "\nConstant text needs quotes, as in '/orders/' + record.id" : "";
+            throw new IllegalArgumentException("in '" + name + "': " + refused.getMessage() + hint, refused);
+        }
+    }
+
+    private static Map<String, ValueExpression> headers(JsonNode value, String name) {
+        ValueType.require(
+                value.isObject() && value.size() <= HeaderNames.MAX_HEADERS,
+                "an object of at most " + HeaderNames.MAX_HEADERS + " header fields",
+                name);
+        Map<String, ValueExpression> headers = new TreeMap<>();
+        for (Map.Entry<String, JsonNode> header : value.properties()) {
+            String lower = header.getKey().toLowerCase(Locale.ROOT);
+            if (!HeaderNames.isAllowed(lower) || headers.containsKey(lower)) {
+                throw new IllegalArgumentException("expected names of header fields in '" + name
+                        + "' that requests do not have already, but got '" + Excerpt.of(header.getKey()) + "'");
+            }
+            ValueType.require(header.getValue().isTextual(), "an expression in a string", name + "." + lower);
+            headers.put(lower, compiled(header.getValue().textValue(), name + "." + lower));
+        }
+        return Collections.unmodifiableMap(headers);
+    }
+
+    private static JsonNode written(Map<String, ValueExpression> headers) {
+        ObjectNode object = JsonNodeFactory.instance.objectNode();
+        headers.forEach((name, expression) -> object.put(name, expression.source()));
+        return object;
+    }
+}
