@@ -158,7 +158,7 @@ final class Elasticsearch implements SearchServer {
                 lines.add(write.document());
             }
         }
-        String path = "/_bulk?filter_path=items.*.status,items.*.error.type,items.*.error.reason";
+        String path = "/_bulk?filter_path=items.*.status,items.*.error";
         JsonNode items = success(api.upload("POST", path, "application/x-ndjson", Documents.lines(lines)))
                 .path("items");
         if (items.size() != changes.size()) {

@@ -2,6 +2,7 @@ package dev.penstock.sinks.search;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.penstock.sinks.Outcome;
+import java.util.Optional;
 import java.util.Set;
 
 /** Says whose fault an error of Elasticsearch or OpenSearch is. These are pure functions. */
@@ -54,13 +55,21 @@ final class ElasticsearchErrors {
                     "the index is a data stream, or an alias without a write index; give the setting"
                             + " index the name of an ordinary index");
         }
-        if (message.startsWith("Limit of total fields")) {
-            return Outcome.invalid("the document has more fields than index.mapping.total_fields.limit allows");
+        return passedLimit(item.path("error").toString())
+                .map(Outcome::invalid)
+                .orElseGet(() -> STATUSES.refused(type, message, change));
+    }
+
+    private static Optional<String> passedLimit(String error) {
+        if (error.contains("Limit of total fields")) {
+            return Optional.of("the document has more fields than index.mapping.total_fields.limit allows");
         }
-        if (message.startsWith("Document contains at least one immense term")) {
-            return Outcome.invalid("a keyword field of the document is larger than the limit of 32,766 bytes");
+        if (error.contains("Limit of mapping depth") || error.contains("index.mapping.depth.limit")) {
+            return Optional.of("the document is nested deeper than index.mapping.depth.limit allows");
         }
-        return STATUSES.refused(type, message, change);
+        return error.contains("at least one immense term")
+                ? Optional.of("a keyword field of the document is larger than the limit of 32,766 bytes")
+                : Optional.empty();
     }
 
     /** Returns whether an item of {@code _mget} says for certain that there is no document. */

@@ -110,7 +110,8 @@ class OpenSearchSinkTest extends SearchSinkContract {
 
     @Test
     void shouldReadBackTheDeepestValueThatItWrites() throws Exception {
-        String deep = "[".repeat(Documents.MAX_DEPTH - 2) + "]".repeat(Documents.MAX_DEPTH - 2);
+        call("PUT", "/docs", "{'mappings':{'properties':{'large':{'type':'object','enabled':false}}}}");
+        String deep = "{\"a\":".repeat(Documents.MAX_DEPTH - 2) + 1 + "}".repeat(Documents.MAX_DEPTH - 2);
         write(rows.insert("{'id':'a','large':" + deep + "}"));
 
         write(rows.update("{'id':'a','note':'new'}", "large"));
@@ -215,11 +216,14 @@ class OpenSearchSinkTest extends SearchSinkContract {
                 "{'settings':{'index.mapping.total_fields.limit':2},"
                         + "'mappings':{'properties':{'id':{'type':'keyword'},'word':{'type':'keyword'}}}}");
 
-        List<Outcome> outcomes =
-                send(rows.insert("{'id':'a','more':1}"), rows.insert("{'id':'b','word':'" + "x".repeat(40_000) + "'}"));
+        List<Outcome> outcomes = send(
+                rows.insert("{'id':'a','more':1}"),
+                rows.insert("{'id':'b','word':'" + "x".repeat(40_000) + "'}"),
+                rows.insert("{'id':'c','word':" + "[".repeat(30) + "]".repeat(30) + "}"));
 
         assertThat(outcomes).extracting(Outcome::fault).containsOnly(Fault.INVALID_EVENT);
         assertThat(outcomes.get(0).reason()).contains("total_fields.limit");
         assertThat(outcomes.get(1).reason()).contains("32,766 bytes");
+        assertThat(outcomes.get(2).reason()).contains("depth.limit");
     }
 }
