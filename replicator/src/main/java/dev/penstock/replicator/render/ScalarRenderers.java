@@ -62,9 +62,19 @@ final class ScalarRenderers {
         }
     }
 
-    /** Copies a JSON value: order, duplicate keys, spaces and digits stay. */
+    /**
+     * Copies a JSON value: order, duplicate keys, spaces and digits stay. A null gets a space before it. That changes
+     * nothing for a parser, and lets a copy in another database tell it from SQL's NULL.
+     */
     static void json(byte[] text, int from, int to, JsonBytes out) throws EventTooLargeException {
         if (JsonText.isValue(text, from, to)) {
+            int first = from;
+            while (text[first] <= ' ') {
+                first++;
+            }
+            if (text[first] == 'n') {
+                out.write(' ');
+            }
             out.raw(text, from, to);
         } else {
             ValueRenderer.asText(text, from, to, out);
