@@ -33,19 +33,19 @@ final class AuditRows {
     private AuditRows() {}
 
     static Change of(SinkEvent event, TableName target, Tables tables) throws SQLException, NotWritten {
-        Map<String, JsonSlice> members = new JsonSlice(event.json()).members();
+        Map<String, RawJson> members = new RawJson(event.json()).members();
         Map<String, @Nullable String> row = new LinkedHashMap<>();
         row.put("event_id", event.id());
         row.put("event_offset", Long.toString(event.offset()));
         row.put("action", event.action().word());
         row.put("schema_name", event.table().isEmpty() ? null : event.schema());
         row.put("table_name", event.table().isEmpty() ? null : event.table());
-        row.put("key", event.key().length == 0 ? null : new JsonSlice(event.key()).json());
+        row.put("key", event.key().length == 0 ? null : new RawJson(event.key()).json());
         row.put(
                 "committed_at",
                 Instant.EPOCH.plus(event.commitMicros(), ChronoUnit.MICROS).toString());
         for (String name : List.of("record", "changes", "unchanged", "metadata")) {
-            JsonSlice value = members.get(name);
+            RawJson value = members.get(name);
             row.put(name, value == null || value.isNull() ? null : value.json());
         }
         TargetTable table = tables.with(target, row.keySet(), () -> TABLE);

@@ -25,19 +25,19 @@ final class CopyChanges {
 
     private static final Logger LOG = LoggerFactory.getLogger(CopyChanges.class);
 
-    private static final JsonSlice ABSENT = new JsonSlice(new byte[0]);
+    private static final RawJson ABSENT = new RawJson(new byte[0]);
 
     /** The members of an event that has a row. */
     private record Parts(
-            Map<String, JsonSlice> record,
-            Map<String, JsonSlice> changes,
+            Map<String, RawJson> record,
+            Map<String, RawJson> changes,
             List<String> unchanged,
             List<String> unparsed,
             List<String> omitted) {
 
         static Parts of(SinkEvent event) {
-            Map<String, JsonSlice> members = new JsonSlice(event.json()).members();
-            Map<String, JsonSlice> metadata =
+            Map<String, RawJson> members = new RawJson(event.json()).members();
+            Map<String, RawJson> metadata =
                     members.getOrDefault("metadata", ABSENT).members();
             return new Parts(
                     members.getOrDefault("record", ABSENT).members(),
@@ -47,11 +47,11 @@ final class CopyChanges {
                     names(metadata, "changes_omitted"));
         }
 
-        private static List<String> names(Map<String, JsonSlice> object, String member) {
-            List<JsonSlice> names = object.getOrDefault(member, ABSENT).elements();
+        private static List<String> names(Map<String, RawJson> object, String member) {
+            List<RawJson> names = object.getOrDefault(member, ABSENT).elements();
             return names.isEmpty()
                     ? List.of()
-                    : names.stream().map(JsonSlice::text).toList();
+                    : names.stream().map(RawJson::text).toList();
         }
 
         Set<String> columns() {
@@ -67,7 +67,7 @@ final class CopyChanges {
         Map<String, @Nullable String> values(TargetTable table, Collection<String> columns, boolean old) {
             Map<String, @Nullable String> values = new LinkedHashMap<>();
             for (String name : columns) {
-                JsonSlice value = old && changes.containsKey(name) ? changes.get(name) : record.get(name);
+                RawJson value = old && changes.containsKey(name) ? changes.get(name) : record.get(name);
                 ValueForm form = unparsed.contains(name)
                         ? ValueForm.Scalar.PLAIN
                         : table.column(name).form();
@@ -109,7 +109,7 @@ final class CopyChanges {
 
     private Change ofRow(SinkEvent event, TableName from) throws SQLException, NotWritten {
         Parts parts = Parts.of(event);
-        Set<String> eventKey = new JsonSlice(event.key()).members().keySet();
+        Set<String> eventKey = new RawJson(event.key()).members().keySet();
         if (eventKey.isEmpty() && !keyless.contains(from)) {
             refuseHiddenKey(from, source.table(from));
             keyless.add(from);

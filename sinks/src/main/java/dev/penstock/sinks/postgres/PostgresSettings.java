@@ -1,5 +1,6 @@
 package dev.penstock.sinks.postgres;
 
+import java.nio.charset.StandardCharsets;
 import dev.penstock.sinks.SinkEvent;
 import dev.penstock.storage.model.TableName;
 import java.util.Optional;
@@ -23,6 +24,9 @@ public record PostgresSettings(
         Set<Option> options,
         long timeoutMillis) {
 
+    /** NAMEDATALEN of Postgres, less one. It cuts a longer name off, so two names could become one. */
+    static final int MAX_NAME_BYTES = 63;
+
     private static final String AUDIT_TABLE = "penstock_audit";
 
     public enum Mode {
@@ -40,6 +44,11 @@ public record PostgresSettings(
 
     public PostgresSettings {
         options = Set.copyOf(options);
+    }
+
+    /** Returns whether a schema, table or column can have this name. */
+    public static boolean isName(String name) {
+        return !name.isEmpty() && name.indexOf(0) < 0 && name.getBytes(StandardCharsets.UTF_8).length <= MAX_NAME_BYTES;
     }
 
     boolean has(Option option) {

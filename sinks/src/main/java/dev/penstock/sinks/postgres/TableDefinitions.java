@@ -14,17 +14,10 @@ final class TableDefinitions {
     /** Two sinks that create the same schema or table take turns by this advisory lock. It is "penstock" in ASCII. */
     private static final long LOCK = 0x70656e73746f636bL;
 
-    /** NAMEDATALEN of Postgres, less one. It cuts a longer name off, so two names could become one. */
-    static final int MAX_NAME_BYTES = 63;
-
     private final Session session;
 
     TableDefinitions(Session session) {
         this.session = session;
-    }
-
-    static boolean isName(String name) {
-        return !name.isEmpty() && name.indexOf(0) < 0 && name.getBytes(StandardCharsets.UTF_8).length <= MAX_NAME_BYTES;
     }
 
     /** @param elements the columns and constraints, in SQL */
@@ -61,9 +54,9 @@ final class TableDefinitions {
 
     /** Postgres parses the source's text as the name of a type first, so nothing else gets into the statement. */
     private String definition(Source.Column column) throws SQLException {
-        if (!isName(column.name())) {
+        if (!PostgresSettings.isName(column.name())) {
             throw new InvalidEventException(
-                    "the name of the column " + column.name() + " has more than " + MAX_NAME_BYTES + " bytes");
+                    "the name of the column " + column.name() + " has more than " + PostgresSettings.MAX_NAME_BYTES + " bytes");
         }
         boolean exists = session.hasRows("select where pg_catalog.to_regtype(?) is not null", column.type());
         return TableName.quoted(column.name()) + " " + (exists ? column.type() : column.substitute());

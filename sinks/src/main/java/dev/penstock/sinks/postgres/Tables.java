@@ -50,9 +50,9 @@ final class Tables {
         if (table != null) {
             return Optional.of(table);
         }
-        if (!TableDefinitions.isName(name.table())) {
+        if (!PostgresSettings.isName(name.table())) {
             throw new InvalidEventException("expected target_table to give a name of 1 to "
-                    + TableDefinitions.MAX_NAME_BYTES + " bytes without a zero byte");
+                    + PostgresSettings.MAX_NAME_BYTES + " bytes without a zero byte");
         }
         session.begin();
         Optional<TargetTable> found = catalog.find(name);

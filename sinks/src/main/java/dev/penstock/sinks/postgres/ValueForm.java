@@ -11,11 +11,11 @@ import org.jspecify.annotations.Nullable;
 sealed interface ValueForm {
 
     /** Returns null for SQL's NULL. */
-    default @Nullable String of(JsonSlice value) {
+    default @Nullable String of(RawJson value) {
         return value.isNull() ? null : text(value);
     }
 
-    String text(JsonSlice value);
+    String text(RawJson value);
 
     /** Returns a text that is equal for two values of a key that Postgres takes to be equal. */
     default String comparable(String text) {
@@ -26,12 +26,12 @@ sealed interface ValueForm {
         PLAIN,
         JSON {
             @Override
-            public @Nullable String of(JsonSlice value) {
+            public @Nullable String of(RawJson value) {
                 return value.isNull() && !value.isJsonNull() ? null : text(value);
             }
 
             @Override
-            public String text(JsonSlice value) {
+            public String text(RawJson value) {
                 return value.json();
             }
         },
@@ -50,7 +50,7 @@ sealed interface ValueForm {
         },
         HSTORE {
             @Override
-            public String text(JsonSlice value) {
+            public String text(RawJson value) {
                 StringJoiner pairs = new StringJoiner(",");
                 value.members().forEach((key, one) -> pairs.add(quoted(key) + "=>" + quotedOr(PLAIN.of(one), "NULL")));
                 return value.isObject() ? pairs.toString() : value.text();
@@ -59,13 +59,13 @@ sealed interface ValueForm {
         /** The types int2vector and oidvector. */
         VECTOR {
             @Override
-            public String text(JsonSlice value) {
-                return value.elements().stream().map(JsonSlice::text).collect(Collectors.joining(" "));
+            public String text(RawJson value) {
+                return value.elements().stream().map(RawJson::text).collect(Collectors.joining(" "));
             }
         };
 
         @Override
-        public String text(JsonSlice value) {
+        public String text(RawJson value) {
             return value.text();
         }
     }
@@ -75,12 +75,12 @@ sealed interface ValueForm {
      */
     record Array(ValueForm element, String delimiter, boolean elementsAreLists) implements ValueForm {
         @Override
-        public String text(JsonSlice value) {
+        public String text(RawJson value) {
             if (!value.isArray()) {
                 return value.text();
             }
             StringJoiner all = new StringJoiner(delimiter, "{", "}");
-            for (JsonSlice one : value.elements()) {
+            for (RawJson one : value.elements()) {
                 all.add(one.isArray() && !elementsAreLists ? text(one) : quotedOr(element.of(one), "NULL"));
             }
             return all.toString();
@@ -90,17 +90,17 @@ sealed interface ValueForm {
     /** @param attributes in their order */
     record Composite(String type, Map<String, ValueForm> attributes) implements ValueForm {
         @Override
-        public String text(JsonSlice value) {
+        public String text(RawJson value) {
             if (!value.isObject()) {
                 return value.text();
             }
-            Map<String, JsonSlice> members = value.members();
+            Map<String, RawJson> members = value.members();
             if (!attributes.keySet().containsAll(members.keySet())) {
                 throw new InvalidEventException("a value has an attribute that the type " + type + " lacks");
             }
             StringJoiner all = new StringJoiner(",", "(", ")");
             attributes.forEach((name, form) -> {
-                JsonSlice one = members.get(name);
+                RawJson one = members.get(name);
                 all.add(quotedOr(one == null ? null : form.of(one), ""));
             });
             return all.toString();

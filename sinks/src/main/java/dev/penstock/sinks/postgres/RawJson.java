@@ -16,7 +16,7 @@ import java.util.Map;
  * column must keep its bytes, and because only a space before it tells its JSON null from SQL's NULL. The JSON is known to
  * be valid, so this class only looks for the ends of values.
  */
-final class JsonSlice {
+final class RawJson {
 
     private static final JsonFactory JSON = JsonFactory.builder()
             .streamReadConstraints(StreamReadConstraints.builder()
@@ -28,11 +28,11 @@ final class JsonSlice {
     private final int from;
     private final int to;
 
-    JsonSlice(byte[] bytes) {
+    RawJson(byte[] bytes) {
         this(bytes, 0, bytes.length);
     }
 
-    private JsonSlice(byte[] bytes, int from, int to) {
+    private RawJson(byte[] bytes, int from, int to) {
         this.bytes = bytes;
         this.from = from;
         this.to = to;
@@ -97,9 +97,9 @@ final class JsonSlice {
     }
 
     /** Returns the members of an object in their order, and none for any other value. */
-    Map<String, JsonSlice> members() {
-        Map<String, JsonSlice> members = new LinkedHashMap<>();
-        List<JsonSlice> parts = isObject() ? parts() : List.of();
+    Map<String, RawJson> members() {
+        Map<String, RawJson> members = new LinkedHashMap<>();
+        List<RawJson> parts = isObject() ? parts() : List.of();
         for (int i = 0; i + 1 < parts.size(); i += 2) {
             members.put(parts.get(i).text(), parts.get(i + 1));
         }
@@ -107,13 +107,13 @@ final class JsonSlice {
     }
 
     /** Returns the elements of an array, and none for any other value. */
-    List<JsonSlice> elements() {
+    List<RawJson> elements() {
         return isArray() ? parts() : List.of();
     }
 
     /** Splits the content of an object or array at its own commas and colons. */
-    private List<JsonSlice> parts() {
-        List<JsonSlice> parts = new ArrayList<>();
+    private List<RawJson> parts() {
+        List<RawJson> parts = new ArrayList<>();
         int begin = start() + 1;
         int depth = 1;
         int at = begin;
@@ -127,7 +127,7 @@ final class JsonSlice {
                 depth--;
             }
             if (depth == 0 || (depth == 1 && (b == ',' || b == ':'))) {
-                JsonSlice part = new JsonSlice(bytes, begin, at);
+                RawJson part = new RawJson(bytes, begin, at);
                 if (part.start() < at) {
                     parts.add(part);
                 }
