@@ -9,10 +9,12 @@ import dev.penstock.storage.model.TableName;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Writes batches over one session. A batch is one transaction. If Postgres refuses it because of a row, its halves are
@@ -20,6 +22,8 @@ import java.util.Set;
  * constraints that only the order of the {@link Plan} has caused.
  */
 final class BatchWriter {
+
+    private static final Outcome ALTERED = Outcome.unavailable("a table of the destination is being altered");
 
     /** @param change is empty if the event changes nothing */
     private record Item(long offset, Optional<Change> change) {}
@@ -54,7 +58,7 @@ final class BatchWriter {
     List<Outcome> write(SinkBatch batch, Deadline deadline) {
         Run first = new Run(batch, deadline, false);
         Outcome outcome = first.write();
-        if (!SqlFailures.isOfEvent(outcome) && outcome.fault() != Fault.CONFIGURATION) {
+        if (!SqlFailures.isOfEvent(outcome) && outcome.fault() != Fault.CONFIGURATION && !outcome.equals(ALTERED)) {
             return first.outcomes(outcome);
         }
         // A table may have been altered since it was read.
@@ -148,10 +152,15 @@ final class BatchWriter {
                     items.stream().filter(item -> !stored.contains(item.offset)).toList();
             List<Change> changes =
                     fresh.stream().flatMap(item -> item.change.stream()).toList();
-            Set<TableName> targets = new LinkedHashSet<>(position.tables());
-            changes.forEach(change -> targets.add(change.table().name()));
-            feedback.refusePublished(targets);
+            Map<TableName, TargetTable> targets = new LinkedHashMap<>();
+            changes.forEach(change -> targets.put(change.table().name(), change.table()));
+            feedback.refusePublished(Stream.concat(position.tables().stream(), targets.keySet().stream())
+                    .toList());
             new ChangeWriter(session, source, deadline).write(changes);
+            // A cast to a column's former type can lose digits without an error. By now the tables are locked.
+            if (!new TableCatalog(session).areCurrent(targets.values())) {
+                throw new NotWritten(ALTERED);
+            }
             position.store(batch, offsets(fresh));
             session.commit();
         }

@@ -1,8 +1,8 @@
 package dev.penstock.sinks.postgres;
 
-import java.nio.charset.StandardCharsets;
 import dev.penstock.sinks.SinkEvent;
 import dev.penstock.storage.model.TableName;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;

@@ -2,6 +2,7 @@ package dev.penstock.sinks.postgres;
 
 import dev.penstock.storage.model.TableName;
 import java.sql.SQLException;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reads tables and types from the catalog of the destination, within a transaction of the session. */
 final class TableCatalog {
@@ -19,6 +21,13 @@ final class TableCatalog {
               exists (select from pg_catalog.pg_constraint k where k.confrelid = c.oid)
             from pg_catalog.pg_class c join pg_catalog.pg_namespace n on n.oid = c.relnamespace
             where n.nspname = ? and c.relname = ?
+            """;
+
+    private static final String SIGNATURES = """
+            select (select coalesce(cast(pg_catalog.array_agg(atttypid order by attnum) as text), '')
+                from pg_catalog.pg_attribute where attrelid = pg_catalog.to_regclass(name) and attnum > 0)
+            from pg_catalog.unnest(cast(? as text[])) with ordinality tables(name, n)
+            order by n
             """;
 
     private static final String COLUMNS = """
@@ -82,6 +91,7 @@ final class TableCatalog {
             throw NotWritten.misconfigured(
                     name.text() + " is not a table at the destination; set target_table to the name of a table");
         }
+        String signature = signatures(Stream.of(name)).get(0);
         List<Key> keys = session.query(
                 KEYS, row -> new Key(List.of((String[]) row.getArray(1).getArray()), row.getBoolean(2)), relation.oid);
         return Optional.of(new TargetTable(
@@ -93,7 +103,19 @@ final class TableCatalog {
                         .filter(Key::isIdentity)
                         .flatMap(key -> key.columns.stream())
                         .toList(),
+                signature,
                 relation.referenced));
+    }
+
+    /** Returns whether the columns of these tables still have the types with which they were read. */
+    boolean areCurrent(Collection<TargetTable> tables) throws SQLException {
+        return signatures(tables.stream().map(TargetTable::name))
+                .equals(tables.stream().map(TargetTable::signature).toList());
+    }
+
+    private List<String> signatures(Stream<TableName> names) throws SQLException {
+        Object sqlNames = names.map(TableName::sql).toArray(String[]::new);
+        return session.query(SIGNATURES, row -> row.getString(1), sqlNames);
     }
 
     private Map<String, TargetTable.Column> columns(long relation) throws SQLException {

@@ -55,8 +55,8 @@ final class TableDefinitions {
     /** Postgres parses the source's text as the name of a type first, so nothing else gets into the statement. */
     private String definition(Source.Column column) throws SQLException {
         if (!PostgresSettings.isName(column.name())) {
-            throw new InvalidEventException(
-                    "the name of the column " + column.name() + " has more than " + PostgresSettings.MAX_NAME_BYTES + " bytes");
+            throw new InvalidEventException("the name of the column " + column.name() + " has more than "
+                    + PostgresSettings.MAX_NAME_BYTES + " bytes");
         }
         boolean exists = session.hasRows("select where pg_catalog.to_regtype(?) is not null", column.type());
         return TableName.quoted(column.name()) + " " + (exists ? column.type() : column.substitute());

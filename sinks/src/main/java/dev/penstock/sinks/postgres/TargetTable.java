@@ -11,6 +11,7 @@ import java.util.Set;
  *
  * @param uniqueKeys the columns of each index that {@code ON CONFLICT} can use
  * @param identityIndex the columns of the replica identity if that is an index, else none
+ * @param signature changes when a column is added or dropped, or gets another type
  * @param referenced whether a foreign key refers to the table
  */
 record TargetTable(
@@ -19,6 +20,7 @@ record TargetTable(
         Map<String, Column> columns,
         Set<Set<String>> uniqueKeys,
         List<String> identityIndex,
+        String signature,
         boolean referenced) {
 
     /**

@@ -242,6 +242,18 @@ class CopyIT {
     }
 
     @Test
+    void shouldNotCastToTheFormerTypeOfAColumn() throws SQLException {
+        db.execute("create table orders (id int primary key, due date)");
+        PostgresSink sink = open();
+        script.insert("orders", ONE, "{'id':1,'due':null}").writeTo(sink);
+
+        db.execute("alter table orders alter due type timestamp");
+        script.insert("orders", TWO, "{'id':2,'due':'2026-01-02T03:04:05'}").writeTo(sink);
+
+        assertThat(db.rows("orders")).containsExactly("(1,)", "(2,\"2026-01-02 03:04:05\")");
+    }
+
+    @Test
     void shouldNoticeThatATableWasAltered() throws SQLException {
         db.execute("create table orders (id int primary key)");
         PostgresSink sink = open();
