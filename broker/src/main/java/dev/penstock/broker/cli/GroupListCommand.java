@@ -30,7 +30,7 @@ final class GroupListCommand extends ClientCommand implements Runnable {
     @Option(names = "--stream", paramLabel = "STREAM", description = "Only groups of this stream.")
     private @Nullable String stream;
 
-    @Option(names = "--delivery", paramLabel = "pull|webhook|pulse", description = "Only groups of this kind.")
+    @Option(names = "--delivery", paramLabel = "pull|webhook|sink|pulse", description = "Only groups of this kind.")
     private @Nullable String delivery;
 
     @Option(names = "--sort", paramLabel = "name|backlog", description = "Order of the groups. Default: name.")

@@ -10,12 +10,17 @@ public enum GroupDelivery {
     PULL,
     /** The leader sends them to an endpoint. A group is a webhook's from its creation to its deletion, or never. */
     WEBHOOK,
+    /** The leader writes them to another destination. This never changes either. */
+    SINK,
     /** The group is the cursor of a named stream of Prisma Pulse's client. */
     PULSE;
 
     static GroupDelivery of(MachineView view, GroupState group) {
         if (view.webhook(group).isPresent()) {
             return WEBHOOK;
+        }
+        if (group.config().isSink()) {
+            return SINK;
         }
         return PulseMark.isOn(view, group) ? PULSE : PULL;
     }

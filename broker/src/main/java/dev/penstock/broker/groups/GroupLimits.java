@@ -25,24 +25,31 @@ public record GroupLimits(int inFlightPerGroup, int groups, int webhooks, Delive
     }
 
     Count ofGroups(AppliedState state) {
-        return new Count(state, "groups", groups, view -> view.groups().size());
+        return new Count(state, "groups", "groups", groups, view -> view.groups().size());
     }
 
     Count ofWebhooks(AppliedState state) {
-        return new Count(state, "webhooks", webhooks, view -> view.webhooks().size());
+        return new Count(state, "webhooks", "webhooks", webhooks, view -> view.webhooks().size());
+    }
+
+    /** A sink can have a thread and connections, so there are as few of them as of webhooks. */
+    Count ofSinks(AppliedState state) {
+        return new Count(state, "sinks", "webhooks", webhooks, view -> view.sinks().size());
     }
 
     /** Counts the stored groups of one kind together with those whose creation is in flight. Thread-safe. */
     static final class Count {
         private final AppliedState state;
         private final String kind;
+        private final String limit;
         private final int max;
         private final ToIntFunction<MachineView> stored;
         private final List<String> creating = new ArrayList<>();
 
-        private Count(AppliedState state, String kind, int max, ToIntFunction<MachineView> stored) {
+        private Count(AppliedState state, String kind, String limit, int max, ToIntFunction<MachineView> stored) {
             this.state = state;
             this.kind = kind;
+            this.limit = limit;
             this.max = max;
             this.stored = stored;
         }
@@ -79,7 +86,7 @@ public record GroupLimits(int inFlightPerGroup, int groups, int webhooks, Delive
             if (count >= max) {
                 throw new Refused(
                         ErrorCode.GROUP_LIMIT,
-                        "the cluster has " + count + " " + kind + ", and limits." + kind + " is " + max
+                        "the cluster has " + count + " " + kind + ", and limits." + limit + " is " + max
                                 + ": delete one that is not used, or raise the limit on all nodes");
             }
         }

@@ -174,6 +174,11 @@ public final class GroupService implements AutoCloseable {
         return writer.update(name, change, parts);
     }
 
+    /** Applies a change that depends on the group. It is made again if another change has overtaken it. */
+    public CompletableFuture<GroupWriter.Updated> update(String name, Function<GroupState, GroupChange> change) {
+        return writer.update(name, change);
+    }
+
     /** Empty if there is no such group. */
     public Optional<Tags> tags(String name) {
         try (MachineView view = state.openView()) {
@@ -215,16 +220,16 @@ public final class GroupService implements AutoCloseable {
     }
 
     /** False if there is no such group. */
-    public boolean isWebhook(String name) {
+    public boolean isPushed(String name) {
         try (MachineView view = state.openView()) {
-            return view.group(name).flatMap(view::webhook).isPresent();
+            return view.group(name).filter(view::isPushed).isPresent();
         }
     }
 
     /** Empty if the group with this id was deleted. */
-    public Optional<Boolean> isWebhook(int groupId) {
+    public Optional<Boolean> isPushed(int groupId) {
         try (MachineView view = state.openView()) {
-            return view.group(groupId).map(group -> view.webhook(group).isPresent());
+            return view.group(groupId).map(view::isPushed);
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.penstock.broker.groups;
 
+import dev.penstock.broker.settings.SinkFields;
+import dev.penstock.storage.model.TaggedFields;
 import dev.penstock.broker.events.StartLookup;
 import dev.penstock.broker.plan.GroupFilter;
 import dev.penstock.broker.ports.AppliedState;
@@ -46,6 +48,7 @@ public final class GroupWriter {
     private final StartLookup lookup;
     private final GroupLimits.Count groupCount;
     private final GroupLimits.Count webhookCount;
+    private final GroupLimits.Count sinkCount;
     private final RetryService retries;
 
     GroupWriter(
@@ -61,6 +64,7 @@ public final class GroupWriter {
         this.lookup = lookup;
         this.groupCount = limits.ofGroups(state);
         this.webhookCount = limits.ofWebhooks(state);
+        this.sinkCount = limits.ofSinks(state);
         this.retries = retries;
     }
 
@@ -84,6 +88,9 @@ public final class GroupWriter {
             Command command = new GroupCommand.CreateGroupWithParts(create, tags, parts).simplest();
             return groupCount.within(name, () -> execute(name, command));
         };
+        if (config.isSink()) {
+            return sinkCount.within(name, creation);
+        }
         return parts.webhook().isPresent() ? webhookCount.within(name, creation) : creation.get();
     }
 
@@ -119,30 +126,34 @@ public final class GroupWriter {
         } catch (Refused e) {
             return CompletableFuture.failedFuture(e);
         }
-        CompletableFuture<Updated> updated =
-                commands.onGroup(name, group -> command(group, change, parts), (group, index, reply) -> {
-                    CommandExecutor.expect(Reply.Done.class, reply);
-                    try (MachineView view = state.openView()) {
-                        GroupState now = written(view, group.id(), name);
-                        return new Updated(
-                                index,
-                                now,
-                                view.stream(now.streamId()).orElseThrow().name());
-                    }
-                });
+        CompletableFuture<Updated> updated = submit(name, group -> command(group, change, parts));
         return updated.thenCompose(
-                done -> resumes(change) && webhookOf(done.group()).isPresent()
+                done -> resumes(change) && (done.group().config().isSink() || webhookOf(done.group()).isPresent())
                         ? retries.afterRepair(name).thenApply(retried -> done)
                         : updated);
+    }
+
+    CompletableFuture<Updated> update(String name, Function<GroupState, GroupChange> change) {
+        return submit(name, group -> command(group, change.apply(group), same -> GroupParts.NONE));
+    }
+
+    private CompletableFuture<Updated> submit(String name, Function<GroupState, Command> command) {
+        return commands.onGroup(name, command, (group, index, reply) -> {
+            CommandExecutor.expect(Reply.Done.class, reply);
+            try (MachineView view = state.openView()) {
+                GroupState now = written(view, group.id(), name);
+                return new Updated(index, now, view.stream(now.streamId()).orElseThrow().name());
+            }
+        });
     }
 
     private Command command(GroupState group, GroupChange change, Function<GroupState, GroupParts> parts) {
         requireReadable(change.applyTo(group.config()));
         change.filter()
                 .ifPresent(filter -> PatternLevel.require(state, group.config().filter(), filter));
+        TaggedFields settings = resumes(change) ? change.settings().followedBy(SinkFields.RESUMED) : change.settings();
         // A setting that keeps its value needs no feature level.
-        GroupChange effective = change.withSettings(
-                change.settings().differingFrom(group.config().settings()));
+        GroupChange effective = change.withSettings(settings.differingFrom(group.config().settings()));
         GroupCommand.UpdateGroup update =
                 new GroupCommand.UpdateGroup(group.id(), group.generation(), group.planVersion(), effective);
         GroupParts given = parts.apply(group);

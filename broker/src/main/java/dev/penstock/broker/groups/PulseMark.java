@@ -32,6 +32,6 @@ public final class PulseMark {
                 || view.stream(group.streamId())
                         .filter(stream -> stream.name().equals(value))
                         .isPresent();
-        return marked && fits(group.config()) && view.webhook(group).isEmpty();
+        return marked && fits(group.config()) && !view.isPushed(group);
     }
 }

@@ -1,5 +1,7 @@
 package dev.penstock.broker.settings;
 
+import java.util.List;
+import java.util.LinkedHashMap;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.penstock.broker.keys.MasterKey;
 import dev.penstock.broker.ports.ErrorCode;
@@ -57,6 +59,22 @@ public final class SettingCodec {
                                 + " was encrypted with another master key; give all nodes that"
                                 + " cluster.master_key, or set the value again"));
         return Optional.of(secret.parse(json));
+    }
+
+    /** Returns the given values, and the stored ones of the other settings. Throws as {@link #reveal} does. */
+    public SettingValues open(List<Setting<?>> settings, String owner, TaggedFields stored, SettingValues given) {
+        Map<Setting<?>, JsonNode> values = new LinkedHashMap<>(given.all());
+        for (Setting<?> setting : settings) {
+            if (!values.containsKey(setting)) {
+                json(setting, owner, stored).ifPresent(value -> values.put(setting, value));
+            }
+        }
+        return new SettingValues(values);
+    }
+
+    private <T> Optional<JsonNode> json(Setting<T> setting, String owner, TaggedFields stored) {
+        Optional<T> value = setting.isSecret() ? reveal(setting, owner, stored) : setting.in(stored);
+        return value.map(setting.type().writer());
     }
 
     private byte[] encode(Setting<?> setting, String json, String owner, TaggedFields stored) {

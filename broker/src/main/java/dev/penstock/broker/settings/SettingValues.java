@@ -22,9 +22,11 @@ public final class SettingValues {
         Optional<JsonNode> any(String name);
     }
 
+    public static final SettingValues NONE = new SettingValues(Map.of());
+
     private final Map<Setting<?>, JsonNode> given;
 
-    private SettingValues(Map<Setting<?>, JsonNode> given) {
+    SettingValues(Map<Setting<?>, JsonNode> given) {
         this.given = Collections.unmodifiableMap(given);
     }
 
@@ -67,7 +69,8 @@ public final class SettingValues {
                 .map(setting::read);
     }
 
-    Map<Setting<?>, JsonNode> all() {
+    /** Returns the JSON of each value, also of the secrets. */
+    public Map<Setting<?>, JsonNode> all() {
         return given;
     }
 }

@@ -1,5 +1,6 @@
 package dev.penstock.broker.sinks;
 
+import dev.penstock.sinks.Outcome;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -20,4 +21,10 @@ public interface SinkCatalog {
 
     /** Shows users until when the runner leaves the destination alone. A time of 0 ends the pause. */
     void showPause(String group, long untilWallMillis);
+
+    /** Shows users whether a call of the sink goes on although it was interrupted. It is called every second. */
+    default void showHanging(String group, boolean hangs) {}
+
+    /** Reports the end of a batch with this many events. There is an outcome at least for the first. */
+    default void sent(String group, int events, List<Outcome> outcomes, long millis) {}
 }

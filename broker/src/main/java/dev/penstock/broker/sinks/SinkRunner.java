@@ -56,6 +56,7 @@ final class SinkRunner {
             closeSink();
             dispatcher.open(spec, now());
         }
+        catalog.showHanging(group, hasInterruptedCall());
         if (interruptOverdueCalls()) {
             dispatcher.overdue(now());
         }
@@ -70,9 +71,11 @@ final class SinkRunner {
     boolean stop(boolean atOnce) {
         dispatcher.close();
         step();
+        catalog.showHanging(group, hasInterruptedCall());
         boolean unused = interruptOverdueCalls();
         boolean ended = atOnce || (dispatcher.isIdle() && acknowledger.isIdle());
         if (ended) {
+            catalog.showHanging(group, false);
             closeSink();
             Optional.ofNullable(thread).ifPresent(ExecutorService::shutdown);
         }
@@ -158,6 +161,7 @@ final class SinkRunner {
     private void send(SinkBatch batch, Leases leases) {
         long sentMillis = now().millis();
         long sentTerm = term;
+        int events = batch.events().size();
         CompletableFuture<List<Outcome>> outcomes = thread == null
                 ? sink.send(leases.spec.group(), leases.spec.sinks(), term, batch)
                 : new CompletableFuture<>();
@@ -172,6 +176,7 @@ final class SinkRunner {
         }
         CompletableFuture<?> unused = outcomes.thenAccept(all -> tell(() -> {
             calls.remove(leases);
+            catalog.sent(group, events, all, now().millis() - sentMillis);
             dispatcher.sent(leases, all, sentMillis, now(), parts.random().getAsDouble());
         }));
     }
@@ -188,6 +193,10 @@ final class SinkRunner {
                 });
             }
         });
+        return hasInterruptedCall();
+    }
+
+    private boolean hasInterruptedCall() {
         return calls.values().stream().anyMatch(call -> call.deadlineMillis == Long.MAX_VALUE);
     }
 }

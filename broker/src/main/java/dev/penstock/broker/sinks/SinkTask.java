@@ -28,7 +28,8 @@ public final class SinkTask implements AutoCloseable {
     /** A drain looks this often, which also gives a grant in flight the time to be released. */
     private static final long DRAIN_MILLIS = 50;
 
-    private record Key(SinkCatalog catalog, String group) {}
+    /** A sink that is created again may block although the earlier one, whose runner is still there, did not. */
+    private record Key(SinkCatalog catalog, String group, boolean blocks) {}
 
     private final SinkParts parts;
     private final LeaderView leader;
@@ -113,7 +114,7 @@ public final class SinkTask implements AutoCloseable {
             LeaderView.Leadership leadership = leader.leadership();
             Map<Key, SinkSpec> active = new LinkedHashMap<>();
             for (SinkCatalog catalog : catalogs) {
-                catalog.active(leadership.leads()).forEach(spec -> active.put(new Key(catalog, spec.group()), spec));
+                catalog.active(leadership.leads()).forEach(spec -> active.put(new Key(catalog, spec.group(), spec.limits().blocks()), spec));
             }
             memory.shareAmong(active.size());
             connections.shareAmong(active.values());

@@ -291,7 +291,7 @@ public sealed interface Command
     record Expire(int max) implements Command {}
 
     /**
-     * Like {@link Expire}, but releases the leases of groups with a webhook uncounted. The leader reports each failed
+     * Like {@link Expire}, but releases the leases of webhooks and sinks uncounted. The leader reports each failed
      * request with a {@link Nack}, so a lease that runs out does not show that the endpoint got the message.
      * Repeated: ends only what is due by then.
      */

@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 
 /**
  * Ends leases and delays that are due by log time, earliest first, over all groups. Silently removes rows of ended
@@ -39,7 +39,7 @@ final class ExpiryHandler {
     }
 
     Reply expire(ApplyContext entry, Command.Expire c) {
-        return expire(entry, c.max(), groupId -> false);
+        return expire(entry, c.max(), group -> false);
     }
 
     Reply expire(ApplyContext entry, Command.ExpireOrRelease c) {
@@ -47,12 +47,12 @@ final class ExpiryHandler {
         return expire(
                 entry,
                 c.max(),
-                groupId -> hasWebhook.computeIfAbsent(
-                        groupId, id -> WebhookTable.get(entry.tx, id).isPresent()));
+                group -> group.config.isSink() || hasWebhook.computeIfAbsent(
+                        group.id, id -> WebhookTable.get(entry.tx, id).isPresent()));
     }
 
-    /** @param uncounted groups, by id, in which a lease that runs out is no failed delivery */
-    private Reply expire(ApplyContext entry, int max, IntPredicate uncounted) {
+    /** @param uncounted groups in which a lease that runs out is no failed delivery */
+    private Reply expire(ApplyContext entry, int max, Predicate<Group> uncounted) {
         if (!entry.isPlannedInItsTerm()) {
             return Refusal.staleTerm(entry);
         }
@@ -70,7 +70,7 @@ final class ExpiryHandler {
             UnsettledMessage ready = UnsettledMessages.with(row.message(), State.READY, 0);
             if (row.message().state() != State.LEASED) {
                 messages.replace(entry, group, row, ready);
-            } else if (uncounted.test(group.id)) {
+            } else if (uncounted.test(group)) {
                 messages.releaseUncounted(entry, group, row);
             } else {
                 messages.failDelivery(entry, group, row, ready);

@@ -1,5 +1,7 @@
 package dev.penstock.storage.machine;
 
+import dev.penstock.storage.table.SettingsTable;
+import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.kv.ColumnFamily;
 import dev.penstock.storage.kv.Cursor;
 import dev.penstock.storage.kv.KeyRange;
@@ -190,6 +192,18 @@ public final class MachineView implements AutoCloseable {
     /** Endpoints of all groups, by group. */
     public List<WebhookState> webhooks() {
         return WebhookTable.all(view);
+    }
+
+    /** Groups of all sinks, by id. It does not read the rows of other groups. */
+    public List<GroupState> sinks() {
+        return SettingsTable.groupsWith(view, GroupConfig.SINK_TAG).stream()
+                .map(id -> group(id).orElseThrow())
+                .toList();
+    }
+
+    /** Whether the leader sends the group's messages, to a webhook's endpoint or to a sink. */
+    public boolean isPushed(GroupState group) {
+        return group.config().isSink() || webhook(group).isPresent();
     }
 
     /** Tables that the publication of the stream's source has or had, {@code schema.table} each, as last recorded. */

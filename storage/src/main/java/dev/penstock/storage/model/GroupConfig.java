@@ -39,6 +39,9 @@ public record GroupConfig(
 
     public static final long DEFAULT_VISIBILITY_MILLIS = 30_000;
 
+    /** The further setting with the type of a sink. The machine only looks whether it is there. */
+    public static final int SINK_TAG = 10;
+
     /** Order of deliveries. The code is stored format: never renumber. */
     public enum Ordering {
         NONE(0),
@@ -103,6 +106,11 @@ public record GroupConfig(
                 deadLetterGroup,
                 keyColumns,
                 TaggedFields.NONE);
+    }
+
+    /** Returns whether the leader writes the group's messages to a destination other than a webhook's endpoint. */
+    public boolean isSink() {
+        return settings.has(SINK_TAG);
     }
 
     public GroupConfig withSettings(TaggedFields replaced) {

@@ -53,6 +53,10 @@ public final class TaggedFields {
         return values.isEmpty();
     }
 
+    public boolean has(int tag) {
+        return values.getOrDefault(tag, REMOVED).length > 0;
+    }
+
     /** Returns the tags in rising order. */
     public List<Integer> tags() {
         return List.copyOf(values.keySet());
@@ -69,6 +73,13 @@ public final class TaggedFields {
         changed.putAll(change.values);
         changed.values().removeIf(value -> value.length == 0);
         return of(changed);
+    }
+
+    /** Returns the change that has the effect of this one and then of the other. */
+    public TaggedFields followedBy(TaggedFields change) {
+        TreeMap<Integer, byte[]> both = new TreeMap<>(values);
+        both.putAll(change.values);
+        return of(both);
     }
 
     /** Returns the part of this change that has an effect on the given fields. */

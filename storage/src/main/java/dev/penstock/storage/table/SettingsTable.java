@@ -1,5 +1,9 @@
 package dev.penstock.storage.table;
 
+import dev.penstock.storage.kv.Cursor;
+import dev.penstock.storage.kv.KeyRange;
+import java.util.List;
+import java.util.ArrayList;
 import dev.penstock.storage.codec.ByteReader;
 import dev.penstock.storage.codec.ByteWriter;
 import dev.penstock.storage.codec.ModelCodec;
@@ -27,9 +31,23 @@ public final class SettingsTable {
 
     static TaggedFields get(KeyReader reader, byte[] key) {
         byte[] value = reader.get(ColumnFamily.STATE, key);
-        if (value == null) {
-            return TaggedFields.NONE;
+        return value == null ? TaggedFields.NONE : decode(value);
+    }
+
+    /** Returns the ids of the groups that have a field with this tag. */
+    public static List<Integer> groupsWith(KeyReader reader, int tag) {
+        List<Integer> ids = new ArrayList<>();
+        try (Cursor cursor = reader.cursor(ColumnFamily.STATE, KeyRange.prefix(RowKey.of(RowKey.GROUP_SETTINGS)))) {
+            for (; cursor.isValid(); cursor.next()) {
+                if (decode(cursor.value()).has(tag)) {
+                    ids.add(RowKey.intAt(cursor.key(), 1));
+                }
+            }
         }
+        return ids;
+    }
+
+    private static TaggedFields decode(byte[] value) {
         ByteReader in = RowValue.read("row of settings", value);
         TaggedFields fields = ModelCodec.readFields(in);
         in.finish();

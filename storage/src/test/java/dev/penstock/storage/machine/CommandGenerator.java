@@ -182,7 +182,7 @@ final class CommandGenerator {
     static TaggedFields settings(Random random) {
         TaggedFields change = TaggedFields.NONE;
         for (int i = random.nextInt(3); i > 0; i--) {
-            change = change.with(random.nextInt(4), new byte[random.nextInt(3)]);
+            change = change.with(GroupConfig.SINK_TAG - random.nextInt(4), new byte[random.nextInt(3)]);
         }
         return change;
     }

@@ -391,7 +391,7 @@ final class ModelLeases {
     }
 
     void expire(GroupModel g, Message m, boolean releasesWebhooks) {
-        if (m.state == State.LEASED && releasesWebhooks && !g.webhook.isEmpty()) {
+        if (m.state == State.LEASED && releasesWebhooks && (!g.webhook.isEmpty() || g.config.isSink())) {
             m.deliveries = Math.max(0, m.deliveries - 1);
             m.lease = new LeaseRef(m.offset, model.index, model.ordinal++);
             m.state = State.READY;

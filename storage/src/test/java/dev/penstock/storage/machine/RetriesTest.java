@@ -1,5 +1,8 @@
 package dev.penstock.storage.machine;
 
+import dev.penstock.storage.model.TaggedFields;
+import dev.penstock.storage.model.GroupParts;
+import java.util.TreeMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.storage.command.Command;
@@ -52,6 +55,27 @@ class RetriesTest {
         assertThat(f.nack("hook", over, 0)).containsExactly(ItemResult.LEASE_LOST);
         f.nack("hook", f.retry("hook", 500, 0), 0);
         assertThat(f.message("hook", 0).state()).isEqualTo(State.EXHAUSTED);
+    }
+
+    @Test
+    void shouldNotCountALeaseOfASinkThatRunsOut() {
+        f.append(100, 1);
+        GroupConfig once = new GroupConfig.Builder().maxDeliveries(1).build();
+        for (int tag : List.of(1, GroupConfig.SINK_TAG)) {
+            GroupConfig config = once.withSettings(TaggedFields.NONE.with(tag, new byte[] {1}));
+            f.apply(new GroupCommand.CreateGroupWithParts(
+                    new GroupCommand.CreateGroup("tag" + tag, 1, new StartPosition.Earliest(), config),
+                    new TreeMap<>(),
+                    GroupParts.NONE));
+            f.grant("tag" + tag, 1, 500);
+        }
+
+        f.stampMillis += 500;
+        f.apply(new Command.ExpireOrRelease(10));
+
+        assertThat(f.message("tag1", 0).state()).isEqualTo(State.EXHAUSTED);
+        assertThat(f.message("tag10", 0).state()).isEqualTo(State.READY);
+        assertThat(f.message("tag10", 0).deliveries()).isZero();
     }
 
     @Test

@@ -11,7 +11,7 @@ import dev.penstock.broker.ports.Refused;
 import dev.penstock.storage.model.GroupName;
 
 /**
- * Keeps keys without {@code admin} from the messages of a webhook's group, which belong to its endpoint. It decides on the
+ * Keeps keys without {@code admin} from the messages of a webhook or a sink, which belong to its destination. It decides on the
  * leader, because a follower may not know yet what a name stands for. Thread-safe.
  */
 public final class WebhookGuard {
@@ -30,16 +30,16 @@ public final class WebhookGuard {
         };
     }
 
-    /** Throws {@link HttpFailure} (FORBIDDEN) if the group is a webhook's and the key lacks {@code admin}. */
+    /** Throws {@link HttpFailure} (FORBIDDEN) if the group is a webhook's or a sink's and the key lacks {@code admin}. */
     public void check(Identity identity, String group) {
         if (!admits(identity, group)) {
             throw forbidden(identity, group);
         }
     }
 
-    /** False if the group is a webhook's and the key lacks {@code admin}. */
+    /** False if the group is a webhook's or a sink's and the key lacks {@code admin}. */
     public boolean admits(Identity identity, String group) {
-        return identity.may(Scope.ADMIN) || !GroupName.isValid(group) || !groups.isWebhook(group);
+        return identity.may(Scope.ADMIN) || !GroupName.isValid(group) || !groups.isPushed(group);
     }
 
     /**
@@ -50,10 +50,10 @@ public final class WebhookGuard {
         if (identity.may(Scope.ADMIN)) {
             return;
         }
-        boolean isWebhook = groups.isWebhook(
+        boolean isPushed = groups.isPushed(
                         received.deliveries().get(0).lease().groupId())
                 .orElseThrow(() -> new Refused(ErrorCode.UNKNOWN_GROUP, "group '" + group + "' was deleted meanwhile"));
-        if (isWebhook) {
+        if (isPushed) {
             throw forbidden(identity, group);
         }
     }
@@ -62,6 +62,6 @@ public final class WebhookGuard {
         return new HttpFailure(
                 ErrorCode.FORBIDDEN,
                 "the key '" + identity.keyId() + "' lacks the scope admin, which is needed because group '" + group
-                        + "' delivers its messages to a webhook");
+                        + "' delivers its messages to a webhook or a sink");
     }
 }
