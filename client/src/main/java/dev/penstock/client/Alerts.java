@@ -9,15 +9,15 @@ public final class Alerts {
 
     record Accepted(long accepted) {}
 
-    private final PenstockClient client;
+    private final Requests requests;
 
-    Alerts(PenstockClient client) {
-        this.client = client;
+    Alerts(Requests requests) {
+        this.requests = requests;
     }
 
     /** The alerts that the key may see, the most urgent ones first. Also works without a leader. */
     public List<Alert> list() {
-        return client.call("GET", "/v1/alerts", null, true, Listed.class).alerts();
+        return requests.call("GET", "/v1/alerts", null, true, Listed.class).alerts();
     }
 
     /**
@@ -26,12 +26,7 @@ public final class Alerts {
      * @return upper bound of the messages that it has lost in all
      */
     public long acceptLoss(String group) {
-        return client.call(
-                        "POST",
-                        PenstockClient.groupPath(group, "/accept-loss"),
-                        Json.EMPTY_OBJECT,
-                        true,
-                        Accepted.class)
+        return requests.call("POST", Requests.groupPath(group, "/accept-loss"), Json.EMPTY_OBJECT, true, Accepted.class)
                 .accepted();
     }
 }

@@ -41,11 +41,11 @@ public final class Audit {
             List<String> unanswered,
             @Nullable String next) {}
 
-    private final PenstockClient client;
+    private final Requests requests;
     private final Map<String, String> parameters;
 
-    Audit(PenstockClient client, Map<String, String> parameters) {
-        this.client = client;
+    Audit(Requests requests, Map<String, String> parameters) {
+        this.requests = requests;
         this.parameters = parameters;
     }
 
@@ -82,14 +82,14 @@ public final class Audit {
     /** @param limit 1 to 1,000 */
     public Page list(int limit) {
         String query = with("limit", Integer.toString(limit)).parameters.entrySet().stream()
-                .map(parameter -> parameter.getKey() + "=" + PenstockClient.encoded(parameter.getValue()))
+                .map(parameter -> parameter.getKey() + "=" + Requests.encoded(parameter.getValue()))
                 .collect(Collectors.joining("&"));
-        return client.call("GET", "/v1/audit?" + query, null, true, Page.class);
+        return requests.call("GET", "/v1/audit?" + query, null, true, Page.class);
     }
 
     private Audit with(String name, String value) {
         Map<String, String> more = new TreeMap<>(parameters);
         more.put(name, value);
-        return new Audit(client, more);
+        return new Audit(requests, more);
     }
 }

@@ -10,10 +10,10 @@ public final class Databases {
 
     private static final Duration EXAMINATION = Duration.ofSeconds(60);
 
-    private final PenstockClient client;
+    private final Requests requests;
 
-    Databases(PenstockClient client) {
-        this.client = client;
+    Databases(Requests requests) {
+        this.requests = requests;
     }
 
     /** Another role of the same database, such as the owner of the tables. It is used for one request, and not stored. */
@@ -65,7 +65,7 @@ public final class Databases {
     }
 
     public DatabaseTables tables(String source) {
-        return client.call("GET", Sources.path(source) + "/tables", null, EXAMINATION, false, DatabaseTables.class);
+        return requests.call("GET", Sources.path(source) + "/tables", null, EXAMINATION, false, DatabaseTables.class);
     }
 
     /**
@@ -84,6 +84,6 @@ public final class Databases {
     }
 
     private <T> T post(String path, Object body, boolean repeatable, Class<T> type) {
-        return client.call("POST", path, Json.write(body), EXAMINATION, repeatable, type);
+        return requests.call("POST", path, Json.write(body), EXAMINATION, repeatable, type);
     }
 }

@@ -17,11 +17,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DeadLetters {
 
-    private final PenstockClient client;
+    private final Requests requests;
     private final String groupPath;
 
-    DeadLetters(PenstockClient client, String groupPath) {
-        this.client = client;
+    DeadLetters(Requests requests, String groupPath) {
+        this.requests = requests;
         this.groupPath = groupPath;
     }
 
@@ -223,14 +223,13 @@ public final class DeadLetters {
 
     private Page list(@Nullable String offset, int limit, boolean events, String order) {
         String path = groupPath + "/dead-letters?limit=" + limit + order
-                + (offset == null ? "" : "&offset=" + PenstockClient.encoded(offset)) + (events ? "&events=true" : "");
-        return client.call("GET", path, null, true, Page.class);
+                + (offset == null ? "" : "&offset=" + Requests.encoded(offset)) + (events ? "&events=true" : "");
+        return requests.call("GET", path, null, true, Page.class);
     }
 
     /** Dead letter with its event. */
     public Letter show(String number) {
-        return client.call(
-                "GET", groupPath + "/dead-letters/" + PenstockClient.encoded(number), null, true, Letter.class);
+        return requests.call("GET", groupPath + "/dead-letters/" + Requests.encoded(number), null, true, Letter.class);
     }
 
     /**
@@ -238,7 +237,7 @@ public final class DeadLetters {
      * repeat it: it then redrives further dead letters.
      */
     public Changed redrive(Selection selection) {
-        return client.call("POST", groupPath + "/redrive", Json.write(selection.toJson()), false, Changed.class);
+        return requests.call("POST", groupPath + "/redrive", Json.write(selection.toJson()), false, Changed.class);
     }
 
     /**
@@ -248,15 +247,15 @@ public final class DeadLetters {
      * @param max maximum number, 1 to 10,000
      */
     public Changed purge(@Nullable String offset, int max) {
-        String path = groupPath + "/dead-letters?max=" + max
-                + (offset == null ? "" : "&offset=" + PenstockClient.encoded(offset));
-        return client.call("DELETE", path, null, false, Changed.class);
+        String path =
+                groupPath + "/dead-letters?max=" + max + (offset == null ? "" : "&offset=" + Requests.encoded(offset));
+        return requests.call("DELETE", path, null, false, Changed.class);
     }
 
     /** Deletes one dead letter. Can be repeated. */
     public Changed drop(String number) {
-        return client.call(
-                "DELETE", groupPath + "/dead-letters/" + PenstockClient.encoded(number), null, true, Changed.class);
+        return requests.call(
+                "DELETE", groupPath + "/dead-letters/" + Requests.encoded(number), null, true, Changed.class);
     }
 
     private static Optional<String> nextOf(ObjectNode json) {

@@ -44,12 +44,12 @@ public final class EventSearch {
             @Nullable String next,
             Scan scan) {}
 
-    private final PenstockClient client;
+    private final Requests requests;
     private final String streamPath;
 
-    EventSearch(PenstockClient client, String stream) {
-        this.client = client;
-        this.streamPath = "/v1/streams/" + PenstockClient.encoded(stream);
+    EventSearch(Requests requests, String stream) {
+        this.requests = requests;
+        this.streamPath = "/v1/streams/" + Requests.encoded(stream);
     }
 
     /** @param limit 1 to 1,000 */
@@ -100,7 +100,7 @@ public final class EventSearch {
         Map<String, ObjectNode> byOffset = new LinkedHashMap<>();
         Set<ObjectNode> similarKeys = new LinkedHashSet<>();
         // Not among the other parameters, because the empty text is a key too.
-        String path = "/rows?key=" + PenstockClient.encoded(key);
+        String path = "/rows?key=" + Requests.encoded(key);
         String cursor = "";
         while (true) {
             String left = Integer.toString(Math.min(MAX_PAGE_ITEMS, limit - byOffset.size()));
@@ -126,7 +126,7 @@ public final class EventSearch {
     }
 
     private static String eventPath(String event) {
-        return "/events/" + PenstockClient.encoded(event);
+        return "/events/" + Requests.encoded(event);
     }
 
     /** Leaves out the parameters that are empty. */
@@ -137,9 +137,9 @@ public final class EventSearch {
                 target.append(target.indexOf("?") < 0 ? '?' : '&')
                         .append(name)
                         .append('=')
-                        .append(PenstockClient.encoded(value));
+                        .append(Requests.encoded(value));
             }
         });
-        return client.call("GET", target.toString(), null, true, type);
+        return requests.call("GET", target.toString(), null, true, type);
     }
 }

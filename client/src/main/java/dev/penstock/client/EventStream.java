@@ -46,14 +46,14 @@ public final class EventStream implements Iterable<Event>, AutoCloseable {
             case "latest" -> "now";
             default -> options.from();
         };
-        this.path = "/v1/streams/" + PenstockClient.encoded(stream) + "?live=sse"
+        this.path = "/v1/streams/" + Requests.encoded(stream) + "?live=sse"
                 + parameter("tables", String.join(",", options.tables()))
                 + parameter("actions", String.join(",", options.actions()))
                 + parameter("where", options.where());
     }
 
     private static String parameter(String name, String value) {
-        return value.isEmpty() ? "" : "&" + name + "=" + PenstockClient.encoded(value);
+        return value.isEmpty() ? "" : "&" + name + "=" + Requests.encoded(value);
     }
 
     /** Continues where the previous iterator stopped. */
@@ -100,7 +100,7 @@ public final class EventStream implements Iterable<Event>, AutoCloseable {
     private CompletableFuture<Connection> connect() {
         String url = path + parameter("offset", position);
         LiveBody body = new LiveBody();
-        CompletableFuture<Connection> connected = PenstockClient.derived(
+        CompletableFuture<Connection> connected = Requests.derived(
                 transport.send(
                         new Transport.Call("GET", url, null, Duration.ZERO, true),
                         head -> head.statusCode() == 200 ? body : BodySubscribers.ofByteArray()),

@@ -35,7 +35,7 @@ public record GroupPage(
         }
 
         private static String parameter(String name, @Nullable String value) {
-            return value == null ? "" : "&" + name + "=" + PenstockClient.encoded(value);
+            return value == null ? "" : "&" + name + "=" + Requests.encoded(value);
         }
     }
 }

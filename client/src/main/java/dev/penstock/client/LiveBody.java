@@ -90,7 +90,7 @@ final class LiveBody extends InputStream implements BodySubscriber<byte[]> {
             }
             return next;
         } catch (InterruptedException e) {
-            throw PenstockClient.interrupted(e);
+            throw Requests.interrupted(e);
         }
     }
 

@@ -18,15 +18,15 @@ public final class Members {
     /** How long a node may hold the request for a change. */
     private static final Duration HOLD = Duration.ofSeconds(30);
 
-    private final PenstockClient client;
+    private final Requests requests;
 
-    Members(PenstockClient client) {
-        this.client = client;
+    Members(Requests requests) {
+        this.requests = requests;
     }
 
     /** Also works without a leader. */
     public ClusterMembers list() {
-        return client.call("GET", NODES, null, true, ClusterMembers.class);
+        return requests.call("GET", NODES, null, true, ClusterMembers.class);
     }
 
     /**
@@ -82,7 +82,7 @@ public final class Members {
     }
 
     private static String path(String id) {
-        return NODES + "/" + PenstockClient.encoded(id);
+        return NODES + "/" + Requests.encoded(id);
     }
 
     /**
@@ -109,7 +109,7 @@ public final class Members {
     private ClusterMembers awaitEnd(String method, String path, byte @Nullable [] body) {
         ClusterMembers members;
         do {
-            members = client.call(method, path, body, HOLD, true, ClusterMembers.class);
+            members = requests.call(method, path, body, HOLD, true, ClusterMembers.class);
         } while (members.state().equals("running"));
         return members;
     }

@@ -1,19 +1,18 @@
 package dev.penstock.client;
 
+import static dev.penstock.client.Requests.await;
+import static dev.penstock.client.Requests.derived;
+import static dev.penstock.client.Requests.encoded;
+import static dev.penstock.client.Requests.groupPath;
+
 import java.net.URI;
-import java.net.URLEncoder;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class PenstockClient {
 
     private final Transport transport;
+    private final Requests requests;
 
     /** @param token {@code <key id>.<secret>} */
     public PenstockClient(URI url, String token) {
@@ -34,6 +34,7 @@ public final class PenstockClient {
 
     public PenstockClient(List<URI> urls, String token, ClientOptions options) {
         this.transport = new Transport(urls, token, options);
+        this.requests = new Requests(transport);
     }
 
     /**
@@ -55,20 +56,20 @@ public final class PenstockClient {
 
     /** Creates a group. Returns an existing one with the same settings; refused with 409 if the settings differ. */
     public GroupInfo createGroup(GroupSpec spec) {
-        return call("POST", "/v1/groups", Json.write(spec.toJson()), true, GroupInfo.class);
+        return requests.call("POST", "/v1/groups", Json.write(spec.toJson()), true, GroupInfo.class);
     }
 
     public List<GroupInfo> groups() {
-        return list("/v1/groups", "groups", GroupInfo.class);
+        return requests.list("/v1/groups", "groups", GroupInfo.class);
     }
 
     public GroupPage groups(GroupPage.Query query) {
-        return get(query.path(), GroupPage.class);
+        return requests.get(query.path(), GroupPage.class);
     }
 
     /** Returns the rates of the last minute to hour: of one group, or with null of the whole cluster. */
     public Stats stats(Duration range, @Nullable String group) {
-        return get(
+        return requests.get(
                 "/v1/stats?range=" + range.toSeconds() + "s" + (group == null ? "" : "&group=" + encoded(group)),
                 Stats.class);
     }
@@ -78,7 +79,8 @@ public final class PenstockClient {
     }
 
     CompletableFuture<GroupInfo> groupAsync(String group) {
-        return derived(send("GET", groupPath(group, ""), null, Duration.ZERO, true), Answers.of(GroupInfo.class));
+        return derived(
+                requests.send("GET", groupPath(group, ""), null, Duration.ZERO, true), Answers.of(GroupInfo.class));
     }
 
     /**
@@ -102,26 +104,26 @@ public final class PenstockClient {
         if (events) {
             path.append("&events=true");
         }
-        return get(path.toString(), GroupMessages.class);
+        return requests.get(path.toString(), GroupMessages.class);
     }
 
     /** Dead letters of the group. */
     public DeadLetters deadLetters(String group) {
-        return new DeadLetters(this, groupPath(group, ""));
+        return new DeadLetters(requests, groupPath(group, ""));
     }
 
     /** Changes the settings in the update. Can be repeated. */
     public GroupInfo updateGroup(String group, GroupUpdate update) {
-        return call("PATCH", groupPath(group, ""), Json.write(update.toJson()), true, GroupInfo.class);
+        return requests.call("PATCH", groupPath(group, ""), Json.write(update.toJson()), true, GroupInfo.class);
     }
 
     /** Delivers nothing until {@link #resumeGroup}. Messages in flight stay leased, and can be acknowledged. */
     public GroupInfo pauseGroup(String group) {
-        return call("POST", groupPath(group, "/pause"), Json.EMPTY_OBJECT, true, GroupInfo.class);
+        return requests.call("POST", groupPath(group, "/pause"), Json.EMPTY_OBJECT, true, GroupInfo.class);
     }
 
     public GroupInfo resumeGroup(String group) {
-        return call("POST", groupPath(group, "/resume"), Json.EMPTY_OBJECT, true, GroupInfo.class);
+        return requests.call("POST", groupPath(group, "/resume"), Json.EMPTY_OBJECT, true, GroupInfo.class);
     }
 
     /**
@@ -130,11 +132,11 @@ public final class PenstockClient {
      * @param offset of the only message to retry; empty for all
      */
     public long retryNow(String group, OptionalLong offset) {
-        return Retried.request(this, groupPath(group, "/retry-now"), offset);
+        return Retried.request(requests, groupPath(group, "/retry-now"), offset);
     }
 
     public void deleteGroup(String group) {
-        delete(groupPath(group, ""));
+        requests.delete(groupPath(group, ""));
     }
 
     public Received receive(String group, ReceiveOptions options) {
@@ -143,7 +145,8 @@ public final class PenstockClient {
 
     public CompletableFuture<Received> receiveAsync(String group, ReceiveOptions options) {
         return derived(
-                send("POST", groupPath(group, "/receive"), Json.write(options.toJson()), options.waitTime(), true),
+                requests.send(
+                        "POST", groupPath(group, "/receive"), Json.write(options.toJson()), options.waitTime(), true),
                 Answers::received);
     }
 
@@ -176,7 +179,8 @@ public final class PenstockClient {
 
     /** Removes an unacknowledged message without a receipt. The client does not repeat this request. */
     public void discard(String group, String offset) {
-        await(send("POST", groupPath(group, "/discard"), Json.write(Map.of("offset", offset)), Duration.ZERO, false));
+        await(requests.send(
+                "POST", groupPath(group, "/discard"), Json.write(Map.of("offset", offset)), Duration.ZERO, false));
     }
 
     /** Extends leases: they end this time after the server applies the request. */
@@ -197,17 +201,17 @@ public final class PenstockClient {
         Map<String, Object> body = new LinkedHashMap<>();
         body.put("to", to.toJson());
         body.put("dry_run", dryRun);
-        return call("POST", groupPath(group, "/seek"), Json.write(body), dryRun, Sought.class);
+        return requests.call("POST", groupPath(group, "/seek"), Json.write(body), dryRun, Sought.class);
     }
 
     /** Sources of the cluster, and their backfills. */
     public Sources sources() {
-        return new Sources(this);
+        return new Sources(requests);
     }
 
     /** Webhooks of the cluster. */
     public Webhooks webhooks() {
-        return new Webhooks(this);
+        return new Webhooks(requests);
     }
 
     /**
@@ -232,15 +236,15 @@ public final class PenstockClient {
 
     /** Searches of the stream's events, and the histories of its rows. */
     public EventSearch search(String stream) {
-        return new EventSearch(this, stream);
+        return new EventSearch(requests, stream);
     }
 
     public List<StreamInfo> streams() {
-        return list("/v1/streams", "streams", StreamInfo.class);
+        return requests.list("/v1/streams", "streams", StreamInfo.class);
     }
 
     public StreamInfo stream(String stream) {
-        return get("/v1/streams/" + encoded(stream), StreamInfo.class);
+        return requests.get("/v1/streams/" + encoded(stream), StreamInfo.class);
     }
 
     /**
@@ -276,12 +280,12 @@ public final class PenstockClient {
         }
         Map<String, Object> body = new LinkedHashMap<>();
         body.put("retention", time == null && bytes == null && diskShare == null ? null : retention);
-        return call("PATCH", "/v1/streams/" + encoded(stream), Json.write(body), true, StreamInfo.class);
+        return requests.call("PATCH", "/v1/streams/" + encoded(stream), Json.write(body), true, StreamInfo.class);
     }
 
     /** Deletes a stream with its events. Refused while it has groups, or a source writes to it. */
     public void deleteStream(String stream) {
-        await(send("DELETE", "/v1/streams/" + encoded(stream), null, Duration.ofSeconds(30), false));
+        await(requests.send("DELETE", "/v1/streams/" + encoded(stream), null, Duration.ofSeconds(30), false));
     }
 
     /**
@@ -306,7 +310,7 @@ public final class PenstockClient {
         if (!wait.isZero()) {
             path.append("&wait=").append(encoded(Json.duration(wait)));
         }
-        return derived(send("GET", path.toString(), null, wait, true), Answers.of(EventPage.class));
+        return derived(requests.send("GET", path.toString(), null, wait, true), Answers.of(EventPage.class));
     }
 
     /**
@@ -322,12 +326,12 @@ public final class PenstockClient {
 
     /** All keys without their secrets, including revoked ones. */
     public List<KeyInfo> keys() {
-        return list("/v1/keys", "keys", KeyInfo.class);
+        return requests.list("/v1/keys", "keys", KeyInfo.class);
     }
 
     /** The key of this client. Only its id and its scopes are set. */
     public KeyInfo me() {
-        return call("GET", "/v1/me", null, true, KeyInfo.class);
+        return requests.call("GET", "/v1/me", null, true, KeyInfo.class);
     }
 
     /**
@@ -343,7 +347,7 @@ public final class PenstockClient {
             body.put("id", id);
         }
         body.put("scopes", scopes);
-        return call("POST", "/v1/keys", Json.write(body), false, IssuedKey.class);
+        return requests.call("POST", "/v1/keys", Json.write(body), false, IssuedKey.class);
     }
 
     /**
@@ -352,13 +356,13 @@ public final class PenstockClient {
      */
     public IssuedKey rotateKey(String id, Duration overlap) {
         Map<String, Object> body = Map.of("overlap", Json.duration(overlap));
-        return call("POST", "/v1/keys/" + encoded(id) + "/rotate", Json.write(body), false, IssuedKey.class);
+        return requests.call("POST", "/v1/keys/" + encoded(id) + "/rotate", Json.write(body), false, IssuedKey.class);
     }
 
     /** @param previousOnly true to revoke only the old secret after a rotation */
     public void revokeKey(String id, boolean previousOnly) {
         String which = previousOnly ? "?secret=previous" : "";
-        await(send("DELETE", "/v1/keys/" + encoded(id) + which, null, Duration.ZERO, true));
+        await(requests.send("DELETE", "/v1/keys/" + encoded(id) + which, null, Duration.ZERO, true));
     }
 
     /**
@@ -374,27 +378,27 @@ public final class PenstockClient {
         }
         body.put("filter", filter.filter());
         body.put("last", last);
-        return call("POST", "/v1/filters/test", Json.write(body), true, FilterTest.class);
+        return requests.call("POST", "/v1/filters/test", Json.write(body), true, FilterTest.class);
     }
 
     // ---- Cluster
 
     /** State of the cluster. Also works without a leader. */
     public ClusterInfo cluster() {
-        return get("/v1/cluster", ClusterInfo.class);
+        return requests.get("/v1/cluster", ClusterInfo.class);
     }
 
     public Alerts alerts() {
-        return new Alerts(this);
+        return new Alerts(requests);
     }
 
     public Audit audit() {
-        return new Audit(this, Map.of());
+        return new Audit(requests, Map.of());
     }
 
     /** Members of the cluster, to list and to change. */
     public Members members() {
-        return new Members(this);
+        return new Members(requests);
     }
 
     /**
@@ -404,7 +408,7 @@ public final class PenstockClient {
      * @return new feature level of the cluster
      */
     public int finalizeUpgrade() {
-        return call("POST", "/v1/cluster/finalize-upgrade", null, true, JsonBody.FeatureLevel.class)
+        return requests.call("POST", "/v1/cluster/finalize-upgrade", null, true, JsonBody.FeatureLevel.class)
                 .featureLevel();
     }
 
@@ -421,79 +425,13 @@ public final class PenstockClient {
 
     /** Response to a GET as JSON of the HTTP API. */
     public String json(String path) {
-        return new String(await(send("GET", path, null, Duration.ZERO, true)).body(), StandardCharsets.UTF_8);
-    }
-
-    // ---- Sending and reading
-
-    <T> T call(String method, String path, byte @Nullable [] body, boolean repeatable, Class<T> type) {
-        return call(method, path, body, Duration.ZERO, repeatable, type);
-    }
-
-    /** @param wait time that the server may take beyond the usual limit */
-    <T> T call(String method, String path, byte @Nullable [] body, Duration wait, boolean repeatable, Class<T> type) {
-        return await(derived(send(method, path, body, wait, repeatable), Answers.of(type)));
-    }
-
-    void delete(String path) {
-        await(send("DELETE", path, null, Duration.ZERO, true));
-    }
-
-    private <T> T get(String path, Class<T> type) {
-        return call("GET", path, null, true, type);
-    }
-
-    private <T> List<T> list(String path, String member, Class<T> type) {
-        return await(derived(send("GET", path, null, Duration.ZERO, true), Answers.listOf(member, type)));
+        return new String(
+                await(requests.send("GET", path, null, Duration.ZERO, true)).body(), StandardCharsets.UTF_8);
     }
 
     private CompletableFuture<Settled> settle(String group, String action, Map<String, Object> body) {
-        return derived(send("POST", groupPath(group, action), Json.write(body), Duration.ZERO, true), Answers::settled);
-    }
-
-    private CompletableFuture<HttpResponse<byte[]>> send(
-            String method, String path, byte @Nullable [] body, Duration wait, boolean repeatable) {
-        return derived(transport.send(new Transport.Call(method, path, body, wait, repeatable)), Answers::successful);
-    }
-
-    /** Like {@code thenApply}, but cancelling the result also cancels the request. */
-    static <A, B> CompletableFuture<B> derived(CompletableFuture<A> sent, Function<A, B> reader) {
-        CompletableFuture<B> result = sent.thenApply(reader);
-        CompletableFuture<B> unused = result.whenComplete((value, failure) -> {
-            if (result.isCancelled()) {
-                sent.cancel(true);
-            }
-        });
-        return result;
-    }
-
-    static String groupPath(String group, String action) {
-        return "/v1/groups/" + encoded(group) + action;
-    }
-
-    static String encoded(String text) {
-        return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
-    }
-
-    static <T> T await(CompletableFuture<T> future) {
-        try {
-            return future.get();
-        } catch (InterruptedException e) {
-            future.cancel(true);
-            throw interrupted(e);
-        } catch (CancellationException e) {
-            throw new PenstockException(0, "CANCELLED", "cancelled while waiting for the answer", "", e);
-        } catch (ExecutionException e) {
-            throw Optional.ofNullable(e.getCause())
-                    .filter(PenstockException.class::isInstance)
-                    .map(PenstockException.class::cast)
-                    .orElseGet(() ->
-                            new PenstockException(0, PenstockException.NO_ANSWER, String.valueOf(e.getCause()), "", e));
-        }
-    }
-
-    static PenstockException interrupted(InterruptedException e) {
-        Thread.currentThread().interrupt();
-        return new PenstockException(0, "INTERRUPTED", "interrupted while waiting for the answer", "", e);
+        return derived(
+                requests.send("POST", groupPath(group, action), Json.write(body), Duration.ZERO, true),
+                Answers::settled);
     }
 }

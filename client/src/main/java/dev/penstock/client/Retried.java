@@ -7,8 +7,9 @@ import java.util.OptionalLong;
 record Retried(long retried) {
 
     /** The request is not repeated, because that could use up another delivery of each message. */
-    static long request(PenstockClient client, String path, OptionalLong offset) {
+    static long request(Requests requests, String path, OptionalLong offset) {
         Map<String, String> body = offset.isPresent() ? Map.of("offset", Long.toString(offset.getAsLong())) : Map.of();
-        return client.call("POST", path, Json.write(body), false, Retried.class).retried();
+        return requests.call("POST", path, Json.write(body), false, Retried.class)
+                .retried();
     }
 }

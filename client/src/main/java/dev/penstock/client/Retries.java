@@ -40,8 +40,8 @@ final class Retries {
         while (!isOver()) {
             CompletableFuture<T> answer = request.get();
             try {
-                PenstockClient.await(CompletableFuture.anyOf(answer, end));
-                return answer.cancel(true) ? Optional.empty() : Optional.of(PenstockClient.await(answer));
+                Requests.await(CompletableFuture.anyOf(answer, end));
+                return answer.cancel(true) ? Optional.empty() : Optional.of(Requests.await(answer));
             } catch (PenstockException e) {
                 pauseAfter(e);
             } finally {
@@ -62,7 +62,7 @@ final class Retries {
         } catch (TimeoutException e) {
             // The pause is over.
         } catch (InterruptedException e) {
-            throw PenstockClient.interrupted(e);
+            throw Requests.interrupted(e);
         } catch (ExecutionException e) {
             throw new AssertionError(e);
         }

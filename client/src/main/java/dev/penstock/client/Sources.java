@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
 /** Sources of a cluster, and backfills of their tables. Thread-safe. */
 public final class Sources {
 
-    private final PenstockClient client;
+    private final Requests requests;
 
-    Sources(PenstockClient client) {
-        this.client = client;
+    Sources(Requests requests) {
+        this.requests = requests;
     }
 
     /**
@@ -116,15 +116,15 @@ public final class Sources {
 
     /** The doctor, and the tables of databases. */
     public Databases databases() {
-        return new Databases(client);
+        return new Databases(requests);
     }
 
     public List<SourceInfo> list() {
-        return client.call("GET", "/v1/sources", null, true, All.class).sources();
+        return requests.call("GET", "/v1/sources", null, true, All.class).sources();
     }
 
     public SourceInfo show(String source) {
-        return client.call("GET", path(source), null, true, SourceInfo.class);
+        return requests.call("GET", path(source), null, true, SourceInfo.class);
     }
 
     /**
@@ -139,16 +139,16 @@ public final class Sources {
     public SourceInfo add(NewSource source, Map<String, ?> settings) {
         ObjectNode body = Json.object(source);
         body.setAll(Json.object(settings));
-        return client.call("POST", "/v1/sources", Json.write(body), true, SourceInfo.class);
+        return requests.call("POST", "/v1/sources", Json.write(body), true, SourceInfo.class);
     }
 
     /** Stops reading a source until it is resumed. Nothing is lost, because its slot retains the WAL. */
     public SourceInfo pause(String source) {
-        return client.call("POST", path(source) + "/pause", Json.EMPTY_OBJECT, true, SourceInfo.class);
+        return requests.call("POST", path(source) + "/pause", Json.EMPTY_OBJECT, true, SourceInfo.class);
     }
 
     public SourceInfo resume(String source) {
-        return client.call("POST", path(source) + "/resume", Json.EMPTY_OBJECT, true, SourceInfo.class);
+        return requests.call("POST", path(source) + "/resume", Json.EMPTY_OBJECT, true, SourceInfo.class);
     }
 
     /**
@@ -158,13 +158,13 @@ public final class Sources {
      */
     public boolean forget(String source, String table) {
         byte[] body = Json.write(Map.of("table", table));
-        return client.call("POST", path(source) + "/forget", body, true, Forgotten.class)
+        return requests.call("POST", path(source) + "/forget", body, true, Forgotten.class)
                 .wasKnown();
     }
 
     /** @param drop true to drop slot and publication in the database, unless somebody else may use them */
     public Removed remove(String source, boolean drop) {
-        return client.call("DELETE", path(source) + "?drop=" + drop, null, false, Removed.class);
+        return requests.call("DELETE", path(source) + "?drop=" + drop, null, false, Removed.class);
     }
 
     /**
@@ -174,7 +174,7 @@ public final class Sources {
      * @param resync true to read all rows of its tables
      */
     public Accepted acceptGap(String source, boolean resync) {
-        return client.call(
+        return requests.call(
                 "POST", path(source) + (resync ? "/resync" : "/accept-gap"), Json.EMPTY_OBJECT, false, Accepted.class);
     }
 
@@ -221,7 +221,7 @@ public final class Sources {
         if (rowsPerSecond != null) {
             body.put("rows_per_second", rowsPerSecond);
         }
-        JsonNode started = client.call("POST", path(source) + "/backfills", Json.write(body), true, JsonNode.class);
+        JsonNode started = requests.call("POST", path(source) + "/backfills", Json.write(body), true, JsonNode.class);
         try {
             return started.has("backfills")
                     ? Json.convert(started, Backfills.class).backfills()
@@ -244,16 +244,16 @@ public final class Sources {
     }
 
     private BackfillPreview preview(Map<String, Object> body) {
-        return client.call("POST", "/v1/backfills/preview", Json.write(body), true, BackfillPreview.class);
+        return requests.call("POST", "/v1/backfills/preview", Json.write(body), true, BackfillPreview.class);
     }
 
     public List<Backfill> backfills(String source) {
-        return client.call("GET", path(source) + "/backfills", null, true, Backfills.class)
+        return requests.call("GET", path(source) + "/backfills", null, true, Backfills.class)
                 .backfills();
     }
 
     public Backfill backfill(String source, long id) {
-        return client.call("GET", path(source) + "/backfills/" + id, null, true, Backfill.class);
+        return requests.call("GET", path(source) + "/backfills/" + id, null, true, Backfill.class);
     }
 
     public Backfill pause(String source, long id) {
@@ -269,11 +269,11 @@ public final class Sources {
     }
 
     private Backfill change(String source, long id, String word) {
-        return client.call(
+        return requests.call(
                 "POST", path(source) + "/backfills/" + id + "/" + word, Json.EMPTY_OBJECT, true, Backfill.class);
     }
 
     static String path(String source) {
-        return "/v1/sources/" + PenstockClient.encoded(source);
+        return "/v1/sources/" + Requests.encoded(source);
     }
 }

@@ -18,10 +18,10 @@ public final class Webhooks {
     /** Longest time-out of a request to an endpoint. */
     private static final Duration LONGEST_TEST = Duration.ofHours(1);
 
-    private final PenstockClient client;
+    private final Requests requests;
 
-    Webhooks(PenstockClient client) {
-        this.client = client;
+    Webhooks(Requests requests) {
+        this.requests = requests;
     }
 
     /**
@@ -204,15 +204,15 @@ public final class Webhooks {
     public WebhookInfo create(GroupSpec group, Settings endpoint) {
         Map<String, @Nullable Object> body = new LinkedHashMap<>(group.toJson());
         body.putAll(endpoint.toJson());
-        return client.call("POST", PATH, Json.write(body), false, WebhookInfo.class);
+        return requests.call("POST", PATH, Json.write(body), false, WebhookInfo.class);
     }
 
     public List<WebhookInfo> list() {
-        return client.call("GET", PATH, null, true, All.class).webhooks();
+        return requests.call("GET", PATH, null, true, All.class).webhooks();
     }
 
     public WebhookInfo show(String webhook) {
-        return client.call("GET", path(webhook, ""), null, true, WebhookInfo.class);
+        return requests.call("GET", path(webhook, ""), null, true, WebhookInfo.class);
     }
 
     public WebhookInfo update(String webhook, Settings changed) {
@@ -223,21 +223,21 @@ public final class Webhooks {
     public WebhookInfo update(String webhook, Settings changed, Map<String, ?> further) {
         Map<String, @Nullable Object> body = new LinkedHashMap<>(changed.toJson());
         body.putAll(further);
-        return client.call("PATCH", path(webhook, ""), Json.write(body), true, WebhookInfo.class);
+        return requests.call("PATCH", path(webhook, ""), Json.write(body), true, WebhookInfo.class);
     }
 
     /** Deletes the webhook with its group and all unsent messages. */
     public void delete(String webhook) {
-        client.delete(path(webhook, ""));
+        requests.delete(path(webhook, ""));
     }
 
     public WebhookInfo pause(String webhook) {
-        return client.call("POST", path(webhook, "/pause"), Json.EMPTY_OBJECT, true, WebhookInfo.class);
+        return requests.call("POST", path(webhook, "/pause"), Json.EMPTY_OBJECT, true, WebhookInfo.class);
     }
 
     /** Resumes a webhook where it stopped, and sends the events that wait for a retry at once. */
     public WebhookInfo resume(String webhook) {
-        return client.call("POST", path(webhook, "/resume"), Json.EMPTY_OBJECT, true, WebhookInfo.class);
+        return requests.call("POST", path(webhook, "/resume"), Json.EMPTY_OBJECT, true, WebhookInfo.class);
     }
 
     /**
@@ -246,17 +246,17 @@ public final class Webhooks {
      * @param offset of the only event to send; empty for all
      */
     public long retryNow(String webhook, OptionalLong offset) {
-        return Retried.request(client, path(webhook, "/retry-now"), offset);
+        return Retried.request(requests, path(webhook, "/retry-now"), offset);
     }
 
     /** Sends a test event, which is in no stream. */
     public Tested test(String webhook) {
-        return client.call("POST", path(webhook, "/test"), Json.EMPTY_OBJECT, LONGEST_TEST, false, Tested.class);
+        return requests.call("POST", path(webhook, "/test"), Json.EMPTY_OBJECT, LONGEST_TEST, false, Tested.class);
     }
 
     /** Sends a test event to an endpoint that is not saved. Its signature has a secret that nobody else knows. */
     public Tested testEndpoint(Settings endpoint) {
-        return client.call("POST", PATH + "/test", Json.write(endpoint.toJson()), LONGEST_TEST, false, Tested.class);
+        return requests.call("POST", PATH + "/test", Json.write(endpoint.toJson()), LONGEST_TEST, false, Tested.class);
     }
 
     /**
@@ -265,8 +265,8 @@ public final class Webhooks {
      * @param event id of an event; null = all
      */
     public List<Attempt> attempts(String webhook, @Nullable String event) {
-        String query = event == null ? "" : "?event=" + PenstockClient.encoded(event);
-        return client.call("GET", path(webhook, "/attempts" + query), null, true, Attempts.class)
+        String query = event == null ? "" : "?event=" + Requests.encoded(event);
+        return requests.call("GET", path(webhook, "/attempts" + query), null, true, Attempts.class)
                 .attempts();
     }
 
@@ -276,7 +276,7 @@ public final class Webhooks {
      */
     public WebhookInfo rotateSecret(String webhook, Duration overlap) {
         byte[] body = Json.write(Map.of("overlap", Json.duration(overlap)));
-        return client.call("POST", path(webhook, "/rotate-secret"), body, false, WebhookInfo.class);
+        return requests.call("POST", path(webhook, "/rotate-secret"), body, false, WebhookInfo.class);
     }
 
     /** Redrives all dead letters since a time, and returns their number. */
@@ -285,7 +285,7 @@ public final class Webhooks {
         Map<String, Object> body = new LinkedHashMap<>(Map.of("since", since.toString()));
         while (true) {
             Recovered recovered =
-                    client.call("POST", path(webhook, "/recover"), Json.write(body), false, Recovered.class);
+                    requests.call("POST", path(webhook, "/recover"), Json.write(body), false, Recovered.class);
             redriven += recovered.redriven();
             if (recovered.next() == null) {
                 return redriven;
@@ -297,6 +297,6 @@ public final class Webhooks {
     private record Recovered(long redriven, @Nullable String next) {}
 
     private static String path(String webhook, String action) {
-        return PATH + "/" + PenstockClient.encoded(webhook) + action;
+        return PATH + "/" + Requests.encoded(webhook) + action;
     }
 }
