@@ -214,6 +214,11 @@ public final class PenstockClient {
         return new Webhooks(requests);
     }
 
+    /** Sinks of the cluster. */
+    public Sinks sinks() {
+        return new Sinks(requests);
+    }
+
     /**
      * Creates a consumer for the messages of a group. {@link GroupConsumer#run} handles them until another thread stops
      * it.

@@ -1,0 +1,109 @@
+package dev.penstock.client;
+
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sinks of a cluster: groups whose messages it writes to Kafka, Postgres or a search engine. Settings are given by their
+ * names in the HTTP API, with values that Jackson can write. Thread-safe.
+ */
+public final class Sinks {
+
+    private static final String PATH = "/v1/sinks";
+    private static final Duration LONGEST_TEST = Duration.ofMinutes(1);
+
+    /**
+     * Result of a test of a destination.
+     *
+     * @param failure why the destination cannot be used; null if it can
+     * @param took duration such as {@code 12ms}
+     * @param destination its address, without secrets
+     */
+    public record Tested(boolean ok, @Nullable String failure, String took, String destination) {
+
+        /** JSON of the HTTP API, in one line. */
+        public String toJson() {
+            return Json.text(this);
+        }
+    }
+
+    private final Requests requests;
+
+    Sinks(Requests requests) {
+        this.requests = requests;
+    }
+
+    /**
+     * Creates a sink without testing its destination. Returns an existing one with the same settings.
+     *
+     * @param group name, start, filter and the other settings of a group; it is ordered by key unless it says otherwise
+     * @param type such as {@code kafka} or {@code postgres}
+     */
+    public SinkInfo create(GroupSpec group, String type, Map<String, ?> settings) {
+        return requests.call("POST", PATH, body(group, type, settings), true, SinkInfo.class);
+    }
+
+    /** Tests the destination of a sink that is not saved. */
+    public Tested test(GroupSpec group, String type, Map<String, ?> settings) {
+        return requests.call("POST", PATH + "/test", body(group, type, settings), LONGEST_TEST, true, Tested.class);
+    }
+
+    public Tested test(String sink) {
+        return test(sink, Map.of());
+    }
+
+    /** Tests the destination that a sink would have with these changes, and does not save them. */
+    public Tested test(String sink, Map<String, ? extends @Nullable Object> changes) {
+        return requests.call("POST", path(sink, "/test"), Json.write(changes), LONGEST_TEST, true, Tested.class);
+    }
+
+    public List<SinkInfo> list() {
+        return requests.list(PATH, "sinks", SinkInfo.class);
+    }
+
+    public SinkInfo show(String sink) {
+        return requests.get(path(sink, ""), SinkInfo.class);
+    }
+
+    /** Changes settings of the sink or its group. The value null restores a default. */
+    public SinkInfo update(String sink, Map<String, ? extends @Nullable Object> changes) {
+        return requests.call("PATCH", path(sink, ""), Json.write(changes), true, SinkInfo.class);
+    }
+
+    public SinkInfo pause(String sink) {
+        return post(sink, "/pause", true);
+    }
+
+    /** Resumes a sink that is paused or disabled, and sends the events that wait for a retry at once. */
+    public SinkInfo resume(String sink) {
+        return post(sink, "/resume", true);
+    }
+
+    /** Ends the alert about a gap that has reached the sink. The client does not repeat this request. */
+    public SinkInfo acceptGap(String sink) {
+        return post(sink, "/accept-gap", false);
+    }
+
+    /** Deletes the sink with its group and all unsent messages. The destination keeps what it has. */
+    public void delete(String sink) {
+        requests.delete(path(sink, ""));
+    }
+
+    private SinkInfo post(String sink, String action, boolean repeatable) {
+        return requests.call("POST", path(sink, action), Json.EMPTY_OBJECT, repeatable, SinkInfo.class);
+    }
+
+    private static byte[] body(GroupSpec group, String type, Map<String, ?> settings) {
+        Map<String, Object> body = new LinkedHashMap<>(group.toJson());
+        body.put("type", type);
+        body.putAll(settings);
+        return Json.write(body);
+    }
+
+    private static String path(String sink, String action) {
+        return PATH + "/" + Requests.encoded(sink) + action;
+    }
+}
