@@ -54,7 +54,11 @@ public enum AlertCode {
     FILTER_FAILING(WARNING, Delay.NONE),
     MESSAGES_WAITING(INFO, Delay.NONE),
     WEBHOOK_DISABLED(CRITICAL, Delay.NONE),
-    WEBHOOK_FAILING(WARNING, Delay.RETRY);
+    WEBHOOK_FAILING(WARNING, Delay.RETRY),
+    SINK_DISABLED(CRITICAL, Delay.NONE),
+    SINK_FAILING(WARNING, Delay.RETRY),
+    SINK_HANGING(CRITICAL, Delay.FAIL_OVER),
+    SINK_GAP(WARNING, Delay.NONE);
 
     private enum Delay {
         /** The condition is stored, or has a time of its own. */

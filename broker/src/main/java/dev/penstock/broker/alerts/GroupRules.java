@@ -2,13 +2,14 @@ package dev.penstock.broker.alerts;
 
 import dev.penstock.broker.alerts.StateSurvey.Endpoint;
 import dev.penstock.broker.alerts.StateSurvey.Group;
+import dev.penstock.broker.alerts.StateSurvey.Sink;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Rules for groups and webhooks. Pure. */
+/** Rules for groups, webhooks and sinks. Pure. */
 final class GroupRules {
 
     /** For each code. One more finding counts the others, so that responses and metrics stay small. */
@@ -40,9 +41,23 @@ final class GroupRules {
                                 group -> has(group, Endpoint::disabled),
                                 GroupRules::disabled),
                         new Rule(
-                                AlertCode.WEBHOOK_FAILING, group -> has(group, Endpoint::failure), GroupRules::failing))
+                                AlertCode.WEBHOOK_FAILING, group -> has(group, Endpoint::failure), GroupRules::failing),
+                        ofSinks(
+                                AlertCode.SINK_DISABLED,
+                                sink -> !sink.disabled().isEmpty(),
+                                SinkRules::disabled),
+                        ofSinks(
+                                AlertCode.SINK_FAILING,
+                                sink -> !sink.failure().isEmpty() && !sink.hangs(),
+                                SinkRules::failing),
+                        ofSinks(AlertCode.SINK_HANGING, Sink::hangs, SinkRules::hanging),
+                        ofSinks(AlertCode.SINK_GAP, sink -> sink.gapWallMillis().isPresent(), SinkRules::gap))
                 .flatMap(rule -> apply(rule, view, state.groups()))
                 .toList();
+    }
+
+    private static Rule ofSinks(AlertCode code, Predicate<Sink> applies, Function<Group, Finding> finding) {
+        return new Rule(code, group -> group.sink().filter(applies).isPresent(), finding);
     }
 
     private static boolean has(Group group, Function<Endpoint, String> text) {

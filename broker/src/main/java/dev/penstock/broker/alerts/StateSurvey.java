@@ -2,6 +2,7 @@ package dev.penstock.broker.alerts;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -33,6 +34,7 @@ public record StateSurvey(List<String> unlimitedStreams, List<FailedBackfill> fa
      * @param filterFailures events on which its filter failed within the last seconds
      * @param waits whether it has not got past an event that is older than {@link #WAITING_MILLIS}
      * @param endpoint empty unless the group is a webhook's
+     * @param sink empty unless the group is a sink's
      */
     public record Group(
             String name,
@@ -43,7 +45,8 @@ public record StateSurvey(List<String> unlimitedStreams, List<FailedBackfill> fa
             List<String> missing,
             long filterFailures,
             boolean waits,
-            Optional<Endpoint> endpoint) {
+            Optional<Endpoint> endpoint,
+            Optional<Sink> sink) {
 
         public Group {
             missing = List.copyOf(missing);
@@ -55,12 +58,16 @@ public record StateSurvey(List<String> unlimitedStreams, List<FailedBackfill> fa
                     || !missing.isEmpty()
                     || filterFailures > 0
                     || waits
+                    || sink.filter(Sink::hasSomethingToReport).isPresent()
                     || endpoint.filter(one ->
                                     !one.disabled().isEmpty() || !one.failure().isEmpty())
                             .isPresent();
         }
 
         Subject subject() {
+            if (sink.isPresent()) {
+                return new Subject(Subject.Kind.SINK, name);
+            }
             return new Subject(endpoint.isPresent() ? Subject.Kind.WEBHOOK : Subject.Kind.GROUP, name);
         }
     }
@@ -73,4 +80,20 @@ public record StateSurvey(List<String> unlimitedStreams, List<FailedBackfill> fa
      * @param sinceWallMillis since when it is disabled, or fails; 0 if that is unknown
      */
     public record Endpoint(String disabled, String failure, long sinceWallMillis) {}
+
+    /**
+     * The texts have neither secrets nor values of rows.
+     *
+     * @param disabled why the cluster has disabled the sink; empty if it has not
+     * @param failure why its messages are not delivered now; empty if they are
+     * @param sinceWallMillis since when it is disabled, or fails; 0 if that is unknown
+     * @param gapWallMillis the time of a gap that has reached it, and that no operator has accepted
+     */
+    public record Sink(
+            String disabled, String failure, long sinceWallMillis, boolean hangs, OptionalLong gapWallMillis) {
+
+        boolean hasSomethingToReport() {
+            return !disabled.isEmpty() || !failure.isEmpty() || hangs || gapWallMillis.isPresent();
+        }
+    }
 }

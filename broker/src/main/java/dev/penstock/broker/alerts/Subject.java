@@ -11,7 +11,8 @@ public record Subject(Kind kind, String name) {
         SOURCE,
         STREAM,
         GROUP,
-        WEBHOOK;
+        WEBHOOK,
+        SINK;
 
         public String word() {
             return name().toLowerCase(Locale.ROOT);

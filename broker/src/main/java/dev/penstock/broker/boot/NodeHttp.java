@@ -12,6 +12,7 @@ import dev.penstock.broker.http.api.ClusterKeyUses;
 import dev.penstock.broker.http.api.KeyRoutes;
 import dev.penstock.broker.http.api.LeaderWarnings;
 import dev.penstock.broker.http.api.MemberRoutes;
+import dev.penstock.broker.http.api.SinkRoutes;
 import dev.penstock.broker.http.api.SourceRoutes;
 import dev.penstock.broker.http.api.StatsApi;
 import dev.penstock.broker.http.api.WebhookRoutes;
@@ -180,6 +181,8 @@ final class NodeHttp implements AutoCloseable {
         routes.addAll(KeyRoutes.of(services.keys, NodeSettings.keys(config), uses, readers));
         routes.addAll(WebhookRoutes.of(
                 groups, services.backfills, services.webhooks.service(), services.webhooks.sinks(), readers, stream));
+        routes.addAll(SinkRoutes.of(
+                groups, services.backfills, services.sinks.service(), services.sinks.stored(), readers, stream));
         SqsDefaults sqs = new SqsDefaults(
                 config.sqs().account(), config.sqs().region(), config.limits().purgeIntervalMillis(), stream);
         routes.addAll(SqsRoutes.of(groups, groupCache, readers, responses, services.sending::send, sqs));

@@ -81,6 +81,7 @@ final class NodeServices {
             MemberChanges.WAIT_MILLIS);
     final GroupService groups;
     final Sampler sampler;
+    final NodeSinks sinks;
     final NodeWebhooks webhooks;
     final SendService sending;
     private final NodeSamples samples;
@@ -112,7 +113,9 @@ final class NodeServices {
         sampler = new Sampler(ports, ports, groups, readers::status, Clock.systemUTC(), System::nanoTime);
         metrics.countWith(groups.activities()::counts, sampler::tables);
         metrics.countWith(groups.delivery().policyCounts());
-        webhooks = NodeWebhooks.open(config, ports, groups, masterKey, network, metrics.webhooks(), open);
+        sinks = NodeSinks.open(config, ports, groups, metrics.sinks());
+        webhooks =
+                NodeWebhooks.open(config, ports, groups, masterKey, network, metrics.webhooks(), sinks.stored(), open);
         status = open.add("status", openStatus(config, disk, network));
         report = open.add("alerts", new NodeReport(config, ports, network.peers(), status));
         upgrade = new UpgradeTask(
@@ -145,7 +148,8 @@ final class NodeServices {
                 backfills::missing,
                 groups::filterFailures,
                 webhooks.sinks()::attempts,
-                webhooks.service()::isUnreadable);
+                webhooks.service()::isUnreadable,
+                sinks.stored()::status);
         StateSurveyor surveyor = new StateSurveyor(ports, leader, Clock.systemUTC(), OwnStatus::nowMillis);
         return new OwnStatus(
                 config,

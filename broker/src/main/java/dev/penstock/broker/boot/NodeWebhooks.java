@@ -7,6 +7,7 @@ import dev.penstock.broker.http.webhooks.HttpEndpointClient;
 import dev.penstock.broker.keys.MasterKey;
 import dev.penstock.broker.raft.disk.StartRefused;
 import dev.penstock.broker.raft.disk.StartRefused.Reason;
+import dev.penstock.broker.sinks.SinkCatalog;
 import dev.penstock.broker.sinks.SinkParts;
 import dev.penstock.broker.sinks.SinkTask;
 import dev.penstock.broker.webhooks.AddressRule;
@@ -31,6 +32,7 @@ record NodeWebhooks(WebhookService service, WebhookSinks sinks, SinkTask task) {
             Optional<MasterKey> masterKey,
             NodeNetwork network,
             WebhookObserver observer,
+            SinkCatalog otherSinks,
             OpenParts open)
             throws StartRefused {
         EndpointClient client = open.add("endpoint connections", openClient(config, network.loops()));
@@ -49,7 +51,7 @@ record NodeWebhooks(WebhookService service, WebhookSinks sinks, SinkTask task) {
         SinkTask task = new SinkTask(
                 parts,
                 ports,
-                List.of(sinks),
+                List.of(sinks, otherSinks),
                 network.counters().responseMemory(),
                 config.limits().webhookConnections());
         return new NodeWebhooks(service, sinks, task);

@@ -21,7 +21,8 @@ final class HelpPages {
             new Section("Set up", List.of("init", "certificates", "start", "doctor", "completion")),
             new Section("See", List.of("status", "stats", "cluster", "streams", "tail", "events", "history", "trace")),
             new Section(
-                    "Consume", List.of("groups", "filters", "receive", "replay", "webhooks", "dead-letters", "types")),
+                    "Consume",
+                    List.of("groups", "filters", "receive", "replay", "webhooks", "sinks", "dead-letters", "types")),
             new Section("Administer", List.of("sources", "backfill", "keys", "audit")));
 
     private static final String LINE = "  %-12s  %s%n";

@@ -100,6 +100,7 @@ public final class PenstockCommand extends ParentCommand {
         commands.put("history", HistoryCommand::new);
         commands.put("groups", GroupsCommand::new);
         commands.put("webhooks", WebhooksCommand::new);
+        commands.put("sinks", SinksCommand::new);
         commands.put("dead-letters", DeadLettersCommand::new);
         commands.put("filters", FiltersCommand::new);
         commands.put("replay", ReplayCommand::new);

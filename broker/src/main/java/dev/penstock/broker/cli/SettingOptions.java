@@ -6,7 +6,10 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.penstock.broker.DurationText;
 import dev.penstock.broker.settings.AddedSourceSettings;
 import dev.penstock.broker.settings.Setting;
+import dev.penstock.broker.settings.SinkSettings;
 import dev.penstock.broker.settings.ValueType;
+import dev.penstock.broker.sinks.types.SinkType;
+import dev.penstock.broker.sinks.types.SinkTypes;
 import dev.penstock.broker.webhooks.RouteSettings;
 import dev.penstock.client.GroupUpdate;
 import java.nio.file.Path;
@@ -14,6 +17,9 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -26,8 +32,50 @@ final class SettingOptions {
 
     private final Map<Setting<?>, OptionSpec> options = new LinkedHashMap<>();
 
+    /** For each secret, the option that names an environment variable. */
+    private final Map<Setting<?>, OptionSpec> variables = new LinkedHashMap<>();
+
     private SettingOptions(List<Setting<?>> settings, String beforeDefault) {
-        settings.forEach(setting -> options.put(setting, option(setting, beforeDefault)));
+        this(settings, setting -> setting.description() + beforeDefault + setting.defaultInWords() + ".");
+    }
+
+    private SettingOptions(List<Setting<?>> settings, Function<Setting<?>, String> description) {
+        for (Setting<?> setting : settings) {
+            options.put(setting, option(setting, description.apply(setting).replace("%", "%%")));
+            if (setting.isSecret()) {
+                variables.put(
+                        setting,
+                        OptionSpec.builder(setting.environmentOption())
+                                .description(
+                                        "Environment variable with the value, instead of " + setting.option() + ".")
+                                .paramLabel("VARIABLE")
+                                .type(String.class)
+                                .arity("1")
+                                .build());
+            }
+        }
+    }
+
+    static SettingOptions ofSink(SinkType type) {
+        return new SettingOptions(
+                Stream.concat(type.settings().stream(), SinkSettings.SHARED.stream())
+                        .toList(),
+                " Default: ");
+    }
+
+    /** Returns the options of all types of sinks. Settings of several types that have one name share an option. */
+    static SettingOptions ofAnySink() {
+        Map<String, Setting<?>> byName = new LinkedHashMap<>();
+        SinkSettings.SHARED.forEach(setting -> byName.put(setting.name(), setting));
+        SinkTypes.ALL.forEach(type -> type.settings().forEach(setting -> byName.putIfAbsent(setting.name(), setting)));
+        return new SettingOptions(List.copyOf(byName.values()), setting -> {
+            String types = SinkTypes.ALL.stream()
+                    .filter(type ->
+                            type.settings().stream().anyMatch(one -> one.name().equals(setting.name())))
+                    .map(SinkType::name)
+                    .collect(Collectors.joining(", "));
+            return types.isEmpty() ? setting.description() : "For " + types + ".";
+        });
     }
 
     static SettingOptions ofGroup(List<Setting<?>> settings) {
@@ -45,6 +93,7 @@ final class SettingOptions {
     @Spec
     void addTo(CommandSpec mixin) {
         options.values().forEach(mixin::addOption);
+        variables.values().forEach(mixin::addOption);
     }
 
     /** Returns the settings that were given, by their names in the HTTP API. */
@@ -55,22 +104,46 @@ final class SettingOptions {
             if (value instanceof Duration duration) {
                 given.put(setting.name(), DurationText.ofMillis(duration.toMillis()));
             } else if (value instanceof Path file) {
-                String secret = PasswordFile.read(file);
-                given.put(setting.name(), setting.type().argument() == ValueType.Argument.JSON ? json(secret) : secret);
+                given.put(setting.name(), parsed(setting, PasswordFile.read(file)));
             } else if (value != null) {
                 given.put(setting.name(), value);
             }
         });
+        variables.forEach((setting, option) -> {
+            String variable = option.getValue();
+            if (variable != null && given.containsKey(setting.name())) {
+                throw new CommandFailed(
+                        ExitCode.USAGE,
+                        "expected " + setting.option() + " or " + option.longestName() + ", not both",
+                        "");
+            } else if (variable != null) {
+                given.put(setting.name(), parsed(setting, secretIn(variable, option)));
+            }
+        });
         return given;
+    }
+
+    private static String secretIn(String variable, OptionSpec option) {
+        String secret = PenstockCommand.cli(option.command()).variable(variable);
+        if (secret.isEmpty()) {
+            // The name is not quoted, because the secret itself may have been given by mistake.
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    "the variable that " + option.longestName() + " names is not set, or empty",
+                    "give the name of an exported variable, without $");
+        }
+        return secret;
+    }
+
+    private static Object parsed(Setting<?> setting, String text) {
+        return setting.type().argument() == ValueType.Argument.JSON ? json(text) : text;
     }
 
     GroupUpdate update() {
         return GroupUpdate.none().withSettings(given());
     }
 
-    private static OptionSpec option(Setting<?> setting, String beforeDefault) {
-        String description =
-                (setting.description() + beforeDefault + setting.defaultInWords() + ".").replace("%", "%%");
+    private static OptionSpec option(Setting<?> setting, String description) {
         OptionSpec.Builder option =
                 OptionSpec.builder(setting.option()).description(description).arity("1");
         if (setting.isReadFromFile()) {
@@ -87,7 +160,8 @@ final class SettingOptions {
             case LIST ->
                 option.type(Object.class)
                         .converters(text -> List.of(text.strip().split("\\s*,\\s*", -1)));
-            case FLAG, JSON -> option.type(Object.class).converters(SettingOptions::json);
+            case FLAG -> option.type(Boolean.class).arity("0..1").fallbackValue("true");
+            case JSON -> option.type(Object.class).converters(SettingOptions::json);
         };
         return typed.build();
     }

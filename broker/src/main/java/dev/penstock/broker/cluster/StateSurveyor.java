@@ -4,6 +4,8 @@ import dev.penstock.broker.alerts.StateSurvey;
 import dev.penstock.broker.groups.AcceptedLoss;
 import dev.penstock.broker.groups.GroupNeeds;
 import dev.penstock.broker.ports.AppliedState;
+import dev.penstock.broker.settings.SinkFields;
+import dev.penstock.broker.sinks.stored.SinkStatus;
 import dev.penstock.broker.webhooks.Attempt;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.BackfillState;
@@ -19,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
@@ -53,7 +56,8 @@ public final class StateSurveyor {
             BiFunction<GroupState, String, GroupNeeds> missing,
             IntToLongFunction filterFailures,
             Function<String, List<Attempt>> attempts,
-            Predicate<String> cannotSend) {}
+            Predicate<String> cannotSend,
+            Function<GroupState, SinkStatus> sinks) {}
 
     private final AppliedState state;
     private final LeaderKnowledge leader;
@@ -127,7 +131,8 @@ public final class StateSurveyor {
                             leader.missing.apply(group, stream).all(),
                             failures.getOrDefault(group.id(), 0L),
                             waiting.contains(group.id()),
-                            Optional.ofNullable(webhooks.get(group.id())).map(webhook -> endpoint(group, webhook)));
+                            Optional.ofNullable(webhooks.get(group.id())).map(webhook -> endpoint(group, webhook)),
+                            group.config().isSink() ? Optional.of(sink(group)) : Optional.empty());
                 })
                 .filter(StateSurvey.Group::hasSomethingToReport)
                 .sorted(Comparator.comparing(StateSurvey.Group::name))
@@ -147,6 +152,18 @@ public final class StateSurveyor {
         }
         filterFailures = kept;
         return recent;
+    }
+
+    private StateSurvey.Sink sink(GroupState group) {
+        SinkFields fields = SinkFields.of(group.config());
+        SinkStatus status = leader.sinks.apply(group);
+        OptionalLong gap =
+                fields.gap().map(found -> OptionalLong.of(found.wallMillis())).orElse(OptionalLong.empty());
+        if (group.paused()) {
+            return new StateSurvey.Sink(fields.disabled(), "", group.changedWallMillis(), status.hangs(), gap);
+        }
+        String failure = status.fault().isEmpty() ? status.failure() : status.fault();
+        return new StateSurvey.Sink("", failure, fields.failingSinceWallMillis(), status.hangs(), gap);
     }
 
     private StateSurvey.Endpoint endpoint(GroupState group, Webhook webhook) {

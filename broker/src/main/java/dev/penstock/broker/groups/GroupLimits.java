@@ -25,16 +25,19 @@ public record GroupLimits(int inFlightPerGroup, int groups, int webhooks, Delive
     }
 
     Count ofGroups(AppliedState state) {
-        return new Count(state, "groups", "groups", groups, view -> view.groups().size());
+        return new Count(
+                state, "groups", "groups", groups, view -> view.groups().size());
     }
 
     Count ofWebhooks(AppliedState state) {
-        return new Count(state, "webhooks", "webhooks", webhooks, view -> view.webhooks().size());
+        return new Count(
+                state, "webhooks", "webhooks", webhooks, view -> view.webhooks().size());
     }
 
     /** A sink can have a thread and connections, so there are as few of them as of webhooks. */
     Count ofSinks(AppliedState state) {
-        return new Count(state, "sinks", "webhooks", webhooks, view -> view.sinks().size());
+        return new Count(
+                state, "sinks", "webhooks", webhooks, view -> view.sinks().size());
     }
 
     /** Counts the stored groups of one kind together with those whose creation is in flight. Thread-safe. */

@@ -1,7 +1,5 @@
 package dev.penstock.broker.groups;
 
-import dev.penstock.broker.settings.SinkFields;
-import dev.penstock.storage.model.TaggedFields;
 import dev.penstock.broker.events.StartLookup;
 import dev.penstock.broker.plan.GroupFilter;
 import dev.penstock.broker.ports.AppliedState;
@@ -11,6 +9,7 @@ import dev.penstock.broker.ports.GroupCommandExecutor;
 import dev.penstock.broker.ports.LeaderView;
 import dev.penstock.broker.ports.Refused;
 import dev.penstock.broker.ports.Streams;
+import dev.penstock.broker.settings.SinkFields;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.Reply;
@@ -21,6 +20,7 @@ import dev.penstock.storage.model.GroupParts;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.StreamState;
+import dev.penstock.storage.model.TaggedFields;
 import dev.penstock.storage.model.WebhookPart;
 import dev.penstock.storage.model.WebhookState;
 import java.util.Optional;
@@ -127,10 +127,11 @@ public final class GroupWriter {
             return CompletableFuture.failedFuture(e);
         }
         CompletableFuture<Updated> updated = submit(name, group -> command(group, change, parts));
-        return updated.thenCompose(
-                done -> resumes(change) && (done.group().config().isSink() || webhookOf(done.group()).isPresent())
-                        ? retries.afterRepair(name).thenApply(retried -> done)
-                        : updated);
+        return updated.thenCompose(done -> resumes(change)
+                        && (done.group().config().isSink()
+                                || webhookOf(done.group()).isPresent())
+                ? retries.afterRepair(name).thenApply(retried -> done)
+                : updated);
     }
 
     CompletableFuture<Updated> update(String name, Function<GroupState, GroupChange> change) {
@@ -142,7 +143,8 @@ public final class GroupWriter {
             CommandExecutor.expect(Reply.Done.class, reply);
             try (MachineView view = state.openView()) {
                 GroupState now = written(view, group.id(), name);
-                return new Updated(index, now, view.stream(now.streamId()).orElseThrow().name());
+                return new Updated(
+                        index, now, view.stream(now.streamId()).orElseThrow().name());
             }
         });
     }
@@ -153,7 +155,8 @@ public final class GroupWriter {
                 .ifPresent(filter -> PatternLevel.require(state, group.config().filter(), filter));
         TaggedFields settings = resumes(change) ? change.settings().followedBy(SinkFields.RESUMED) : change.settings();
         // A setting that keeps its value needs no feature level.
-        GroupChange effective = change.withSettings(settings.differingFrom(group.config().settings()));
+        GroupChange effective =
+                change.withSettings(settings.differingFrom(group.config().settings()));
         GroupCommand.UpdateGroup update =
                 new GroupCommand.UpdateGroup(group.id(), group.generation(), group.planVersion(), effective);
         GroupParts given = parts.apply(group);

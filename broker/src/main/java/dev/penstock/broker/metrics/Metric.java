@@ -237,6 +237,16 @@ enum Metric {
             Type.GAUGE,
             "1 for each disabled webhook. `penstock webhooks show` says why.",
             "webhook"),
+    SINK_BATCHES(
+            "penstock_sink_batch_seconds", Type.TIMER, "Batches that sinks have sent, with those that failed.", "sink"),
+    SINK_EVENTS(
+            "penstock_sink_events_total",
+            Type.COUNTER,
+            "Events in those batches. Outcome: accepted, rejected for a fault of the event, or failed for another reason.",
+            "sink",
+            "outcome"),
+    SINK_DISABLED(
+            "penstock_sink_disabled", Type.GAUGE, "1 for each disabled sink. `penstock sinks show` says why.", "sink"),
     HTTP_REQUESTS(
             "penstock_http_request_seconds",
             Type.TIMER,

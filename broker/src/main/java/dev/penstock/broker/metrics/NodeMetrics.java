@@ -4,6 +4,7 @@ import dev.penstock.broker.Build;
 import dev.penstock.broker.alerts.Alert;
 import dev.penstock.broker.deliver.Activities;
 import dev.penstock.broker.deliver.PolicyCounts;
+import dev.penstock.broker.sinks.stored.SinkObserver;
 import dev.penstock.broker.stats.TableEvents;
 import dev.penstock.broker.webhooks.WebhookObserver;
 import dev.penstock.storage.command.CommandCodec;
@@ -65,6 +66,7 @@ public final class NodeMetrics implements AutoCloseable {
 
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final WebhookMeters webhooks = new WebhookMeters(registry);
+    private final SinkMeters sinks = new SinkMeters(registry);
     private final Samples samples;
     private final JvmGcMetrics garbageCollection = new JvmGcMetrics();
     private final Map<Metric, MultiGauge> labelled = new EnumMap<>(Metric.class);
@@ -245,6 +247,10 @@ public final class NodeMetrics implements AutoCloseable {
 
     public WebhookObserver webhooks() {
         return webhooks;
+    }
+
+    public SinkObserver sinks() {
+        return sinks;
     }
 
     /** All metrics in Prometheus' text format. */

@@ -33,7 +33,7 @@ public final class GroupSettings {
                     "Time for which each event is hidden before its first delivery, at most 12h.")
             .byDefault(0L);
 
-    private static final Setting<Integer> MAX_DELIVERIES = Setting.released(
+    static final Setting<Integer> MAX_DELIVERIES = Setting.released(
                     "max_deliveries",
                     ValueType.integer(0, Integer.MAX_VALUE),
                     "Failed deliveries after which a message becomes a dead letter.")

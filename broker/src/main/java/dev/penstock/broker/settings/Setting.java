@@ -84,6 +84,9 @@ public record Setting<T>(
 
     /** Returns the default as the help and the manual give it, such as {@code 0, no limit}. */
     public String defaultInWords() {
+        if (isRequired) {
+            return "none, it is required";
+        }
         String value = defaultJson()
                 .map(json -> json.isTextual() ? json.textValue() : json.toString())
                 .orElse("none");
@@ -92,6 +95,11 @@ public record Setting<T>(
 
     public String option() {
         return "--" + name.replace('_', '-') + (isReadFromFile() ? "-file" : "");
+    }
+
+    /** Returns the option that takes the name of an environment variable with the value of a secret. */
+    public String environmentOption() {
+        return "--" + name.replace('_', '-') + "-env";
     }
 
     /** Returns whether the option of the command line takes the name of a file with the value. */

@@ -1,7 +1,5 @@
 package dev.penstock.broker.settings;
 
-import java.util.List;
-import java.util.LinkedHashMap;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.penstock.broker.keys.MasterKey;
 import dev.penstock.broker.ports.ErrorCode;
@@ -9,6 +7,8 @@ import dev.penstock.broker.ports.Refused;
 import dev.penstock.storage.model.TaggedFields;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntPredicate;

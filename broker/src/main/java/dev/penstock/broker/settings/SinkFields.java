@@ -15,21 +15,29 @@ import java.util.Optional;
  * fields. {@link SinkSettings} has the tags 12 and 13.
  *
  * @param settings the settings of the type, which has tags of its own
+ * @param streamOrigin names the stream among those of all clusters; it is fixed when the sink is created
  * @param disabled why the cluster has paused the sink; empty if it has not
  * @param failingSinceWallMillis 0 while the destination works
  * @param gap the last gap in the source that has reached the sink, until an operator accepts it
  */
 public record SinkFields(
-        String type, TaggedFields settings, String disabled, long failingSinceWallMillis, Optional<Gap> gap) {
+        String type,
+        TaggedFields settings,
+        String streamOrigin,
+        String disabled,
+        long failingSinceWallMillis,
+        Optional<Gap> gap) {
 
     private static final int TYPE = GroupConfig.SINK_TAG;
     private static final int SETTINGS = 11;
     private static final int DISABLED = 14;
     private static final int FAILING_SINCE = 15;
     private static final int GAP = 16;
+    private static final int STREAM_ORIGIN = 17;
 
     /** A sink that is resumed has all the time again to recover. */
-    public static final TaggedFields RESUMED = TaggedFields.NONE.removing(DISABLED).removing(FAILING_SINCE);
+    public static final TaggedFields RESUMED =
+            TaggedFields.NONE.removing(DISABLED).removing(FAILING_SINCE);
 
     public static final TaggedFields GAP_ACCEPTED = TaggedFields.NONE.removing(GAP);
 
@@ -47,6 +55,7 @@ public record SinkFields(
         return new SinkFields(
                 new String(fields.get(TYPE), UTF_8),
                 reader(fields, SETTINGS).map(ModelCodec::readFields).orElse(TaggedFields.NONE),
+                new String(fields.get(STREAM_ORIGIN), UTF_8),
                 new String(fields.get(DISABLED), UTF_8),
                 reader(fields, FAILING_SINCE).map(ByteReader::zigzag).orElse(0L),
                 reader(fields, GAP).map(in -> new Gap(in.zigzag(), in.zigzag())));
@@ -61,6 +70,10 @@ public record SinkFields(
         ByteWriter out = new ByteWriter(256);
         ModelCodec.writeFields(out, settings);
         return TaggedFields.NONE.with(TYPE, type.getBytes(UTF_8)).with(SETTINGS, out.toBytes());
+    }
+
+    public static TaggedFields originating(String streamOrigin) {
+        return TaggedFields.NONE.with(STREAM_ORIGIN, streamOrigin.getBytes(UTF_8));
     }
 
     public static TaggedFields disabling(String reason) {
@@ -78,15 +91,16 @@ public record SinkFields(
 
     public static TaggedFields recording(Gap gap) {
         return TaggedFields.NONE.with(
-                GAP, new ByteWriter(20).zigzag(gap.offset).zigzag(gap.wallMillis).toBytes());
+                GAP,
+                new ByteWriter(20).zigzag(gap.offset).zigzag(gap.wallMillis).toBytes());
     }
 
     /** Returns the fields that the cluster has written, and no request. */
-    public static TaggedFields healthOf(GroupConfig group) {
-        TaggedFields health = TaggedFields.NONE;
-        for (int tag : new int[] {DISABLED, FAILING_SINCE, GAP}) {
-            health = health.with(tag, group.settings().get(tag));
+    public static TaggedFields recordedIn(GroupConfig group) {
+        TaggedFields recorded = TaggedFields.NONE;
+        for (int tag : new int[] {DISABLED, FAILING_SINCE, GAP, STREAM_ORIGIN}) {
+            recorded = recorded.with(tag, group.settings().get(tag));
         }
-        return health;
+        return recorded;
     }
 }

@@ -9,7 +9,10 @@ public final class SinkSettings {
     /** The feature level from which a group can be a sink's. */
     public static final int LEVEL = 5;
 
-    public static final long MAX_TIMEOUT_MILLIS = TimeUnit.HOURS.toMillis(1);
+    /** Only the faults of an event count. This many deliveries take some six minutes. */
+    public static final int DEFAULT_MAX_DELIVERIES = 10;
+
+    private static final long MAX_TIMEOUT_MILLIS = TimeUnit.HOURS.toMillis(1);
 
     public static final Setting<Long> TIMEOUT = Setting.tagged(
                     12,
@@ -24,6 +27,14 @@ public final class SinkSettings {
             .byDefault(1_000);
 
     public static final List<Setting<?>> SHARED = List.of(TIMEOUT, BATCH_SIZE);
+
+    /** The settings of a group that a new sink takes, with the defaults that they have there. */
+    public static final List<Setting<?>> OF_GROUP = GroupSettings.ALL.stream()
+            .filter(setting -> !setting.equals(GroupSettings.VISIBILITY_TIMEOUT))
+            .<Setting<?>>map(setting -> setting.equals(GroupSettings.MAX_DELIVERIES)
+                    ? GroupSettings.MAX_DELIVERIES.byDefault(DEFAULT_MAX_DELIVERIES)
+                    : setting)
+            .toList();
 
     private SinkSettings() {}
 }

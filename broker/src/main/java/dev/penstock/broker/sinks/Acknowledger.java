@@ -1,6 +1,7 @@
 package dev.penstock.broker.sinks;
 
 import dev.penstock.storage.command.CommandType;
+import dev.penstock.storage.model.DeadLetter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -50,6 +51,15 @@ final class Acknowledger {
         String error = parts.state().hasFeatureLevel(CommandType.NACK_WITH_ERROR.level()) ? nack.error() : "";
         nacking++;
         repeat(() -> parts.groups().nack(group, nack.receipts(), nack.delayMillis(), error), 0, () -> nacking--);
+    }
+
+    void reject(Effect.Reject reject) {
+        String error = reject.error().isEmpty() ? "the destination cannot accept the event" : reject.error();
+        nacking++;
+        repeat(
+                () -> parts.groups().delivery().reject(group, reject.receipts(), DeadLetter.REJECTED, error),
+                0,
+                () -> nacking--);
     }
 
     private void repeat(Supplier<CompletableFuture<?>> command, int repeats, Runnable ended) {

@@ -103,7 +103,7 @@ final class Dispatcher {
         connections.add(-1);
         boolean tooLargeAlone = batch.messages.size() == 1 && outcomes.get(0).fault() == Fault.BATCH_SIZE;
         List<Outcome> all =
-                tooLargeAlone ? List.of(Outcome.rejected(outcomes.get(0).reason())) : outcomes;
+                tooLargeAlone ? List.of(Outcome.invalid(outcomes.get(0).reason())) : outcomes;
         settle(batch, all, random);
         // An outcome for an earlier revision says nothing about the present destination.
         if (isCurrent(batch.spec)) {
@@ -115,13 +115,20 @@ final class Dispatcher {
         List<String> accepted = new ArrayList<>();
         List<DeliveredMessage> uncounted = new ArrayList<>();
         Map<Retry, List<String>> failed = new LinkedHashMap<>();
+        Map<String, List<String>> invalid = new LinkedHashMap<>();
         boolean ordered = batch.spec.ordered();
+        boolean current = isCurrent(batch.spec);
         boolean moved = !batch.spec.destination().equals(spec.destination());
         int deliveries = 0;
         int i = 0;
         for (DeliveredMessage message : batch.messages) {
             Outcome outcome = i < outcomes.size() ? outcomes.get(i) : Outcome.unavailable("");
-            if (outcome.counts()) {
+            if (outcome.fault() == Fault.INVALID_EVENT && current) {
+                // After a change of the settings it only counts as a delivery, because the change may have been the
+                // repair.
+                invalid.computeIfAbsent(outcome.reason(), reason -> new ArrayList<>())
+                        .add(message.receipt());
+            } else if (outcome.counts()) {
                 // The failed messages of an ordered batch come again together, so the first one decides when.
                 deliveries = ordered && deliveries > 0 ? deliveries : message.deliveryCount();
                 long delay = moved ? 0 : Pace.retryDelayMillis(deliveries, outcome.retryAfterMillis(), random);
@@ -137,6 +144,7 @@ final class Dispatcher {
         }
         effects.add(new Effect.Ack(accepted));
         failed.forEach((retry, receipts) -> effects.add(new Effect.Nack(receipts, retry.delayMillis, retry.error)));
+        invalid.forEach((reason, receipts) -> effects.add(new Effect.Reject(receipts, reason)));
         effects.add(new Effect.Release(batch.end(uncounted)));
     }
 

@@ -18,6 +18,9 @@ sealed interface Effect {
     /** Counts a failed delivery of each message, which comes again after the delay. */
     record Nack(List<String> receipts, long delayMillis, String error) implements Effect {}
 
+    /** Makes dead letters of the messages, whatever their number of deliveries is. */
+    record Reject(List<String> receipts, String error) implements Effect {}
+
     /** Makes the messages available again without counting a delivery. */
     record Release(ReceiveResult messages) implements Effect {}
 

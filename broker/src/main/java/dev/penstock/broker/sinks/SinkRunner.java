@@ -110,6 +110,8 @@ final class SinkRunner {
             acknowledger.ack(ack.receipts());
         } else if (effect instanceof Effect.Nack nack) {
             acknowledger.nack(nack);
+        } else if (effect instanceof Effect.Reject reject) {
+            acknowledger.reject(reject);
         } else if (effect instanceof Effect.Release release) {
             parts.groups().releaseMessages(release.messages()).run();
         } else if (effect instanceof Effect.Receive receive) {

@@ -114,7 +114,9 @@ public final class SinkTask implements AutoCloseable {
             LeaderView.Leadership leadership = leader.leadership();
             Map<Key, SinkSpec> active = new LinkedHashMap<>();
             for (SinkCatalog catalog : catalogs) {
-                catalog.active(leadership.leads()).forEach(spec -> active.put(new Key(catalog, spec.group(), spec.limits().blocks()), spec));
+                catalog.active(leadership.leads())
+                        .forEach(spec -> active.put(
+                                new Key(catalog, spec.group(), spec.limits().blocks()), spec));
             }
             memory.shareAmong(active.size());
             connections.shareAmong(active.values());

@@ -19,6 +19,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** For each code of the catalogue, a cluster that has this fault. */
 public final class Scenes {
@@ -81,6 +82,10 @@ public final class Scenes {
             case MESSAGES_WAITING -> group(0, List.of(), 0, true, Optional.empty());
             case WEBHOOK_DISABLED -> group(0, List.of(), 0, false, Optional.of(new Endpoint("it is gone", "", 0)));
             case WEBHOOK_FAILING -> group(0, List.of(), 0, false, Optional.of(new Endpoint("", "it fails", 0)));
+            case SINK_DISABLED -> sink("the password is wrong", "", false, OptionalLong.empty());
+            case SINK_FAILING -> sink("", "it is down", false, OptionalLong.empty());
+            case SINK_HANGING -> sink("", "it did not respond in time", true, OptionalLong.empty());
+            case SINK_GAP -> sink("", "", false, OptionalLong.of(NOW_MILLIS));
         };
     }
 
@@ -100,12 +105,20 @@ public final class Scenes {
     }
 
     static Group lost(String name, long atWallMillis) {
-        return new Group(name, "shop", 291_222, atWallMillis, 0, List.of(), 0, false, Optional.empty());
+        return new Group(
+                name, "shop", 291_222, atWallMillis, 0, List.of(), 0, false, Optional.empty(), Optional.empty());
     }
 
     private static Scene group(
             long deadLetters, List<String> missing, long filterFailures, boolean waits, Optional<Endpoint> endpoint) {
         return new Scene()
-                .groups(List.of(new Group("g", "shop", 0, 0, deadLetters, missing, filterFailures, waits, endpoint)));
+                .groups(List.of(new Group(
+                        "g", "shop", 0, 0, deadLetters, missing, filterFailures, waits, endpoint, Optional.empty())));
+    }
+
+    private static Scene sink(String disabled, String failure, boolean hangs, OptionalLong gap) {
+        Optional<StateSurvey.Sink> sink = Optional.of(new StateSurvey.Sink(disabled, failure, 0, hangs, gap));
+        return new Scene()
+                .groups(List.of(new Group("g", "shop", 0, 0, 0, List.of(), 0, false, Optional.empty(), sink)));
     }
 }

@@ -7,6 +7,7 @@ import dev.penstock.broker.alerts.StateSurvey;
 import dev.penstock.broker.events.Events;
 import dev.penstock.broker.groups.GroupNeeds;
 import dev.penstock.broker.groups.LossService;
+import dev.penstock.broker.sinks.stored.SinkStatus;
 import dev.penstock.broker.webhooks.Attempt;
 import dev.penstock.broker.webhooks.ServedWebhooks;
 import dev.penstock.broker.webhooks.WebhookChange;
@@ -48,7 +49,8 @@ class StateSurveyorTest {
                 (group, source) -> GroupNeeds.MET,
                 served.groups::filterFailures,
                 attempts,
-                served.service::isUnreadable);
+                served.service::isUnreadable,
+                sink -> new SinkStatus("", "", "it is down", false, 0));
         return new StateSurveyor(served.log, leader, clock, () -> 0).survey();
     }
 

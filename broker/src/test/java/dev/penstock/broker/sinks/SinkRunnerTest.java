@@ -129,11 +129,11 @@ class SinkRunnerTest {
     }
 
     @Test
-    void shouldRejectAnEventThatIsTooLargeAlone() {
+    void shouldGiveUpAnEventThatIsTooLargeAloneAtOnce() {
         events.insert(Events.ORDERS, 1);
         script.add(List.of(Outcome.tooLarge("the limit is 1 MB")));
 
-        start(ordered());
+        start(ordered().maxDeliveries(0));
 
         assertThat(stepped.group("copy").exhausted()).isOne();
     }

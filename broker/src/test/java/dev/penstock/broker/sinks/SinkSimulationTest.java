@@ -50,7 +50,7 @@ class SinkSimulationTest {
             highestTerm = term;
             List<Outcome> outcomes = new ArrayList<>();
             for (SinkEvent event : batch.events()) {
-                Outcome outcome = nextOutcome();
+                Outcome outcome = nextOutcome(batch.events().size() == 1);
                 faults.merge(outcome.fault(), 1, Integer::sum);
                 outcomes.add(outcome);
                 if (!outcome.isAccepted()) {
@@ -61,11 +61,12 @@ class SinkSimulationTest {
             return outcomes;
         }
 
-        private Outcome nextOutcome() throws IOException {
+        /** An event that is too large alone would become a dead letter, and never arrive. */
+        private Outcome nextOutcome(boolean alone) throws IOException {
             return switch (failing ? random.nextInt(80) : -1) {
                 case 0 -> Outcome.rejected("rejected");
                 case 1 -> Outcome.unavailable("down");
-                case 2 -> Outcome.tooLarge("too large");
+                case 2 -> alone ? Outcome.rejected("rejected") : Outcome.tooLarge("too large");
                 case 3 -> Outcome.misconfigured("misconfigured");
                 case 4 -> throw new IOException("reset");
                 default -> Outcome.ACCEPTED;
@@ -123,7 +124,7 @@ class SinkSimulationTest {
         assertThat(byKey.violations).isEmpty();
         assertThat(List.of(byKey, anyOrder)).allSatisfy(destination -> {
             assertThat(destination.stored).hasSize(events.seen().size()).hasSizeGreaterThan(300);
-            assertThat(destination.faults).hasSize(5);
+            assertThat(destination.faults).hasSize(batchSize == 1 ? 4 : 5);
         });
         CompletableFuture<Void> idle = task.drain();
         stepped.pass(10_000);

@@ -57,7 +57,7 @@ public class SteppedSinks {
     }
 
     /** Returns a stand-in for the thread of a sink, whose tasks take turns with those of the loop. */
-    ExecutorService newThread() {
+    public ExecutorService newThread() {
         return new ForwardingThread();
     }
 

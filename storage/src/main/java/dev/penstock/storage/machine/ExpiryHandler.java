@@ -47,8 +47,9 @@ final class ExpiryHandler {
         return expire(
                 entry,
                 c.max(),
-                group -> group.config.isSink() || hasWebhook.computeIfAbsent(
-                        group.id, id -> WebhookTable.get(entry.tx, id).isPresent()));
+                group -> group.config.isSink()
+                        || hasWebhook.computeIfAbsent(
+                                group.id, id -> WebhookTable.get(entry.tx, id).isPresent()));
     }
 
     /** @param uncounted groups in which a lease that runs out is no failed delivery */

@@ -1,7 +1,5 @@
 package dev.penstock.storage.machine;
 
-import dev.penstock.storage.table.SettingsTable;
-import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.kv.ColumnFamily;
 import dev.penstock.storage.kv.Cursor;
 import dev.penstock.storage.kv.KeyRange;
@@ -14,6 +12,7 @@ import dev.penstock.storage.model.BatchExtent;
 import dev.penstock.storage.model.BlockedKey;
 import dev.penstock.storage.model.DeadLetter;
 import dev.penstock.storage.model.DiskShare;
+import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.MoveTask;
 import dev.penstock.storage.model.ReceiveAttempt;
@@ -43,6 +42,7 @@ import dev.penstock.storage.table.PausedSourceTable;
 import dev.penstock.storage.table.PublishedTable;
 import dev.penstock.storage.table.ReadyTable;
 import dev.penstock.storage.table.RecentTable;
+import dev.penstock.storage.table.SettingsTable;
 import dev.penstock.storage.table.SkippedEntryTable;
 import dev.penstock.storage.table.SourceTable;
 import dev.penstock.storage.table.StreamTable;

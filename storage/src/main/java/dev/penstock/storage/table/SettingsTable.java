@@ -1,16 +1,16 @@
 package dev.penstock.storage.table;
 
-import dev.penstock.storage.kv.Cursor;
-import dev.penstock.storage.kv.KeyRange;
-import java.util.List;
-import java.util.ArrayList;
 import dev.penstock.storage.codec.ByteReader;
 import dev.penstock.storage.codec.ByteWriter;
 import dev.penstock.storage.codec.ModelCodec;
 import dev.penstock.storage.kv.ColumnFamily;
+import dev.penstock.storage.kv.Cursor;
+import dev.penstock.storage.kv.KeyRange;
 import dev.penstock.storage.kv.KeyReader;
 import dev.penstock.storage.kv.Transaction;
 import dev.penstock.storage.model.TaggedFields;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Further settings as {@link TaggedFields}. Key {@code 23 | group id 4B} for a group, {@code 24 | name in UTF-8} for an

@@ -1,8 +1,5 @@
 package dev.penstock.storage.machine;
 
-import dev.penstock.storage.model.TaggedFields;
-import dev.penstock.storage.model.GroupParts;
-import java.util.TreeMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.storage.command.Command;
@@ -13,12 +10,15 @@ import dev.penstock.storage.command.Reply.ItemResult;
 import dev.penstock.storage.model.DelayPlan;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupConfig.Ordering;
+import dev.penstock.storage.model.GroupParts;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.KeyPlan;
 import dev.penstock.storage.model.LeaseRef;
 import dev.penstock.storage.model.StartPosition;
+import dev.penstock.storage.model.TaggedFields;
 import dev.penstock.storage.model.UnsettledMessage.State;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 

@@ -49,7 +49,7 @@ final class AlertApi implements RouteHandler {
                 || switch (subject.kind()) {
                     case GROUP -> identity.may(Scope.CONSUME, subject.name());
                     case SOURCE, STREAM -> identity.may(Scope.READ, subject.name());
-                    case CLUSTER, NODE, WEBHOOK -> false;
+                    case CLUSTER, NODE, WEBHOOK, SINK -> false;
                 };
     }
 

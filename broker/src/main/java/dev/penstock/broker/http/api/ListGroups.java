@@ -96,7 +96,8 @@ final class ListGroups implements RouteHandler {
                 .map(word -> Stream.of(GroupDelivery.values())
                         .filter(one -> one.word().equals(word))
                         .findFirst()
-                        .orElseThrow(() -> HttpFailure.invalid("expected pull, webhook, sink or pulse for 'delivery'")));
+                        .orElseThrow(
+                                () -> HttpFailure.invalid("expected pull, webhook, sink or pulse for 'delivery'")));
         return new GroupCatalog.Query(
                 request.query("search").orElse(""),
                 request.query("stream").map(name -> GroupNames.checked(name, "stream")),

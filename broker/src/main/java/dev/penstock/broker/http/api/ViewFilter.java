@@ -97,6 +97,16 @@ final class ViewFilter {
         });
     }
 
+    /** The settings of a sink can have expressions with values of rows. */
+    static RouteHandler sinks(RouteHandler handler) {
+        return unless(ViewFilter::isAdministrator, handler, (exchange, body) -> {
+            for (ObjectNode sink : items(body, "sinks")) {
+                withhold(sink, "settings");
+                withhold(sink, "warnings");
+            }
+        });
+    }
+
     /** The reason of a failure is Postgres' message, which may quote a value. */
     static RouteHandler backfills(RouteHandler handler) {
         return unless(exchange -> exchange.identity().may(Scope.MONITOR), handler, (exchange, body) -> {

@@ -50,8 +50,7 @@ public final class WebhookGuard {
         if (identity.may(Scope.ADMIN)) {
             return;
         }
-        boolean isPushed = groups.isPushed(
-                        received.deliveries().get(0).lease().groupId())
+        boolean isPushed = groups.isPushed(received.deliveries().get(0).lease().groupId())
                 .orElseThrow(() -> new Refused(ErrorCode.UNKNOWN_GROUP, "group '" + group + "' was deleted meanwhile"));
         if (isPushed) {
             throw forbidden(identity, group);

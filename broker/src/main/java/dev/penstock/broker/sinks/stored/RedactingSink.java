@@ -66,7 +66,10 @@ final class RedactingSink implements Sink {
         return outcome.isAccepted()
                 ? outcome
                 : new Outcome(
-                        outcome.fault(), secrets.hideIn(outcome.reason()), outcome.counts(), outcome.retryAfterMillis());
+                        outcome.fault(),
+                        secrets.hideIn(outcome.reason()),
+                        outcome.counts(),
+                        outcome.retryAfterMillis());
     }
 
     private <T> CompletableFuture<T> redacted(CompletableFuture<T> future, UnaryOperator<T> redact) {

@@ -25,7 +25,8 @@ final class Secrets {
         List<String> shown = new ArrayList<>(List.of(address));
         values.all().forEach((setting, value) -> collect(value, setting.isSecret() ? secret : shown));
         this.forms = secret.stream()
-                .filter(text -> text.length() >= MIN_CHARACTERS && shown.stream().noneMatch(one -> one.contains(text)))
+                .filter(text ->
+                        text.length() >= MIN_CHARACTERS && shown.stream().noneMatch(one -> one.contains(text)))
                 .flatMap(Secrets::forms)
                 .distinct()
                 .sorted(Comparator.comparingInt(String::length).reversed())

@@ -54,7 +54,8 @@ public record SinkDestinations(List<SinkType> types, SinkPorts ports, SettingCod
         try {
             made = type.destination(new SinkConfig(name, cluster, stream, group, values), ports);
         } catch (IllegalArgumentException e) {
-            throw new Refused(ErrorCode.INVALID_REQUEST, new Secrets(values, "").hideIn(String.valueOf(e.getMessage())));
+            throw new Refused(
+                    ErrorCode.INVALID_REQUEST, new Secrets(values, "").hideIn(String.valueOf(e.getMessage())));
         }
         Secrets secrets = new Secrets(values, made.address());
         return new Destination(made.address(), made.limits(), () -> new RedactingSink(made.sinks(), secrets));

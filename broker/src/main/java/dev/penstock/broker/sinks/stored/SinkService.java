@@ -3,6 +3,7 @@ package dev.penstock.broker.sinks.stored;
 import dev.penstock.broker.groups.GroupService;
 import dev.penstock.broker.groups.GroupWriter;
 import dev.penstock.broker.ports.AppliedState;
+import dev.penstock.broker.ports.CommandExecutor;
 import dev.penstock.broker.ports.ErrorCode;
 import dev.penstock.broker.ports.GroupCommandExecutor;
 import dev.penstock.broker.ports.Refused;
@@ -17,8 +18,10 @@ import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.TaggedFields;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
@@ -86,15 +89,45 @@ public final class SinkService {
         Destination unused = destination(sink);
         Optional<GroupConfig> known =
                 groups.state(sink.name).map(GroupState::config).filter(GroupConfig::isSink);
-        TaggedFields stored = known.map(group -> SinkFields.of(group).settings()).orElse(TaggedFields.NONE);
-        TaggedFields settings =
-                TaggedFields.NONE.changedBy(destinations.codec().change(sink.values, SinkFields.owner(sink.name), stored));
+        TaggedFields stored =
+                known.map(group -> SinkFields.of(group).settings()).orElse(TaggedFields.NONE);
+        TaggedFields settings = TaggedFields.NONE.changedBy(
+                destinations.codec().change(sink.values, SinkFields.owner(sink.name), stored));
         TaggedFields fields = sink.group
                 .settings()
                 .changedBy(SinkFields.storing(sink.type.name(), settings))
-                .changedBy(known.map(SinkFields::healthOf).orElse(TaggedFields.NONE));
+                .changedBy(
+                        known.map(SinkFields::recordedIn).orElseGet(() -> SinkFields.originating(origin(sink.stream))));
         return groups.create(sink.name, sink.stream, start, sink.group.withSettings(fields))
-                .thenApply(this::changed);
+                .thenApply(this::changed)
+                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(explained(sink.name, failure)));
+    }
+
+    /** A cluster that is set up again can have the same id and the same streams, but it reads from another slot. */
+    private String origin(String stream) {
+        try (MachineView view = state.openView()) {
+            return view.stream(stream)
+                    .flatMap(found -> view.source(found.id()))
+                    .filter(source -> !source.systemId().isEmpty())
+                    .map(source -> destinations.cluster() + "/" + source.streamId() + "/" + source.systemId() + "/"
+                            + source.consistentPoint())
+                    .map(text -> UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)))
+                    .orElseGet(UUID::randomUUID)
+                    .toString();
+        }
+    }
+
+    private Refused explained(String name, Throwable failure) {
+        Refused refused = CommandExecutor.refusalOf(failure);
+        Optional<GroupState> known = groups.state(name);
+        if (refused.code() != ErrorCode.GROUP_EXISTS || known.isEmpty()) {
+            return refused;
+        }
+        return new Refused(
+                ErrorCode.GROUP_EXISTS,
+                known.get().config().isSink()
+                        ? "sink '" + name + "' exists with other settings; update it, or choose another name"
+                        : "expected another name: there is a group '" + name + "' already");
     }
 
     /** Applies a change as a whole, or refuses it. Messages that wait for a retry are sent at once, because it may help. */
@@ -126,7 +159,9 @@ public final class SinkService {
 
     public CompletableFuture<Long> acceptGap(String name) {
         return write(
-                name, named(name).id(), group -> new GroupChange.Builder().build().withSettings(SinkFields.GAP_ACCEPTED));
+                name,
+                named(name).id(),
+                group -> new GroupChange.Builder().build().withSettings(SinkFields.GAP_ACCEPTED));
     }
 
     public CompletableFuture<Long> delete(String name) {
@@ -145,11 +180,11 @@ public final class SinkService {
 
     CompletableFuture<Long> write(String name, int groupId, Function<GroupState, GroupChange> change) {
         return write(name, group -> {
-                    if (group.id() != groupId) {
-                        throw new Refused(ErrorCode.UNKNOWN_GROUP, "sink '" + name + "' was deleted meanwhile");
-                    }
-                    return change.apply(group);
-                });
+            if (group.id() != groupId) {
+                throw new Refused(ErrorCode.UNKNOWN_GROUP, "sink '" + name + "' was deleted meanwhile");
+            }
+            return change.apply(group);
+        });
     }
 
     /** @param change is called again if another change has overtaken this one */

@@ -9,4 +9,7 @@ package dev.penstock.broker.sinks.stored;
  * @param hangs whether a call of the sink has outlasted its timeout and an interrupt
  * @param pausedUntilWallMillis until when the runner leaves the destination alone
  */
-public record SinkStatus(String address, String fault, String failure, boolean hangs, long pausedUntilWallMillis) {}
+public record SinkStatus(String address, String fault, String failure, boolean hangs, long pausedUntilWallMillis) {
+
+    public static final String HANGS = "a call to the destination has outlasted the timeout, and cannot be interrupted";
+}

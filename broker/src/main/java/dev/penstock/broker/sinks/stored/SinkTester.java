@@ -36,7 +36,8 @@ public final class SinkTester {
         }
         long began = System.nanoTime();
         long limitMillis = Math.min(MAX_MILLIS, destination.limits().timeoutMillis());
-        Outcome late = Outcome.unavailable("the destination did not respond within " + DurationText.ofMillis(limitMillis));
+        Outcome late =
+                Outcome.unavailable("the destination did not respond within " + DurationText.ofMillis(limitMillis));
         CompletableFuture<Outcome> checked = new CompletableFuture<>();
         Thread thread = new Thread(() -> check(destination, checked), "penstock-sink-test");
         thread.setDaemon(true);

@@ -1,7 +1,5 @@
 package dev.penstock.broker.sinks.stored;
 
-import dev.penstock.storage.model.ErrorText;
-import dev.penstock.storage.model.StreamState;
 import dev.penstock.broker.ports.AppliedState;
 import dev.penstock.broker.ports.ErrorCode;
 import dev.penstock.broker.ports.ReadWhenApplied;
@@ -15,9 +13,11 @@ import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.Outcome.Fault;
 import dev.penstock.sinks.SinkBatch;
 import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.ErrorText;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.model.TaggedFields;
 import java.time.Clock;
 import java.util.List;
@@ -72,7 +72,10 @@ public final class StoredSinks implements SinkCatalog {
         failures.keySet().retainAll(names(sinks, sink -> !sink.paused()));
         observer.existing(
                 names,
-                names(sinks, sink -> sink.paused() && !SinkFields.of(sink.config()).disabled().isEmpty()));
+                names(
+                        sinks,
+                        sink -> sink.paused()
+                                && !SinkFields.of(sink.config()).disabled().isEmpty()));
         return sinks.stream()
                 .filter(sink -> !sink.paused())
                 .flatMap(sink -> opened(sink).spec.stream())
@@ -122,7 +125,8 @@ public final class StoredSinks implements SinkCatalog {
             return new Opened(sink, Optional.of(spec(sink, to)), to.address(), "");
         } catch (RuntimeException e) {
             // The other sinks go on even if the type has a bug, whose message could quote a secret.
-            String fault = e instanceof Refused ? String.valueOf(e.getMessage()) : "its type fails with " + e.getClass();
+            String fault =
+                    e instanceof Refused ? String.valueOf(e.getMessage()) : "its type fails with " + e.getClass();
             LOG.error("Nothing is sent to sink {}: {}", sink.name(), fault);
             return new Opened(sink, Optional.empty(), "", fault);
         }
@@ -143,9 +147,8 @@ public final class StoredSinks implements SinkCatalog {
                         gap -> service.write(sink.name(), sink.id(), group -> changing(SinkFields.recording(gap)))));
     }
 
-    /** A cluster that is set up again can have the same id, so the group's origin has the time of its creation. */
-    private SinkBatch.Origin origin(GroupState sink) {
-        String stream = service.destinations().cluster() + "/" + sink.streamId();
+    private static SinkBatch.Origin origin(GroupState sink) {
+        String stream = SinkFields.of(sink.config()).streamOrigin();
         return new SinkBatch.Origin(stream, stream + "/" + sink.id() + "/" + sink.createdWallMillis());
     }
 
@@ -167,8 +170,8 @@ public final class StoredSinks implements SinkCatalog {
     public CompletableFuture<?> disable(SinkSpec sink, String reason) {
         GroupChange pause = new GroupChange.Builder().paused(true).build().withSettings(SinkFields.disabling(reason));
         return write(sink, pause)
-                .thenRun(() -> LOG.warn(
-                        "Sink {} is disabled: {}; resume it once its test succeeds", sink.group(), reason));
+                .thenRun(() ->
+                        LOG.warn("Sink {} is disabled: {}; resume it once its test succeeds", sink.group(), reason));
     }
 
     @Override
@@ -207,7 +210,7 @@ public final class StoredSinks implements SinkCatalog {
     public void sent(String group, int events, List<Outcome> outcomes, long millis) {
         int accepted = count(outcomes, Fault.NONE);
         int invalid = count(outcomes, Fault.INVALID_EVENT);
-        int rejected = invalid + count(outcomes, Fault.EVENT);
+        int rejected = (int) outcomes.stream().filter(Outcome::counts).count();
         observer.sent(group, accepted, rejected, events - accepted - rejected, millis);
         if (accepted + invalid > 0) {
             failures.remove(group);
