@@ -75,6 +75,7 @@ class LayersTest {
                 .resideInAnyPackage(
                         "dev.penstock.broker.plan..",
                         "dev.penstock.broker.settings..",
+                        "dev.penstock.broker.transform..",
                         "dev.penstock.broker.alerts..",
                         "dev.penstock.broker.status..",
                         "dev.penstock.broker.ports..",
@@ -155,6 +156,7 @@ class LayersTest {
                 "dev.penstock.broker.plan.filter..",
                 "dev.penstock.broker.settings..",
                 "dev.penstock.broker.sinks.*",
+                "dev.penstock.broker.transform..",
                 "dev.penstock.broker.webhooks..",
                 "dev.penstock.broker.http..",
                 "dev.penstock.broker.config..",

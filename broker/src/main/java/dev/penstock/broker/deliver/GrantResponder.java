@@ -6,15 +6,20 @@ import dev.penstock.broker.ports.CommandSubmitter;
 import dev.penstock.broker.ports.ErrorCode;
 import dev.penstock.broker.ports.Refused;
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.DeadLetterCommand;
 import dev.penstock.storage.command.Reply;
+import dev.penstock.storage.model.DeadLetter;
+import dev.penstock.storage.model.ErrorText;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.LeaseRef;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,21 +63,55 @@ final class GrantResponder {
      */
     record Grant(GroupState group, GroupFilter filter, long index, Reply.Granted granted, long plannedNanos) {}
 
-    void read(Grant grant, ReceiveRequest request, CompletableFuture<ReceiveResult> response) {
+    /**
+     * The receive that a grant is for.
+     *
+     * @param again is asked if all messages became dead letters; true if the receive then waits for further messages
+     */
+    record Reading(ReceiveRequest request, CompletableFuture<ReceiveResult> response, BooleanSupplier again) {}
+
+    void read(Grant grant, Reading reading) {
+        onReader(grant, reading, () -> readNow(grant, reading));
+    }
+
+    /** As {@link #read}, but on this thread if that is sure to be quick. The grant must have few bytes. */
+    void readSmall(Grant grant, Reading reading) {
+        if (reader.isShaped(grant.group)) {
+            read(grant, reading);
+        } else {
+            guarded(grant, reading, () -> readNow(grant, reading));
+        }
+    }
+
+    private void onReader(Grant grant, Reading reading, Runnable task) {
         try {
-            readers.execute(grant.group.id(), () -> readNow(grant, request, response));
+            readers.execute(grant.group.id(), () -> guarded(grant, reading, task));
         } catch (RejectedExecutionException e) {
             // The node stops. The messages are available again when their leases end, but the client must not wait for
             // that.
-            response.completeExceptionally(
+            reading.response.completeExceptionally(
                     new Refused(ErrorCode.OUTCOME_UNKNOWN, "the node stops; repeat the receive elsewhere"));
         }
     }
 
-    /** As {@link #read}, on this thread. */
-    void readNow(Grant grant, ReceiveRequest request, CompletableFuture<ReceiveResult> response) {
+    private void guarded(Grant grant, Reading reading, Runnable task) {
+        try {
+            task.run();
+        } catch (RuntimeException | VirtualMachineError e) {
+            LOG.error("Granted messages of group {} could not be read; they are released", grant.group.name(), e);
+            fail(grant, reading, "the receive failed inside the node; repeat it");
+        }
+    }
+
+    private void fail(Grant grant, Reading reading, String message) {
+        release(grant.group, grant.granted);
+        reading.response.completeExceptionally(new Refused(ErrorCode.OUTCOME_UNKNOWN, message));
+    }
+
+    private void readNow(Grant grant, Reading reading) {
         GroupState group = grant.group;
         Reply.Granted granted = grant.granted;
+        CompletableFuture<ReceiveResult> response = reading.response;
         try {
             responseMemory.check();
         } catch (Refused full) {
@@ -80,20 +119,13 @@ final class GrantResponder {
             response.completeExceptionally(full);
             return;
         }
-        try {
-            if (response.isDone()) {
-                release(group, granted);
-            } else if (isAdmitted(grant, request)) {
-                respond(grant, response);
-            } else {
-                Refused full = new Refused(ErrorCode.OVERLOADED, "the receiver has no memory for these events");
-                release(group, granted).thenRun(() -> response.completeExceptionally(full));
-            }
-        } catch (RuntimeException | VirtualMachineError e) {
-            LOG.error("Granted messages of group {} could not be read; they are released", group.name(), e);
+        if (response.isDone()) {
             release(group, granted);
-            response.completeExceptionally(
-                    new Refused(ErrorCode.OUTCOME_UNKNOWN, "the receive failed inside the node; repeat it"));
+        } else if (isAdmitted(grant, reading.request)) {
+            respond(grant, reading);
+        } else {
+            Refused full = new Refused(ErrorCode.OVERLOADED, "the receiver has no memory for these events");
+            release(group, granted).thenRun(() -> response.completeExceptionally(full));
         }
     }
 
@@ -104,18 +136,51 @@ final class GrantResponder {
                 .orElse(true);
     }
 
-    private void respond(Grant grant, CompletableFuture<ReceiveResult> response) {
+    /**
+     * Messages whose transform fails are rejected before the others go out. Otherwise such a message could come again after
+     * a change of the transform, when later changes of its row have been delivered.
+     */
+    private void respond(Grant grant, Reading reading) {
+        List<MessageReader.Read> events = reader.readAll(grant.group, grant.granted.offsets(), grant.filter);
+        List<Command> rejections = rejections(grant, events);
+        if (rejections.isEmpty()) {
+            deliver(grant, events, reading.response);
+            return;
+        }
+        submitter.submit(rejections).whenComplete((result, failure) -> {
+            if (failure != null) {
+                fail(grant, reading, "the node could not store a dead letter; repeat the receive");
+            } else if (!events.stream().allMatch(MessageReader.Failed.class::isInstance)
+                    || !reading.again.getAsBoolean()) {
+                onReader(grant, reading, () -> deliver(grant, events, reading.response));
+            }
+        });
+    }
+
+    private static List<Command> rejections(Grant grant, List<MessageReader.Read> events) {
+        Map<String, List<LeaseRef>> byReason = new LinkedHashMap<>();
+        for (int i = 0; i < events.size(); i++) {
+            if (events.get(i) instanceof MessageReader.Failed failed) {
+                byReason.computeIfAbsent(ErrorText.cut(failed.reason()), first -> new ArrayList<>())
+                        .add(leaseAt(grant.granted, i));
+            }
+        }
+        List<Command> commands = new ArrayList<>();
+        byReason.forEach((reason, leases) -> commands.add(new DeadLetterCommand.Reject(
+                grant.group.id(), grant.group.generation(), leases, DeadLetter.TRANSFORM_FAILED, reason)));
+        return commands;
+    }
+
+    private void deliver(Grant grant, List<MessageReader.Read> events, CompletableFuture<ReceiveResult> response) {
         GroupState group = grant.group;
         Reply.Granted granted = grant.granted;
-        List<Optional<MessageReader.Evaluated>> events = reader.readAll(group, granted.offsets(), grant.filter);
         List<DeliveredMessage> deliveries = new ArrayList<>(events.size());
         for (int i = 0; i < events.size(); i++) {
-            if (events.get(i).isEmpty()) {
+            if (!(events.get(i) instanceof MessageReader.Evaluated evaluated)) {
                 continue;
             }
             ReceiptHandles.Opened lease =
                     new ReceiptHandles.Opened(group.id(), group.generation(), leaseAt(granted, i));
-            MessageReader.Evaluated evaluated = events.get(i).get();
             if (evaluated.filterError().isPresent() && granted.deliveries()[i] == 1) {
                 failures.count(group.id());
             }
@@ -137,10 +202,9 @@ final class GrantResponder {
     }
 
     /** Releases messages whose event was trimmed meanwhile: they are counted as lost. */
-    private void releaseMissing(
-            GroupState group, Reply.Granted granted, List<Optional<MessageReader.Evaluated>> events) {
+    private void releaseMissing(GroupState group, Reply.Granted granted, List<MessageReader.Read> events) {
         List<LeaseRef> missing = IntStream.range(0, events.size())
-                .filter(i -> events.get(i).isEmpty())
+                .filter(i -> events.get(i) instanceof MessageReader.Missing)
                 .mapToObj(i -> leaseAt(granted, i))
                 .toList();
         if (!missing.isEmpty()) {

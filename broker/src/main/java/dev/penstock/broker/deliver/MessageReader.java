@@ -2,11 +2,13 @@ package dev.penstock.broker.deliver;
 
 import dev.penstock.broker.events.EventRenderer;
 import dev.penstock.broker.events.RenderedEvent;
+import dev.penstock.broker.events.StoredTransforms;
 import dev.penstock.broker.plan.BatchCache;
 import dev.penstock.broker.plan.GroupEvent;
 import dev.penstock.broker.plan.GroupFilter;
 import dev.penstock.broker.plan.filter.FilterResult;
 import dev.penstock.broker.ports.AppliedState;
+import dev.penstock.broker.transform.TransformFailed;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.RedrivenOffset;
@@ -21,11 +23,15 @@ final class MessageReader {
 
     private final AppliedState state;
     private final BatchCache batches;
+    private final StoredTransforms transforms = new StoredTransforms();
 
     MessageReader(AppliedState state, BatchCache batches) {
         this.state = state;
         this.batches = batches;
     }
+
+    /** What became of one granted message. */
+    sealed interface Read {}
 
     /**
      * An event with the filter's error.
@@ -33,20 +39,27 @@ final class MessageReader {
      * @param origin origin of a dead letter that came from another group
      */
     record Evaluated(
-            RenderedEvent event, Optional<String> filterError, Optional<DeliveredMessage.DeadLetterOrigin> origin) {}
+            RenderedEvent event, Optional<String> filterError, Optional<DeliveredMessage.DeadLetterOrigin> origin)
+            implements Read {}
+
+    /** The event was trimmed since it was granted, or it was redriven and has left the group. */
+    record Missing() implements Read {}
+
+    /** The group's transform fails on the event. */
+    record Failed(String reason) implements Read {}
 
     /**
-     * The events of the group's messages at {@code offsets}, which must all be stored; empty for one that was trimmed,
-     * or was redriven and has left the group, since it was granted. A grant does not store the filter's result: the
-     * filter is evaluated again, so that an event is marked at each delivery, by any leader.
+     * The events of the group's messages at {@code offsets}, which must all be stored unless they are {@link Missing}. A
+     * grant does not store the filter's result: the filter is evaluated again, so that an event is marked at each
+     * delivery, by any leader.
      */
-    List<Optional<Evaluated>> readAll(GroupState group, long[] offsets, GroupFilter filter) {
+    List<Read> readAll(GroupState group, long[] offsets, GroupFilter filter) {
         try (MachineView view = state.openView()) {
             StreamState stream = view.stream(group.streamId())
                     .orElseThrow(
                             () -> new IllegalStateException("expected stream " + group.streamId() + " of a grant"));
-            List<Optional<Evaluated>> events = new ArrayList<>(offsets.length);
-            EventRenderer renderer = EventRenderer.forGroup(view, group);
+            List<Read> events = new ArrayList<>(offsets.length);
+            EventRenderer renderer = EventRenderer.forGroup(view, group, transforms);
             for (long offset : offsets) {
                 Optional<GroupEvent> event =
                         offset < stream.earliest() ? Optional.empty() : batches.event(view, group, offset);
@@ -54,10 +67,18 @@ final class MessageReader {
                     throw new IllegalStateException(
                             "expected offset " + offset + " of stream '" + stream.name() + "' to be stored");
                 }
-                events.add(event.map(found -> evaluated(renderer, found, filter, origin(view, group, found))));
+                events.add(
+                        event.isEmpty()
+                                ? new Missing()
+                                : evaluated(renderer, event.get(), filter, origin(view, group, event.get())));
             }
             return events;
         }
+    }
+
+    /** Returns whether the group's messages take a time to make that the size of their events does not bound. */
+    boolean isShaped(GroupState group) {
+        return transforms.of(group).isShaped();
     }
 
     /** Returns the size of the events at {@code offsets} without their envelopes. Reads only the index of their batches. */
@@ -81,14 +102,20 @@ final class MessageReader {
                 .map(deadLetter -> new DeliveredMessage.DeadLetterOrigin(view.group(deadLetter.origin()), deadLetter));
     }
 
-    private static Evaluated evaluated(
+    private static Read evaluated(
             EventRenderer renderer,
             GroupEvent event,
             GroupFilter filter,
             Optional<DeliveredMessage.DeadLetterOrigin> origin) {
+        RenderedEvent rendered;
+        try {
+            rendered = renderer.render(event);
+        } catch (TransformFailed failed) {
+            return new Failed(failed.reason());
+        }
         FilterResult filterResult = filter.evaluate(event.batch(), event.index());
         return new Evaluated(
-                renderer.render(event),
+                rendered,
                 filterResult.verdict() == FilterResult.Verdict.FAILED
                         ? Optional.of(filterResult.reason())
                         : Optional.empty(),

@@ -48,8 +48,7 @@ final class ReceiveAttempts {
                         GroupFilter filter = GroupFilter.compile(group.config());
                         responder.read(
                                 new GrantResponder.Grant(group, filter, index, kept(granted), plannedNanos),
-                                request,
-                                response);
+                                new GrantResponder.Reading(request, response, () -> false));
                     } else {
                         receiveNew(request, response);
                     }

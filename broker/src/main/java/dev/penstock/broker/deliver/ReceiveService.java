@@ -198,10 +198,7 @@ final class ReceiveService implements AutoCloseable {
 
     private void perform(DeliveryEffect effect, long nowNanos) {
         if (effect instanceof DeliveryEffect.Respond respond) {
-            responder.read(
-                    respond.grant(),
-                    respond.receive().request(),
-                    respond.receive().response());
+            responder.read(respond.grant(), reading(respond.receive()));
         } else if (effect instanceof DeliveryEffect.RespondPrefetched respond) {
             respondPrefetched(respond.receive(), respond.grant(), respond.small());
         } else if (effect instanceof DeliveryEffect.RespondEmpty respond) {
@@ -226,10 +223,22 @@ final class ReceiveService implements AutoCloseable {
     private void respondPrefetched(PendingReceive receive, GrantResponder.Grant grant, boolean small) {
         counts.prefetchedDelivered().add(grant.granted().offsets().length);
         if (small) {
-            responder.readNow(grant, receive.request(), receive.response());
+            responder.readSmall(grant, reading(receive));
         } else {
-            responder.read(grant, receive.request(), receive.response());
+            responder.read(grant, reading(receive));
         }
+    }
+
+    /** A gate admits only one grant, so its receiver gets an empty response and asks again by itself. */
+    private GrantResponder.Reading reading(PendingReceive receive) {
+        ReceiveRequest request = receive.request();
+        return new GrantResponder.Reading(request, receive.response(), () -> {
+            boolean waits = !closed && request.gate().isEmpty() && !receive.isOver(nanoTime.getAsLong(), false);
+            if (waits) {
+                post(new DeliveryEvent.Requested(request.group(), receive, HeldCommands.ofReceive(submitter)));
+            }
+            return waits;
+        });
     }
 
     private void release(DeliveryEffect.Release release) {

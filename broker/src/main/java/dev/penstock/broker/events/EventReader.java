@@ -1,6 +1,7 @@
 package dev.penstock.broker.events;
 
 import dev.penstock.broker.plan.BatchCache;
+import dev.penstock.broker.plan.GroupEvent;
 import dev.penstock.broker.plan.LogBatch;
 import dev.penstock.broker.ports.AppliedState;
 import dev.penstock.broker.ports.ErrorCode;
@@ -60,33 +61,68 @@ public final class EventReader {
                         of.earliest(),
                         of.end());
             }
-            List<RenderedEvent> events = new ArrayList<>(Math.min(limit, 256));
-            EventRenderer renderer = new EventRenderer(stream);
-            long next = offset;
-            long bytes = 0;
-            long work = 0;
-            while (next < of.end() && events.size() < limit && work < MAX_WORK) {
-                LogBatch batch = batchAt(view, of, next);
-                EventSelector.InBatch wanted = selector.new InBatch(batch);
-                work += BATCH_WORK;
-                if (!wanted.mayHaveSome()) {
-                    next = batch.endOffset();
-                }
-                while (next < batch.endOffset() && events.size() < limit && work < MAX_WORK) {
-                    int i = Math.toIntExact(next - batch.baseOffset());
-                    int length = batch.columns().bodyLength(i);
-                    work += selector.evaluatesValues() ? EVENT_WORK + length : EVENT_WORK;
-                    if (wanted.has(i)) {
-                        bytes += length + EventRenderer.ENVELOPE_BYTES;
-                        if (bytes > maxBytes && !events.isEmpty()) {
-                            return new Page(events, next, false);
-                        }
-                        events.add(renderer.render(batch, next));
-                    }
-                    next++;
-                }
+            return page(view, of, offset, selector, new Filling(selector, stream, limit, maxBytes));
+        }
+    }
+
+    private Page page(MachineView view, StreamState of, long offset, EventSelector selector, Filling page) {
+        boolean readsValues = selector.evaluatesValues();
+        long next = offset;
+        long work = 0;
+        while (next < of.end() && !page.isFull() && work < MAX_WORK) {
+            LogBatch batch = batchAt(view, of, next);
+            EventSelector.InBatch wanted = selector.new InBatch(batch);
+            work += BATCH_WORK;
+            if (!wanted.mayHaveSome()) {
+                next = batch.endOffset();
             }
-            return new Page(events, next, next >= of.end());
+            while (next < batch.endOffset() && !page.isFull() && work < MAX_WORK) {
+                int i = Math.toIntExact(next - batch.baseOffset());
+                boolean isWanted = wanted.has(i);
+                if (isWanted && !page.add(new GroupEvent(batch, i, next))) {
+                    return new Page(page.events, next, false);
+                }
+                boolean wasRead = readsValues || (isWanted && page.isTransformed);
+                work += EVENT_WORK + (wasRead ? batch.columns().bodyLength(i) : 0);
+                next++;
+            }
+        }
+        return new Page(page.events, next, next >= of.end());
+    }
+
+    /** The events of one page so far. */
+    private static final class Filling {
+        private final EventRenderer renderer;
+        private final boolean isTransformed;
+        private final int limit;
+        private final long maxBytes;
+        private final List<RenderedEvent> events;
+        private long bytes;
+
+        Filling(EventSelector selector, String stream, int limit, long maxBytes) {
+            this.renderer = selector.renderer(stream);
+            this.isTransformed = !selector.transforms().equals(ReaderTransforms.NONE);
+            this.limit = limit;
+            this.maxBytes = maxBytes;
+            this.events = new ArrayList<>(Math.min(limit, 256));
+        }
+
+        boolean isFull() {
+            return events.size() >= limit;
+        }
+
+        /** Returns false if the event does not fit. A transform can make it smaller or larger than it is stored. */
+        boolean add(GroupEvent event) {
+            if (!isTransformed) {
+                return fits(event.bodyLength() + EventRenderer.ENVELOPE_BYTES) && events.add(renderer.render(event));
+            }
+            RenderedEvent rendered = renderer.renderOrError(event);
+            return fits(rendered.bytes()) && events.add(rendered);
+        }
+
+        private boolean fits(long more) {
+            bytes += more;
+            return bytes <= maxBytes || events.isEmpty();
         }
     }
 

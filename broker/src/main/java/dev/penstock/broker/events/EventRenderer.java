@@ -2,28 +2,38 @@ package dev.penstock.broker.events;
 
 import dev.penstock.broker.plan.GroupEvent;
 import dev.penstock.broker.plan.LogBatch;
+import dev.penstock.broker.transform.ColumnRewriter;
+import dev.penstock.broker.transform.EventBody;
+import dev.penstock.broker.transform.TableRules;
+import dev.penstock.broker.transform.Transform;
+import dev.penstock.broker.transform.TransformFailed;
 import dev.penstock.storage.codec.ByteWriter;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Action;
+import dev.penstock.storage.model.DeadLetter;
 import dev.penstock.storage.model.EventBatch;
 import dev.penstock.storage.model.EventSubject;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.Lsn;
+import dev.penstock.storage.model.QueueConfig;
 import dev.penstock.storage.model.SourcePosition;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The event object of the contract as a frozen function of (stream name, batch, offset): the same bytes on any node, any
  * time, also after an upgrade (promise 8; golden files hold it). The fragments come final from the replicator and are
- * copied, never parsed.
+ * copied. Only a {@link Transform} changes them.
  *
  * <p>{@link #render(GroupEvent)} is the one place where the values of an event leave the log, for every protocol, sink and
  * listing. Whatever changes the shape of events for a reader belongs there, and {@code LayersTest} allows no way around it.
@@ -54,6 +64,11 @@ public final class EventRenderer {
     private static final byte[] NULL = utf8("null");
     private static final byte[] EMPTY_OBJECT = utf8("{}");
     private static final byte[] EMPTY_ARRAY = utf8("[]");
+    private static final byte[] NOTHING = new byte[0];
+
+    private static final byte[] ERROR_ACTION = utf8("\",\"action\":\"error\",\"record\":");
+    private static final int NO_VALUES_BYTES = EventBatch.FRAGMENTS * Integer.BYTES;
+    private static final EventBody NO_VALUES = new EventBody(new byte[NO_VALUES_BYTES], 0, NO_VALUES_BYTES, false);
 
     /** The metadata up to the key. */
     private record SubjectText(String database, EventSubject subject, byte[] text) {}
@@ -62,48 +77,142 @@ public final class EventRenderer {
     private record CommitText(long lsn, long micros, int xid, byte[] before, byte[] after) {}
 
     private final String stream;
+    private final List<Transform> transforms;
+    private final ColumnRewriter rewriter;
+
+    /** The transform that makes the messages. */
+    private final Transform shaping;
+
+    private final Function<DeadLetter, List<Transform>> ofEarlierGroups;
     private final ByteWriter out = new ByteWriter(1_024);
     private @Nullable SubjectText lastSubject;
     private @Nullable CommitText lastCommit;
 
     /** @param stream name of the group's stream, wherever the event stands */
     public EventRenderer(String stream) {
+        this(stream, List.of());
+    }
+
+    /** @param transforms their rules for columns apply in this order, and the last format or body among them counts */
+    public EventRenderer(String stream, List<Transform> transforms) {
+        this(stream, transforms, deadLetter -> List.of());
+    }
+
+    private EventRenderer(String stream, List<Transform> all, Function<DeadLetter, List<Transform>> ofEarlierGroups) {
         this.stream = stream;
+        this.transforms = all;
+        this.rewriter = new ColumnRewriter(all);
+        this.ofEarlierGroups = ofEarlierGroups;
+        Transform last = Transform.NONE;
+        for (Transform transform : all) {
+            last = transform.isShaped() ? transform : last;
+        }
+        this.shaping = last;
     }
 
     /** Returns the renderer for all that shows a group's events: deliveries, lists of messages and dead letters. */
     public static EventRenderer forGroup(MachineView view, GroupState group) {
-        return new EventRenderer(view.stream(group.streamId()).orElseThrow().name());
+        return forGroup(view, group, new StoredTransforms());
     }
 
+    /** The renderer reads from the view, which must stay open. */
+    public static EventRenderer forGroup(MachineView view, GroupState group, StoredTransforms stored) {
+        Transform own = stored.of(group);
+        return new EventRenderer(
+                view.stream(group.streamId()).orElseThrow().name(),
+                own.isNone() ? List.of() : List.of(own),
+                deadLetter -> view.earlierTransforms(deadLetter, group).stream()
+                        .map(earlier -> stored.of(earlier).onlyHiding())
+                        .toList());
+    }
+
+    /** Throws {@link TransformFailed}. */
     public RenderedEvent render(LogBatch batch, long offset) {
         return render(new GroupEvent(batch, Math.toIntExact(offset - batch.baseOffset()), offset));
     }
 
+    /** Throws {@link TransformFailed}. */
     public RenderedEvent render(GroupEvent event) {
-        EventBatch events = event.batch().decoded();
+        EventSubject subject = subject(event);
+        ColumnRewriter columns = event.deadLetter().isEmpty()
+                ? rewriter
+                : rewriterOf(event.deadLetter().get());
+        EventBody body = columns.rewrite(subject, storedBody(event.batch(), event.index()));
+        byte[] key = write(event, body, Objects.requireNonNull(ACTIONS.get(action(event))));
+        byte[] json = out.raw(END).take();
+        // SQS delivers a message to a queue as it was sent.
+        boolean isSent = subject.kind() == EventSubject.Type.MESSAGE && QueueConfig.isPrefix(subject.name());
+        byte[] message = isSent ? json : shaping.message(json);
+        return rendered(event, json, body.hidesKey() ? NOTHING : key, message, columns.rules(subject));
+    }
+
+    /** For a list, which shows a message without its event if the transform fails. */
+    public RenderedEvent renderOrMetadata(GroupEvent event) {
+        try {
+            return render(event);
+        } catch (TransformFailed failed) {
+            return metadata(event);
+        }
+    }
+
+    /** For a reader of a stream, which gets an item with the action {@code error} and no values if the transform fails. */
+    public RenderedEvent renderOrError(GroupEvent event) {
+        try {
+            return render(event);
+        } catch (TransformFailed failed) {
+            write(event, NO_VALUES, ERROR_ACTION);
+            String error = "},\"error\":{\"code\":\"TRANSFORM_FAILED\",\"detail\":" + quoted(failed.reason());
+            byte[] json = out.raw(utf8(error)).raw(END).take();
+            return rendered(event, json, NOTHING, json, List.of());
+        }
+    }
+
+    /** The columns that the earlier groups of a dead letter hide stay hidden. */
+    private ColumnRewriter rewriterOf(DeadLetter deadLetter) {
+        List<Transform> earlier = ofEarlierGroups.apply(deadLetter);
+        return earlier.isEmpty()
+                ? rewriter
+                : new ColumnRewriter(
+                        Stream.concat(earlier.stream(), transforms.stream()).toList());
+    }
+
+    /** Only this package may have the values as they are stored. */
+    static EventBody storedBody(LogBatch batch, int i) {
+        EventBatch.Columns columns = batch.columns();
+        return new EventBody(batch.decoded().bodies(), columns.bodyStart(i), columns.bodyStart(i + 1), false);
+    }
+
+    /** Writes the event object up to the end of its metadata, which stays open. Returns the key. */
+    private byte[] write(GroupEvent event, EventBody body, byte[] action) {
         int i = event.index();
-        EventBatch.Columns columns = events.columns();
-        EventSubject subject = events.header().subjects().get(columns.subject(i));
+        EventBatch.Columns columns = event.batch().columns();
         SourcePosition position = columns.position(i);
         long commitMicros = columns.commitMicros(i);
         CommitText commit = commitText(position.commitLsn(), commitMicros, columns.xid(i));
 
-        out.ensure(columns.bodyLength(i) + ENVELOPE_BYTES);
-        Json json = new Json(events.bodies(), columns.bodyStart(i));
+        out.ensure(body.to() - body.from() + ENVELOPE_BYTES);
+        Json json = new Json(body.bytes(), body.from());
         out.raw(ID).raw(EventId.ulid(EventId.of(commitMicros, position.epoch(), event.offset())));
         out.raw(OFFSET).raw(Offsets.ascii(event.offset()));
-        json.fragment(Objects.requireNonNull(ACTIONS.get(columns.action(i))), NULL);
+        json.fragment(action, NULL);
         json.fragment(CHANGES, EMPTY_OBJECT);
         json.fragment(UNCHANGED, EMPTY_ARRAY);
         int keyStart = json.at + Integer.BYTES;
-        json.fragment(subjectText(events.header().database(), subject), NULL);
-        byte[] key = Arrays.copyOfRange(events.bodies(), keyStart, json.at);
+        json.fragment(subjectText(event.batch().header().database(), subject(event)), NULL);
+        byte[] key = Arrays.copyOfRange(body.bytes(), keyStart, json.at);
         out.raw(commit.before).raw(utf8(Long.toString(position.ordinal()))).raw(commit.after);
-        if (events.hasUnparsed(i)) {
+        if (json.at < body.to()) {
             json.fragment(UNPARSED, EMPTY_ARRAY);
         }
-        return rendered(event, out.raw(END).take(), key);
+        return key;
+    }
+
+    private static EventSubject subject(GroupEvent event) {
+        return event.batch().header().subjects().get(event.batch().columns().subject(event.index()));
+    }
+
+    private static Action action(GroupEvent event) {
+        return event.batch().columns().action(event.index());
     }
 
     private byte[] subjectText(String database, EventSubject subject) {
@@ -134,15 +243,16 @@ public final class EventRenderer {
 
     /** The metadata without the JSON: nothing of the event's body is read. */
     public static RenderedEvent metadata(GroupEvent event) {
-        return rendered(event, new byte[0], new byte[0]);
+        return rendered(event, NOTHING, NOTHING, NOTHING, List.of());
     }
 
-    private static RenderedEvent rendered(GroupEvent event, byte[] json, byte[] key) {
+    private static RenderedEvent rendered(
+            GroupEvent event, byte[] json, byte[] key, byte[] body, List<TableRules> rules) {
         LogBatch batch = event.batch();
         long offset = event.offset();
         int i = event.index();
         EventBatch.Columns columns = batch.columns();
-        EventSubject subject = batch.header().subjects().get(columns.subject(i));
+        EventSubject subject = subject(event);
         SourcePosition position = columns.position(i);
         boolean isTable = subject.kind() == EventSubject.Type.TABLE;
         return new RenderedEvent(
@@ -154,7 +264,9 @@ public final class EventRenderer {
                 isTable ? subject.name() : "",
                 position.commitLsn(),
                 columns.commitMicros(i),
-                key);
+                key,
+                body,
+                rules);
     }
 
     /** RFC 3339, with microseconds. */

@@ -16,8 +16,8 @@ import dev.penstock.storage.model.StreamState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
-import java.util.function.UnaryOperator;
 
 /**
  * Searches the local log in either direction, on any node. Each call stops when its time is over, and says which range it has
@@ -28,11 +28,12 @@ public final class EventSearch {
     /**
      * What goes into a page.
      *
-     * @param form turns the JSON of an event into what the page holds, such as a preview
+     * @param form turns an event, as it is rendered and as it is stored, into what the page holds, such as a preview
      */
-    public record Wanted(EventSelector selector, int limit, UnaryOperator<byte[]> form) {}
+    public record Wanted(EventSelector selector, int limit, BiFunction<RenderedEvent, GroupEvent, byte[]> form) {}
 
-    /** @param filterError why the expression failed on the event, which is listed for that reason */
+    /** @param filterError why the expression failed on the event, which is listed for that reason. It is empty for
+     *     a shaped message, which has no place for it */
     public record Found(byte[] json, Optional<String> filterError) {}
 
     public record Page(List<Found> events, StreamScan.Range scanned) {}
@@ -90,7 +91,7 @@ public final class EventSearch {
                         ErrorCode.FORBIDDEN,
                         "the event is a message to a queue, and the key lacks the scope consume for that queue");
             }
-            return new EventRenderer(stream).render(found);
+            return visible.renderer(stream).renderOrError(found);
         }
     }
 
@@ -157,7 +158,7 @@ public final class EventSearch {
             this.scan = scan;
             this.wanted = wanted;
             this.step = step;
-            this.renderer = new EventRenderer(scan.stream().name());
+            this.renderer = wanted.selector().renderer(scan.stream().name());
         }
 
         /** @param stop the first offset in the direction of the walk that is not read */
@@ -202,10 +203,12 @@ public final class EventSearch {
 
         /** Returns false if the event does not fit into the page. */
         private boolean add(LogBatch batch, Optional<String> filterError) {
-            byte[] json = wanted.form().apply(renderer.render(batch, next).json());
+            GroupEvent stored = new GroupEvent(batch, Math.toIntExact(next - batch.baseOffset()), next);
+            RenderedEvent event = renderer.renderOrError(stored);
+            byte[] json = wanted.form().apply(event, stored);
             bytes += json.length;
             return (found.isEmpty() || bytes <= ResponseMemory.MAX_EVENT_BYTES)
-                    && found.add(new Found(json, filterError));
+                    && found.add(new Found(json, filterError.filter(error -> !event.isShaped())));
         }
     }
 }

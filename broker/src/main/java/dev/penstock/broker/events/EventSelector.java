@@ -21,9 +21,23 @@ import java.util.function.Predicate;
  * @param granted empty = all
  * @param queues whether the messages to the queue of this name may be seen
  * @param exclusiveRows whether the rows of backfills for one group are selected
+ * @param transforms what the reader gets of the selected events
  */
 public record EventSelector(
-        Optional<GroupFilter> asked, Optional<GroupFilter> granted, Predicate<String> queues, boolean exclusiveRows) {
+        Optional<GroupFilter> asked,
+        Optional<GroupFilter> granted,
+        Predicate<String> queues,
+        boolean exclusiveRows,
+        ReaderTransforms transforms) {
+
+    /** Selects events that are not transformed. */
+    public EventSelector(
+            Optional<GroupFilter> asked,
+            Optional<GroupFilter> granted,
+            Predicate<String> queues,
+            boolean exclusiveRows) {
+        this(asked, granted, queues, exclusiveRows, ReaderTransforms.NONE);
+    }
 
     /** The log as it is, with the messages to all queues. */
     public static final EventSelector ALL = withQueues(queue -> true);
@@ -46,6 +60,14 @@ public record EventSelector(
     public static EventSelector of(EventFilter asked, EventFilter granted) {
         boolean named = namesMessages(granted);
         return new EventSelector(compile(asked), compile(granted), queue -> named, false);
+    }
+
+    public EventSelector with(ReaderTransforms given) {
+        return new EventSelector(asked, granted, queues, exclusiveRows, given);
+    }
+
+    EventRenderer renderer(String stream) {
+        return new EventRenderer(stream, transforms.inOrder());
     }
 
     private static boolean namesMessages(EventFilter filter) {
@@ -102,6 +124,8 @@ public record EventSelector(
         /** The subjects that the reader may see. */
         private final boolean[] visibleSubjects;
 
+        private final GrantedValues grantedValues = new GrantedValues(transforms.granted());
+
         InBatch(LogBatch batch) {
             this.batch = batch;
             this.askedSubjects = subjects(asked, batch.header());
@@ -132,11 +156,19 @@ public record EventSelector(
         boolean has(int i) {
             return visibleSubjects[batch.columns().subject(i)]
                     && granted.filter(filter -> !isGranted(filter, i)).isEmpty()
-                    && asked.filter(filter -> !filter.matches(askedSubjects, batch, i))
-                            .isEmpty();
+                    && asked.filter(filter -> !isAsked(filter, i)).isEmpty();
         }
 
-        /** Returns why the expression that was asked for fails on the event, if it does. */
+        private boolean isAsked(GroupFilter filter, int i) {
+            if (!filter.evaluatesValues() || !grantedValues.differFromStored(batch, i)) {
+                return filter.matches(askedSubjects, batch, i);
+            }
+            return askedSubjects[batch.columns().subject(i)]
+                    && filter.wants(batch, i)
+                    && grantedValues.maySatisfy(filter.where().orElseThrow(), batch, i);
+        }
+
+        /** Returns why the expression that was asked for fails on the stored event, if it does. Not for a token. */
         Optional<String> filterError(int i) {
             return asked.map(filter -> filter.evaluate(batch, i))
                     .filter(result -> result.verdict() == FilterResult.Verdict.FAILED)

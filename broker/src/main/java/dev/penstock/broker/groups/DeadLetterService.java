@@ -139,8 +139,9 @@ public final class DeadLetterService {
                     return new Page(view.appliedIndex(), listed, OptionalLong.of(deadLetter.number()));
                 }
                 GroupEvent event = event(view, deadLetter);
-                RenderedEvent rendered = query.events() ? renderer.render(event) : EventRenderer.metadata(event);
-                bytes += rendered.json().length;
+                RenderedEvent rendered =
+                        query.events() ? renderer.renderOrMetadata(event) : EventRenderer.metadata(event);
+                bytes += rendered.bytes();
                 if (!listed.isEmpty() && bytes > ResponseMemory.MAX_EVENT_BYTES) {
                     return new Page(view.appliedIndex(), listed, OptionalLong.of(deadLetter.number()));
                 }
@@ -316,7 +317,7 @@ public final class DeadLetterService {
 
     private static GroupEvent event(MachineView view, DeadLetter deadLetter) {
         return view.batchAt(deadLetter.streamId(), deadLetter.number())
-                .map(stored -> new GroupEvent(new LogBatch(stored), 0, deadLetter.offset()))
+                .map(stored -> new GroupEvent(new LogBatch(stored), 0, deadLetter.offset(), Optional.of(deadLetter)))
                 .orElseThrow(
                         () -> new IllegalStateException("expected the payload of dead letter " + deadLetter.number()));
     }

@@ -24,7 +24,7 @@ final class Selection {
     static final List<Action> TABLE_ACTIONS =
             List.of(Action.INSERT, Action.UPDATE, Action.DELETE, Action.TRUNCATE, Action.READ);
 
-    private static final Set<String> MESSAGE_COLUMNS = Set.of("", "prefix", "content", "transactional", "encoding");
+    static final Set<String> MESSAGE_COLUMNS = Set.of("", "prefix", "content", "transactional", "encoding");
     private static final int MAX_STATEMENTS = 3;
 
     final GroupFilter filter;

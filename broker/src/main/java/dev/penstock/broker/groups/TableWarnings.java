@@ -83,7 +83,7 @@ final class TableWarnings {
     }
 
     /** Prefers a similar table in the same schema to a table in a similar schema, and that to one in any other. */
-    private Optional<String> nearest(TableName name) {
+    Optional<String> nearest(TableName name) {
         List<TableName> all = sorted(published.columns().keySet());
         return nearestIn(name.schema(), name.table(), all)
                 .or(() -> NameHints.nearest(name.schema(), parts(all, TableName::schema))
@@ -101,7 +101,7 @@ final class TableWarnings {
     }
 
     /** Corrects the part of the pattern that has no wildcard. */
-    private Optional<String> nearest(TablePattern pattern) {
+    Optional<String> nearest(TablePattern pattern) {
         List<TableName> all = sorted(published.columns().keySet());
         return corrected(pattern.schema(), parts(all, TableName::schema), pattern)
                 .or(() -> corrected(pattern.table(), parts(all, TableName::table), pattern));

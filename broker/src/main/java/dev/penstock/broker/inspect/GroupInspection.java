@@ -7,6 +7,7 @@ import dev.penstock.broker.ports.AppliedState;
 import dev.penstock.broker.ports.GroupCommandExecutor;
 import dev.penstock.broker.ports.LeaderView;
 import dev.penstock.broker.ports.Refused;
+import dev.penstock.broker.settings.GroupSettings;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.BlockedKey;
 import dev.penstock.storage.model.GroupState;
@@ -14,10 +15,12 @@ import dev.penstock.storage.model.UnsettledMessage;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
 /**
@@ -29,6 +32,8 @@ public final class GroupInspection {
 
     /** Items in one response. */
     public static final int MAX_ITEMS = 1_000;
+
+    private static final int RANK_BITS = 16;
 
     /**
      * @param state only messages in it; empty = all that is unsettled
@@ -75,6 +80,7 @@ public final class GroupInspection {
     public record BlockedKeyQuery(String group, Place from, int limit, boolean events) {}
 
     /**
+     * @param blocked in a group that hides columns, with a number in place of the hash of its key
      * @param table {@code schema.table}; empty if there is none, or it is unknown
      * @param first the first event that waits; empty if only a bound of its offset is known
      * @param blockedBy the unsettled message at the root of the block
@@ -118,7 +124,7 @@ public final class GroupInspection {
             long bytes = 0;
             for (UnsettledMessage row : rows.found()) {
                 Optional<RenderedEvent> event = log.event(row.offset(), query.events());
-                bytes += event.map(found -> found.json().length).orElse(0);
+                bytes += event.map(RenderedEvent::bytes).orElse(0L);
                 if (!messages.isEmpty() && (bytes > ResponseMemory.MAX_EVENT_BYTES || log.isTimeOver())) {
                     next = OptionalLong.of(row.offset());
                     break;
@@ -135,17 +141,15 @@ public final class GroupInspection {
             InspectedLog log = new InspectedLog(view, group, batches, new TimeLimit(nanoTime));
             Collection<BlockedKey> all = log.waitingKeys(group, view.blocked(group));
             WaitingReasons reasons = new WaitingReasons(view, group, log, all);
-            List<BlockedKey> wanted = all.stream()
-                    .filter(blocked -> place(blocked).compareTo(query.from()) >= 0)
-                    .sorted(Comparator.comparing(GroupInspection::place))
-                    .toList();
+            List<Map.Entry<Place, BlockedKey>> wanted =
+                    List.copyOf(byPlace(all, group).tailMap(query.from()).entrySet());
             List<BlockedKeyEvents> keys = new ArrayList<>();
             long bytes = 0;
             for (int i = 0; i < wanted.size(); i++) {
-                BlockedKey blocked = wanted.get(i);
+                Place place = wanted.get(i).getKey();
+                BlockedKey blocked = wanted.get(i).getValue();
                 if (i > 0 && log.isTimeOver()) {
-                    return new BlockedKeyPage(
-                            view.appliedIndex(), wallClock.millis(), keys, Optional.of(place(blocked)));
+                    return new BlockedKeyPage(view.appliedIndex(), wallClock.millis(), keys, Optional.of(place));
                 }
                 WaitingReasons.Reason reason = reasons.of(blocked);
                 if (reason.why() == BlockedReason.NOTHING && blocked.offset() >= group.readPosition()) {
@@ -155,19 +159,22 @@ public final class GroupInspection {
                 Optional<RenderedEvent> first = reasons.isKeyOf(blocked.key(), blocked.offset())
                         ? log.event(blocked.offset(), query.events())
                         : Optional.empty();
-                bytes += first.map(found -> found.json().length).orElse(0);
+                bytes += first.map(RenderedEvent::bytes).orElse(0L);
                 if (keys.size() == query.limit() || (!keys.isEmpty() && bytes > ResponseMemory.MAX_EVENT_BYTES)) {
-                    return new BlockedKeyPage(
-                            view.appliedIndex(), wallClock.millis(), keys, Optional.of(place(blocked)));
+                    return new BlockedKeyPage(view.appliedIndex(), wallClock.millis(), keys, Optional.of(place));
                 }
-                keys.add(waiting(blocked, first, reason, log));
+                keys.add(waiting(blocked, place, first, reason, log));
             }
             return new BlockedKeyPage(view.appliedIndex(), wallClock.millis(), keys, Optional.empty());
         }
     }
 
     private BlockedKeyEvents waiting(
-            BlockedKey blocked, Optional<RenderedEvent> first, WaitingReasons.Reason reason, InspectedLog log) {
+            BlockedKey blocked,
+            Place place,
+            Optional<RenderedEvent> first,
+            WaitingReasons.Reason reason,
+            InspectedLog log) {
         Optional<String> table = log.table(blocked.subject(), blocked.offset());
         if (table.isEmpty() && reason.root().isPresent()) {
             table = log.table(blocked.subject(), reason.root().get().offset());
@@ -175,7 +182,8 @@ public final class GroupInspection {
         Optional<Unsettled> blockedBy = reason.root()
                 .map(message -> new Unsettled(
                         message, remaining(message), log.event(message.offset(), false), log.lastError(message)));
-        return new BlockedKeyEvents(blocked, table, first, reason.why(), blockedBy);
+        BlockedKey shown = new BlockedKey(place.key(), blocked.offset(), blocked.subject());
+        return new BlockedKeyEvents(shown, table, first, reason.why(), blockedBy);
     }
 
     /** @param next where to continue, if there is or may be more */
@@ -232,6 +240,25 @@ public final class GroupInspection {
         return message.state() == UnsettledMessage.State.READY || message.state() == UnsettledMessage.State.EXHAUSTED
                 ? OptionalLong.empty()
                 : OptionalLong.of(Math.max(0, message.dueMillis() - nowMillis));
+    }
+
+    /**
+     * A short key can be guessed from its hash, or from the positions at which a list continues. So in a group that hides
+     * columns, a number that is made of the offset and the key's rank at that offset stands for the hash.
+     */
+    private static SortedMap<Place, BlockedKey> byPlace(Collection<BlockedKey> all, GroupState group) {
+        SortedMap<Place, BlockedKey> byHash = new TreeMap<>();
+        all.forEach(blocked -> byHash.put(place(blocked), blocked));
+        if (!GroupSettings.transformOf(group.config()).columns().hides()) {
+            return byHash;
+        }
+        SortedMap<Place, BlockedKey> byRank = new TreeMap<>();
+        for (BlockedKey blocked : byHash.values()) {
+            boolean follows = !byRank.isEmpty() && byRank.lastKey().offset() == blocked.offset();
+            long number = follows ? byRank.lastKey().key() + 1 : blocked.offset() << RANK_BITS;
+            byRank.put(new Place(blocked.offset(), number), blocked);
+        }
+        return byRank;
     }
 
     private static Place place(BlockedKey blocked) {

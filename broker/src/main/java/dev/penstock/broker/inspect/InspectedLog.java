@@ -101,7 +101,7 @@ final class InspectedLog {
                 ? batches.event(view, group, offset)
                 : batchAt(offset)
                         .map(batch -> new GroupEvent(batch, Math.toIntExact(offset - batch.baseOffset()), offset));
-        return event.map(found -> withJson ? renderer.render(found) : EventRenderer.metadata(found));
+        return event.map(found -> withJson ? renderer.renderOrMetadata(found) : EventRenderer.metadata(found));
     }
 
     /** The keys under which an ordered group orders the event. */

@@ -2,6 +2,8 @@ package dev.penstock.broker.settings;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.penstock.broker.Excerpt;
+import dev.penstock.broker.transform.Transform;
+import dev.penstock.broker.transform.TransformJson;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupConfig.Mode;
@@ -58,8 +60,16 @@ public final class GroupSettings {
                     "hold: retention keeps the events that this group has not acknowledged.")
             .byDefault("trim");
 
+    public static final Setting<Transform> TRANSFORM = Setting.tagged(
+                    GroupConfig.TRANSFORM_TAG,
+                    Transform.FEATURE_LEVEL,
+                    "transform",
+                    ValueType.json("$ref: '#/components/schemas/Transform'", TransformJson::read, TransformJson::write),
+                    "Columns to include, exclude, mask or rename, and the format or body of each message.")
+            .byDefault(Transform.NONE, "events as they are");
+
     /** The settings that are stored in {@link GroupConfig#settings}. */
-    public static final List<Setting<?>> FURTHER = List.of();
+    public static final List<Setting<?>> FURTHER = List.of(TRANSFORM);
 
     public static final List<Setting<?>> ALL = Stream.concat(
                     Stream.<Setting<?>>of(
@@ -76,6 +86,16 @@ public final class GroupSettings {
     /** Returns the name to which the secrets of a group are bound. */
     public static String owner(String group) {
         return "group " + group;
+    }
+
+    /** Parses the transform of a group, which is {@link Transform#NONE} by default. */
+    public static Transform transformOf(GroupConfig config) {
+        return TRANSFORM.in(config.settings()).orElseThrow();
+    }
+
+    /** Parses the stored form of a transform. */
+    public static Transform transformOf(String stored) {
+        return TRANSFORM.parse(stored);
     }
 
     /** Returns the change of the settings that have a place in the released form of a group. */
@@ -105,6 +125,7 @@ public final class GroupSettings {
         put(members, RETENTION, config.hold() ? "hold" : "trim");
         FURTHER.forEach(
                 setting -> setting.shownIn(config.settings()).ifPresent(value -> members.put(setting.name(), value)));
+        members.remove(TRANSFORM.name(), TRANSFORM.defaultJson().orElseThrow());
         return members;
     }
 

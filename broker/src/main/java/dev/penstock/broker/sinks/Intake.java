@@ -52,16 +52,19 @@ final class Intake {
         return effects.add(new Effect.Release(leases.end(leases.messages)));
     }
 
-    /** Releases messages that have too little of their leases left, and those from before a pause or a seek. */
+    /** Releases messages that have too little of their leases left, and those from before a pause, a seek or a new transform. */
     void releaseStale(Optional<GroupState> group, long nowMillis) {
         long generation = group.filter(found -> !found.paused())
                 .map(GroupState::generation)
                 .orElse(-1L);
+        long planVersion = group.map(GroupState::planVersion).orElse(0L);
         ready.removeIf(leases -> {
             boolean late = nowMillis - leases.receive.plannedNanos() / 1_000_000 > STALE_MILLIS;
             // If they are late, the destination has become slow, although no outcome has said so yet.
             usualMillis = late ? Math.max(usualMillis, STALE_MILLIS) : usualMillis;
-            return (late || leases.messages.element().lease().generation() != generation) && release(leases);
+            boolean outdated = leases.receive.logIndex() < planVersion;
+            return (late || outdated || leases.messages.element().lease().generation() != generation)
+                    && release(leases);
         });
     }
 

@@ -101,7 +101,7 @@ final class Leases {
                 event.commitMicros(),
                 event.key(),
                 event.json(),
-                event.json());
+                event.body());
     }
 
     /** Gives back all the memory, and returns the receive with only the given messages, so that they can be released. */
@@ -112,6 +112,6 @@ final class Leases {
     }
 
     private static long jsonBytes(List<DeliveredMessage> messages) {
-        return messages.stream().mapToLong(one -> one.event().json().length).sum();
+        return messages.stream().mapToLong(one -> one.event().bytes()).sum();
     }
 }

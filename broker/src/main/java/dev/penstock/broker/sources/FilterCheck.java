@@ -1,9 +1,13 @@
 package dev.penstock.broker.sources;
 
 import dev.penstock.broker.groups.FilterWarnings;
+import dev.penstock.broker.groups.TransformNames;
 import dev.penstock.broker.plan.CompiledFilters;
 import dev.penstock.broker.plan.GroupFilter;
 import dev.penstock.broker.ports.SourceView;
+import dev.penstock.broker.ports.SourceView.Published;
+import dev.penstock.broker.settings.GroupSettings;
+import dev.penstock.broker.transform.Transform;
 import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
@@ -11,8 +15,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
-/** Checks filters against what their source publishes, which only the leader knows. Thread-safe. */
+/** Checks filters and transforms against what their source publishes, which only the leader knows. Thread-safe. */
 public final class FilterCheck {
 
     /** Postgres does not list the publication while one of its tables is locked. */
@@ -43,8 +48,21 @@ public final class FilterCheck {
                 config,
                 published -> filters.of(group)
                         .filter(filter -> config.queue().isEmpty())
-                        .map(filter -> FilterWarnings.of(config.filter(), filter, config.keyColumns(), published))
+                        .map(filter -> warnings(config, filter, published))
                         .orElse(List.of()));
+    }
+
+    private static List<String> warnings(GroupConfig config, GroupFilter filter, Published published) {
+        TransformNames names =
+                new TransformNames(GroupSettings.transformOf(config), config.filter(), filter, published);
+        return Stream.concat(
+                        FilterWarnings.of(config.filter(), filter, config.keyColumns(), published).stream(),
+                        names.warnings().stream())
+                .toList();
+    }
+
+    public TransformNames names(Transform transform, EventFilter written, GroupFilter filter, String source) {
+        return new TransformNames(transform, written, filter, sources.published(source));
     }
 
     public List<String> warnings(EventFilter written, GroupFilter filter, String source) {

@@ -4,6 +4,7 @@ import dev.penstock.storage.kv.BrokenStateException;
 import dev.penstock.storage.model.BatchHeader;
 import dev.penstock.storage.model.DeadLetter;
 import dev.penstock.storage.model.DeadLetter.Place;
+import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.RedrivenOffset;
 import dev.penstock.storage.model.Retention;
 import dev.penstock.storage.model.StreamState;
@@ -82,14 +83,14 @@ final class DeadLetters {
      */
     void passOn(ApplyContext entry, Group from, Group to, DeadLetter deadLetter) {
         List<Integer> passed = PassedGroupsTable.get(entry.tx, deadLetter);
-        byte[] transform = from.config.settings().get(PassedGroupsTable.TRANSFORM_TAG);
+        byte[] transform = from.config.settings().get(GroupConfig.TRANSFORM_TAG);
         if (passed.contains(to.id)) {
             PassedGroupsTable.put(entry.tx, deadLetter, passed.subList(0, passed.indexOf(to.id)));
         } else if (to != from
                 && to.id != deadLetter.origin()
                 && (!passed.isEmpty()
                         || transform.length > 0
-                        || to.config.settings().get(PassedGroupsTable.TRANSFORM_TAG).length > 0)) {
+                        || to.config.settings().get(GroupConfig.TRANSFORM_TAG).length > 0)) {
             List<Integer> longer = new ArrayList<>(passed);
             longer.add(from.id);
             PassedGroupsTable.put(entry.tx, deadLetter, longer);

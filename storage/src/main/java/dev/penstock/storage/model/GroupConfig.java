@@ -39,6 +39,9 @@ public record GroupConfig(
 
     public static final long DEFAULT_VISIBILITY_MILLIS = 30_000;
 
+    /** The further setting that holds the transform. The machine only copies it, for dead letters that leave the group. */
+    public static final int TRANSFORM_TAG = 1;
+
     /** The further setting with the type of a sink. The machine only looks whether it is there. */
     public static final int SINK_TAG = 10;
 

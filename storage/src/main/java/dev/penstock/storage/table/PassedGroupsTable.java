@@ -6,6 +6,7 @@ import dev.penstock.storage.kv.ColumnFamily;
 import dev.penstock.storage.kv.KeyReader;
 import dev.penstock.storage.kv.Transaction;
 import dev.penstock.storage.model.DeadLetter;
+import dev.penstock.storage.model.GroupConfig;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
@@ -16,9 +17,6 @@ import java.util.stream.Stream;
  * last passed on a dead letter. That row outlives its group, because the dead letters do.
  */
 public final class PassedGroupsTable {
-
-    /** The further setting of a group that holds its transform. The machine only copies the value. */
-    public static final int TRANSFORM_TAG = 1;
 
     private static final int NO_STREAM = 0;
 
@@ -54,7 +52,7 @@ public final class PassedGroupsTable {
                 .distinct()
                 .filter(groupId -> groupId != holder)
                 .map(groupId -> GroupTable.get(reader, groupId)
-                        .map(row -> row.state().config().settings().get(TRANSFORM_TAG))
+                        .map(row -> row.state().config().settings().get(GroupConfig.TRANSFORM_TAG))
                         .orElseGet(() -> keptTransform(reader, groupId)))
                 .filter(transform -> transform.length > 0)
                 .toList();

@@ -94,8 +94,14 @@ public final class ApiRoutes {
                                 "/v1/groups",
                                 Access.admin(),
                                 form,
-                                fresh.before(new CreateGroup(
-                                        groups, ports.backfills(), ports.settings(), readers, ports.defaultStream())))
+                                fresh.before(
+                                        new CreateGroup(
+                                                groups,
+                                                ports.backfills(),
+                                                ports.settings(),
+                                                readers,
+                                                ports.defaultStream()),
+                                        groups::state))
                         .onLeader(Repeat.SAFE),
                 route(
                                 "POST",
@@ -133,7 +139,11 @@ public final class ApiRoutes {
                                 "/v1/groups/{group}",
                                 Access.admin(),
                                 form,
-                                new UpdateGroup(groups, check, ports.settings(), readers))
+                                fresh.beforeChange(
+                                        "group",
+                                        groups,
+                                        readers,
+                                        new UpdateGroup(groups, check, ports.settings(), readers)))
                         .onLeader(Repeat.SAFE),
                 route("POST", "/v1/groups/{group}/pause", Access.admin(), form, UpdateGroup.pause(groups, true))
                         .onLeader(Repeat.SAFE),
@@ -277,6 +287,13 @@ public final class ApiRoutes {
                                 Access.of(testFilter::stream, Scope.READ),
                                 form,
                                 fresh.before(testFilter))
+                        .onLeaderIfAny(),
+                route(
+                                "POST",
+                                "/v1/transforms/test",
+                                Access.of(testFilter::stream, Scope.READ),
+                                form,
+                                fresh.before(new TestTransform(ports.search(), check, readers, ports.defaultStream())))
                         .onLeaderIfAny(),
                 route(
                         "GET",

@@ -14,6 +14,7 @@ import dev.penstock.broker.http.route.Exchange;
 import dev.penstock.broker.http.route.RouteHandler;
 import dev.penstock.broker.ports.AppliedState;
 import dev.penstock.broker.ports.Streams;
+import dev.penstock.broker.transform.Transform;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.EventFilter;
 import java.time.Duration;
@@ -49,23 +50,26 @@ final class CreateStreamToken implements RouteHandler {
         JsonMembers members = JsonMembers.ofBody(exchange.request());
         long life = members.durationMillis("expires_in", MAX_LIFE_MILLIS).orElse(DEFAULT_LIFE_MILLIS);
         EventFilter filter = checked(FilterMembers.of(members));
+        Transform transform = TransformMembers.of(members);
         members.end();
         PatternLevel.require(state, filter);
-        StreamToken token =
-                new StreamToken(stream, filter, tokens.now().plusMillis(life).truncatedTo(ChronoUnit.MILLIS));
+        TransformMembers.requireLevel(state, transform);
+        StreamToken token = new StreamToken(
+                stream, filter, transform, tokens.now().plusMillis(life).truncatedTo(ChronoUnit.MILLIS));
         ApiKey maker =
                 exchange.key().orElseThrow(() -> new IllegalStateException("expected a key that this node looked at"));
         String text = tokens.issue(maker, token);
         if (text.length() > MAX_CHARACTERS) {
-            throw HttpFailure.invalid("expected a shorter 'filter': the token would have " + text.length()
-                    + " characters, and an address takes " + MAX_CHARACTERS + " of them");
+            throw HttpFailure.invalid("expected a shorter 'filter'" + (transform.isNone() ? "" : " or 'transform'")
+                    + ": the token would have " + text.length() + " characters, and an address takes " + MAX_CHARACTERS
+                    + " of them");
         }
         return readers.read(() -> {
                     try (MachineView view = state.openView()) {
                         return Streams.named(stream, state, view);
                     }
                 })
-                .thenCompose(exists -> warnings.of(stream, filter))
+                .thenCompose(exists -> warnings.of(stream, filter, transform))
                 .thenApply(found -> created(text, token, found));
     }
 

@@ -72,7 +72,7 @@ enum EventFraming {
         List<byte[]> piece = new ArrayList<>(2 + 2 * page.events().size());
         if (this == NDJSON) {
             for (RenderedEvent event : page.events()) {
-                piece.add(oneLine(event.json()));
+                piece.add(oneLine(event.body()));
                 piece.add(ascii("\n"));
             }
             return piece;
@@ -83,7 +83,7 @@ enum EventFraming {
             if (piece.size() > 1) {
                 piece.add(ascii(","));
             }
-            piece.add(sse ? oneLine(event.json()) : event.json());
+            piece.add(sse ? oneLine(event.body()) : event.body());
         }
         piece.add(ascii(sse ? "]\n\n" : "]"));
         return piece;

@@ -1,5 +1,6 @@
 package dev.penstock.broker.http.api;
 
+import dev.penstock.broker.events.RenderedEvent;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.RawJson;
@@ -41,6 +42,14 @@ record EventPreview(int maxBytes) {
                     + " for 'preview', but got '" + HttpFailure.shown(text) + "'");
         }
         return new EventPreview(Integer.parseInt(text));
+    }
+
+    /** A format or a body has no row whose values could be cut, so such a message is cut as a whole. */
+    byte[] ofMessage(RenderedEvent event) {
+        if (!event.isShaped()) {
+            return of(event.json());
+        }
+        return event.body().length <= maxBytes ? event.body() : beginning(event.body(), maxBytes);
     }
 
     /** Returns the event itself if its values are short enough. */

@@ -2,6 +2,7 @@ package dev.penstock.broker.http.api;
 
 import dev.penstock.broker.events.EventReader.Page;
 import dev.penstock.broker.events.EventSelector;
+import dev.penstock.broker.events.ReaderTransforms;
 import dev.penstock.broker.groups.PatternLevel;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.Request;
@@ -45,7 +46,7 @@ final class FollowStream {
     private static final int TAG_BYTES = 16;
 
     private static final String[] PARAMETERS = {
-        "offset", "live", "wait", "tables", "actions", "where", "cursor", StreamTokens.PARAMETER
+        "offset", "live", "wait", "tables", "actions", "where", "transform", "cursor", StreamTokens.PARAMETER
     };
 
     private final EventPages pages;
@@ -79,7 +80,12 @@ final class FollowStream {
      *
      * @param filters the client's and, if it has a token, the token's
      */
-    record Reader(String stream, EventFraming framing, List<EventFilter> filters, StreamCursor cursor) {}
+    record Reader(
+            String stream,
+            EventFraming framing,
+            List<EventFilter> filters,
+            ReaderTransforms transforms,
+            StreamCursor cursor) {}
 
     /** Whether events are wanted, not the description of the stream. */
     static boolean isAsked(Request request) {
@@ -105,9 +111,14 @@ final class FollowStream {
             throw HttpFailure.invalid("expected live=long-poll with wait");
         }
         Reader reader = new Reader(
-                stream, framing, filters(exchange), StreamCursor.after(request.query("cursor"), Instant.now()));
+                stream,
+                framing,
+                filters(exchange),
+                TransformMembers.ofReader(exchange),
+                StreamCursor.after(request.query("cursor"), Instant.now()));
         PatternLevel.require(state, reader.filters().get(0));
-        EventSelector selector = selector(reader.filters());
+        TransformMembers.requireLevel(state, reader.transforms().asked());
+        EventSelector selector = selector(reader);
         // A browser that comes again has its old URL, and this field; other clients send it without a value at first.
         String after = request.headers()
                 .first("Last-Event-ID")
@@ -185,11 +196,13 @@ final class FollowStream {
         return exchange.token().map(token -> List.of(asked, token.filter())).orElse(List.of(asked));
     }
 
-    private static EventSelector selector(List<EventFilter> filters) {
+    private static EventSelector selector(Reader reader) {
+        List<EventFilter> filters = reader.filters();
         try {
-            return filters.size() == 1
+            EventSelector selector = filters.size() == 1
                     ? EventSelector.of(filters.get(0))
                     : EventSelector.of(filters.get(0), filters.get(1));
+            return selector.with(reader.transforms());
         } catch (IllegalArgumentException wrong) {
             throw HttpFailure.invalid(String.valueOf(wrong.getMessage()));
         }
@@ -228,7 +241,7 @@ final class FollowStream {
 
         Following(Reader reader, long next, boolean reportedEnd, Executor executor) {
             this.reader = reader;
-            this.selector = selector(reader.filters());
+            this.selector = selector(reader);
             this.next = next;
             this.reported = next;
             this.reportedEnd = reportedEnd;
@@ -247,7 +260,8 @@ final class FollowStream {
             StreamGrowth.StreamWaiter grown = growth.watch();
             long offset = next;
             return shared.read(
-                            new SharedReads.Position(reader.stream(), offset, reader.filters(), reader.framing()),
+                            new SharedReads.Position(
+                                    reader.stream(), offset, reader.filters(), reader.transforms(), reader.framing()),
                             growth.count(),
                             () -> readers.readEvents(() -> readShared(offset)))
                     .whenComplete((piece, failure) -> {

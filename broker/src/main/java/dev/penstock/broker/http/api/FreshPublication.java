@@ -1,21 +1,78 @@
 package dev.penstock.broker.http.api;
 
+import dev.penstock.broker.groups.GroupService;
 import dev.penstock.broker.http.JsonMembers;
+import dev.penstock.broker.http.groups.ReaderPool;
 import dev.penstock.broker.http.route.RouteHandler;
+import dev.penstock.broker.settings.GroupSettings;
 import dev.penstock.broker.sources.FilterCheck;
+import dev.penstock.broker.transform.Transform;
+import dev.penstock.storage.model.EventFilter;
+import dev.penstock.storage.model.GroupState;
+import java.util.Optional;
+import java.util.function.Function;
 
-/** Reads the publication again before a request with a filter is handled, so that its warnings are current. */
+/**
+ * Reads the publication again before a request with a filter or a transform is handled, so that its warnings are current, and
+ * refuses a transform with a wrong name.
+ */
 record FreshPublication(FilterCheck check, String defaultStream) {
 
-    /** @param handler of a body that may have {@code stream}, {@code filter} and {@code key_columns} */
+    /** @param handler of a body that may have {@code stream}, {@code filter}, {@code key_columns} and {@code transform} */
     RouteHandler before(RouteHandler handler) {
+        return before(handler, name -> Optional.empty());
+    }
+
+    /** @param groups by name. A request that repeats a group's transform is not refused after its tables have changed */
+    RouteHandler before(RouteHandler handler, Function<String, Optional<GroupState>> groups) {
         return exchange -> {
             JsonMembers members = JsonMembers.ofBody(exchange.request());
-            if (!members.has("filter") && !members.has("key_columns")) {
+            Transform transform = TransformMembers.of(members);
+            if (!members.has("filter") && !members.has("key_columns") && transform.isNone()) {
                 return handler.handle(exchange);
             }
-            return check.refresh(members.text("stream").orElse(defaultStream))
-                    .thenComposeAsync(refreshed -> handler.handle(exchange), exchange.executor());
+            String stream = members.text("stream").orElse(defaultStream);
+            return check.refresh(stream)
+                    .thenComposeAsync(
+                            refreshed -> {
+                                if (isNew(transform, members.text("name").flatMap(groups))) {
+                                    TransformMembers.requireNames(check, transform, FilterMembers.of(members), stream);
+                                }
+                                return handler.handle(exchange);
+                            },
+                            exchange.executor());
         };
+    }
+
+    /**
+     * @param parameter the parameter of the path that names the group
+     * @param handler of a body that may change the group's {@code transform} and {@code filter}
+     */
+    RouteHandler beforeChange(String parameter, GroupService groups, ReaderPool readers, RouteHandler handler) {
+        return exchange -> {
+            String name = GroupNames.checkedGroup(exchange.parameter(parameter));
+            JsonMembers members = JsonMembers.ofBody(exchange.request());
+            Transform transform = TransformMembers.of(members);
+            if (transform.isNone() || !isNew(transform, groups.state(name))) {
+                return handler.handle(exchange);
+            }
+            return readers.read(() -> groups.describe(name))
+                    .thenCompose(found -> check.refresh(found.stream()).thenApply(refreshed -> found))
+                    .thenComposeAsync(
+                            found -> {
+                                EventFilter filter = members.any("filter").isPresent()
+                                        ? FilterMembers.of(members)
+                                        : found.group().config().filter();
+                                TransformMembers.requireNames(check, transform, filter, found.stream());
+                                return handler.handle(exchange);
+                            },
+                            exchange.executor());
+        };
+    }
+
+    private static boolean isNew(Transform transform, Optional<GroupState> group) {
+        return !transform.isNone()
+                && !group.map(known -> GroupSettings.transformOf(known.config()))
+                        .equals(Optional.of(transform));
     }
 }

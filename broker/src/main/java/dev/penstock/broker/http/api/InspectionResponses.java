@@ -191,13 +191,13 @@ final class InspectionResponses {
     private static void addItem(
             List<byte[]> body, EventPreview preview, Optional<RenderedEvent> event, Json.Writer item) {
         String text = (body.size() > 1 ? "," : "") + new String(Json.bytes(item), StandardCharsets.UTF_8);
-        byte[] json = event.map(RenderedEvent::json).orElse(new byte[0]);
+        byte[] json = event.map(preview::ofMessage).orElse(new byte[0]);
         if (json.length == 0) {
             body.add(text.getBytes(StandardCharsets.UTF_8));
             return;
         }
         body.add((text.substring(0, text.length() - 1) + ",\"event\":").getBytes(StandardCharsets.UTF_8));
-        body.add(preview.of(json));
+        body.add(json);
         body.add(CLOSE);
     }
 

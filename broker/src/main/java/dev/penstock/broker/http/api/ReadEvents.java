@@ -65,8 +65,10 @@ final class ReadEvents implements RouteHandler {
         int limit = exchange.request().query("limit").map(ReadEvents::limit).orElse(DEFAULT_EVENTS);
         long until = untilNanos(exchange, 0);
         // This route has no filter that could name the messages to queues, so the key's scopes decide.
-        EventSelector selector =
-                EventSelector.withQueues(queue -> exchange.identity().may(Scope.CONSUME, queue));
+        EventSelector selector = EventSelector.withQueues(
+                        queue -> exchange.identity().may(Scope.CONSUME, queue))
+                .with(TransformMembers.ofReader(exchange));
+        TransformMembers.requireLevel(state, selector.transforms().asked());
         LongFunction<Page> from = next -> pages.read(stream, next, selector, limit, MAX_BYTES);
         return poll.read(exchange, () -> from.apply(offset.orElseGet(() -> earliest(stream))), from, until)
                 .thenApply(ReadEvents::render);
@@ -104,7 +106,7 @@ final class ReadEvents implements RouteHandler {
             if (body.size() > 1) {
                 body.add(COMMA);
             }
-            body.add(event.json());
+            body.add(event.body());
         }
         body.add(("],\"next\":\"" + Offsets.format(page.next()) + "\"}").getBytes(StandardCharsets.US_ASCII));
         return Response.of(200, Response.JSON, body);

@@ -84,7 +84,7 @@ final class ReceiveMessages implements RouteHandler {
             }
             text.append(",\"event\":");
             body.add(text.toString().getBytes(StandardCharsets.UTF_8));
-            body.add(delivery.event().json());
+            body.add(delivery.event().body());
             text.setLength(0);
             text.append("},");
         }

@@ -51,7 +51,7 @@ final class SearchEvents {
     RouteHandler orElse(RouteHandler plain) {
         return exchange -> {
             Request request = exchange.request();
-            request.onlyQuery(Stream.concat(Stream.of("offset", "limit", "wait"), PARAMETERS.stream())
+            request.onlyQuery(Stream.concat(Stream.of("offset", "limit", "wait", "transform"), PARAMETERS.stream())
                     .toArray(String[]::new));
             return PARAMETERS.stream().anyMatch(name -> request.query(name).isPresent())
                     ? list(exchange)
@@ -122,19 +122,17 @@ final class SearchEvents {
     }
 
     CompletableFuture<Response> one(Exchange exchange) {
-        exchange.request().onlyQuery("preview");
+        exchange.request().onlyQuery("preview", "transform");
         String stream = GroupNames.ofStream(exchange);
         String event = exchange.parameter("event");
         EventPreview preview = EventPreview.of(exchange.request());
         EventSelector visible = selector(exchange, Optional.empty());
-        return readers.search(timeOver -> Response.of(
-                200,
-                Response.JSON,
-                preview.of(search.event(stream, event, visible).json())));
+        return readers.search(
+                timeOver -> Response.of(200, Response.JSON, preview.ofMessage(search.event(stream, event, visible))));
     }
 
     CompletableFuture<Response> transaction(Exchange exchange) {
-        exchange.request().onlyQuery("offset", "limit", "preview");
+        exchange.request().onlyQuery("offset", "limit", "preview", "transform");
         String stream = GroupNames.ofStream(exchange);
         String event = exchange.parameter("event");
         long offset = exchange.request().query("offset").map(OffsetInput::parse).orElse(0L);
@@ -155,13 +153,17 @@ final class SearchEvents {
     private static EventSearch.Wanted wanted(Exchange exchange, Optional<GroupFilter> filter) {
         EventPreview preview = EventPreview.of(exchange.request());
         int limit = exchange.request().query("limit").map(ReadEvents::limit).orElse(DEFAULT_EVENTS);
-        return new EventSearch.Wanted(selector(exchange, filter), limit, preview::of);
+        return new EventSearch.Wanted(selector(exchange, filter), limit, (event, stored) -> preview.ofMessage(event));
     }
 
     /** As in a plain read, the key's scopes decide whether it sees the messages to a queue. */
-    private static EventSelector selector(Exchange exchange, Optional<GroupFilter> filter) {
+    static EventSelector selector(Exchange exchange, Optional<GroupFilter> filter) {
         return new EventSelector(
-                filter, Optional.empty(), queue -> exchange.identity().may(Scope.CONSUME, queue), true);
+                filter,
+                Optional.empty(),
+                queue -> exchange.identity().may(Scope.CONSUME, queue),
+                true,
+                TransformMembers.ofReader(exchange));
     }
 
     private static OptionalLong next(EventSearch.Page page, long offset) {

@@ -1,5 +1,6 @@
 package dev.penstock.broker.http.api;
 
+import dev.penstock.broker.events.ReaderTransforms;
 import dev.penstock.storage.model.EventFilter;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,9 +24,11 @@ final class SharedReads {
 
     /**
      * @param filters that what is read depends on
+     * @param transforms likewise, so that no reader gets the columns of another
      * @param framing format of the events
      */
-    record Position(String stream, long offset, List<EventFilter> filters, EventFraming framing) {}
+    record Position(
+            String stream, long offset, List<EventFilter> filters, ReaderTransforms transforms, EventFraming framing) {}
 
     /**
      * Events of a stream as they are sent.

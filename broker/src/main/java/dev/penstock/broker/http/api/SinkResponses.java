@@ -49,6 +49,7 @@ final class SinkResponses {
         writeHealth(out, group.paused(), fields, status);
         out.writeStringField("stream", described.stream());
         out.writeStringField("ordering", GroupResponses.word(group.config().ordering()));
+        TransformMembers.write(out, group.config());
         out.writeNumberField("backlog", described.backlog());
         out.writeNumberField("in_flight", group.leased());
         out.writeNumberField("delayed", group.delayed());

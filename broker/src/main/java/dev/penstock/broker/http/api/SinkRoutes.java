@@ -31,12 +31,13 @@ public final class SinkRoutes {
         return List.of(
                 viewed("/v1/sink-types", api::types),
                 viewed("/v1/sinks", ViewFilter.sinks(api::list)).onLeader(Repeat.SAFE),
-                route("POST", "", fresh.before(api::create)).onLeader(Repeat.SAFE),
+                route("POST", "", fresh.before(api::create, groups::state)).onLeader(Repeat.SAFE),
                 route("POST", "/test", api::testUnsaved)
                         .onLeader(Repeat.SAFE)
                         .waiting(exchange -> SinkTester.MAX_MILLIS),
                 viewed("/v1/sinks/{sink}", ViewFilter.sinks(api::show)).onLeader(Repeat.SAFE),
-                route("PATCH", "/{sink}", api::update).onLeader(Repeat.SAFE),
+                route("PATCH", "/{sink}", fresh.beforeChange("sink", groups, readers, api::update))
+                        .onLeader(Repeat.SAFE),
                 route("DELETE", "/{sink}", api::delete).onLeader(Repeat.NEVER),
                 route("POST", "/{sink}/pause", exchange -> api.pause(exchange, true))
                         .onLeader(Repeat.SAFE),

@@ -80,6 +80,7 @@ final class WebhookResponses {
         out.writeStringField("paused_until", time(shown.pausedUntilWallMillis()));
         out.writeStringField("stream", shown.group().stream());
         out.writeStringField("ordering", group.config().ordering() == GroupConfig.Ordering.KEY ? "key" : "none");
+        TransformMembers.write(out, group.config());
         out.writeNumberField("backlog", shown.group().backlog());
         out.writeNumberField("in_flight", group.leased());
         out.writeNumberField("delayed", group.delayed());

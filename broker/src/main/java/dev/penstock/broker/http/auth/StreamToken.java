@@ -1,5 +1,6 @@
 package dev.penstock.broker.http.auth;
 
+import dev.penstock.broker.transform.Transform;
 import dev.penstock.storage.model.EventFilter;
 import java.time.Instant;
 
@@ -7,5 +8,6 @@ import java.time.Instant;
  * Leave to follow one stream for a while.
  *
  * @param filter of the events that may be seen
+ * @param transform what may be seen of each event
  */
-public record StreamToken(String stream, EventFilter filter, Instant expires) {}
+public record StreamToken(String stream, EventFilter filter, Transform transform, Instant expires) {}

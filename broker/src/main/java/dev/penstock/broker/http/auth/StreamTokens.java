@@ -8,6 +8,8 @@ import dev.penstock.broker.http.auth.Authenticator.Denied;
 import dev.penstock.broker.http.auth.Authenticator.Granted;
 import dev.penstock.broker.http.auth.Authenticator.Outcome;
 import dev.penstock.broker.http.auth.Authenticator.Reason;
+import dev.penstock.broker.transform.Transform;
+import dev.penstock.broker.transform.TransformJson;
 import dev.penstock.storage.codec.Hmac;
 import dev.penstock.storage.model.EventFilter;
 import java.nio.charset.StandardCharsets;
@@ -56,6 +58,9 @@ public final class StreamTokens {
             out.writeObjectField("tables", token.filter().tables());
             out.writeObjectField("actions", token.filter().actions());
             out.writeStringField("where", token.filter().where());
+            if (!token.transform().isNone()) {
+                out.writeObjectField("transform", TransformJson.write(token.transform()));
+            }
             out.writeEndObject();
         });
         String encoded = ENCODER.encodeToString(content);
@@ -120,6 +125,7 @@ public final class StreamTokens {
                         texts(content.get("tables")),
                         texts(content.get("actions")),
                         content.get("where").asText()),
+                content.has("transform") ? TransformJson.read(content.path("transform"), "transform") : Transform.NONE,
                 Instant.ofEpochMilli(content.get("expires").asLong()));
     }
 

@@ -49,7 +49,7 @@ public final class ReceiveResponses {
             long plannedNanos = messages.plannedNanos();
             // Messages that were read wait for the event loop, which may be slower than the readers.
             long bytes = messages.deliveries().stream()
-                    .mapToLong(delivery -> delivery.event().json().length)
+                    .mapToLong(delivery -> delivery.event().bytes())
                     .sum();
             responseMemory.add(bytes);
             return visibilityMillis(request)

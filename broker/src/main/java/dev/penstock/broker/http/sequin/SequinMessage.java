@@ -49,6 +49,11 @@ final class SequinMessage {
 
     void addTo(List<byte[]> body, DeliveredMessage delivery) {
         RenderedEvent event = delivery.event();
+        if (event.isShaped()) {
+            // As with a transform of Sequin, the result takes the place of the whole message.
+            body.add(event.body());
+            return;
+        }
         Map<String, byte[]> members = Json.membersOf(event.json());
         body.add("{\"record\":".getBytes(StandardCharsets.US_ASCII));
         body.add(members.getOrDefault("record", NULL));

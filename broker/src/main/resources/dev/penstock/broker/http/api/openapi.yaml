@@ -1011,6 +1011,7 @@ paths:
                 dead_letter_group: { type: string, default: "", description: "Group of the same stream and ordering that receives the dead letters as messages. Default of a new one: '', dead letters are kept." }
                 mode: { enum: [changes, rows], default: "changes", description: "rows: deliver only the newest version of a row, and no deletes." }
                 retention: { enum: [trim, hold], default: "trim", description: "hold: retention keeps the events that this group has not acknowledged." }
+                transform: { $ref: '#/components/schemas/Transform', default: {}, description: "Columns to include, exclude, mask or rename, and the format or body of each message. Default of a new one: {}, events as they are." }
                 # end of settings
                 ordering: { enum: [none, key], default: none, description: '`key`: a change of a row is sent after the earlier ones were accepted.' }
                 key_columns: { type: object, maxProperties: 1000, additionalProperties: { type: array, minItems: 1, maxItems: 16, items: { type: string } } }
@@ -1452,6 +1453,7 @@ paths:
           description: Expression as in `filter.where` of a group.
           schema: { type: string, maxLength: 4096 }
           examples: { filtered: { value: record.amount > 100 } }
+        - $ref: '#/components/parameters/Transform'
         - name: cursor
           in: query
           description: The last `Stream-Cursor`, which clients of Durable Streams send for caches. The response has a greater one.
@@ -1617,6 +1619,7 @@ paths:
               properties:
                 expires_in: { $ref: '#/components/schemas/DurationInput', description: 'Lifetime of the token, up to a day. Default: 10 minutes.' }
                 filter: { $ref: '#/components/schemas/Filter', description: Filter of the events that the token can read. }
+                transform: { $ref: '#/components/schemas/Transform', description: What the token shows of each event. }
             examples:
               created:
                 value: { expires_in: 1h, filter: { tables: [public.orders], where: record.id == 1 } }
@@ -1638,7 +1641,7 @@ paths:
                 created:
                   value: { token: orders-app.eyJzdHJlYW0iOiJtYWluIn0.c2lnbmF0dXJl, expires_at: '2026-11-21T11:00:00Z' }
         '400':
-          description: The filter or the time is not valid.
+          description: The filter, the transform or the time is not valid.
           content:
             application/problem+json:
               schema: { $ref: '#/components/schemas/Problem' }
@@ -1701,6 +1704,7 @@ paths:
           schema: { type: string }
           examples: { newest_first: { value: 'record.status == "paid"' } }
         - $ref: '#/components/parameters/Preview'
+        - $ref: '#/components/parameters/Transform'
       responses:
         '200':
           description: Up to 4 MiB of events. Unless the request is a search, the list is empty only at the end of what this node has.
@@ -1746,7 +1750,7 @@ paths:
       tags: [streams]
       summary: Get one event.
       security: [{ bearer: [read] }]
-      parameters: [{ $ref: '#/components/parameters/Preview' }]
+      parameters: [{ $ref: '#/components/parameters/Preview' }, { $ref: '#/components/parameters/Transform' }]
       responses:
         '200':
           description: The event, whole unless the request asks for a preview.
@@ -1782,6 +1786,7 @@ paths:
           schema: { type: integer, minimum: 1, maximum: 1000, default: 100 }
           examples: { first_page: { value: 1 } }
         - $ref: '#/components/parameters/Preview'
+        - $ref: '#/components/parameters/Transform'
       responses:
         '200':
           description: Up to 4 MiB of the events, and the extent of the transaction.
@@ -2012,6 +2017,73 @@ paths:
                 misspelt:
                   value: { type: 'urn:penstock:problem:invalid-request', title: The request is not valid, status: 400,
                       code: INVALID_REQUEST, detail: "line 1, column 1: unknown name 'recrod', did you mean 'record'? …", request_id: 9f0c }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '404': { $ref: '#/components/responses/UnknownStream' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+
+  /v1/transforms/test:
+    post:
+      operationId: testTransform
+      tags: [streams]
+      summary: Show stored events beside what a transform makes of them.
+      security: [{ bearer: [read] }]
+      requestBody:
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties:
+                stream: { $ref: '#/components/schemas/Name' }
+                transform: { $ref: '#/components/schemas/Transform' }
+                filter: { $ref: '#/components/schemas/Filter' }
+                offset: { $ref: '#/components/schemas/OffsetInput', description: 'The first event. Default: the newest events.' }
+                limit: { type: integer, minimum: 1, maximum: 100, default: 10 }
+                preview: { $ref: '#/components/schemas/PreviewBytes' }
+            examples:
+              tried:
+                value: { stream: main, transform: { exclude: { '*.*': [password_hash] } }, limit: 2 }
+              misspelt:
+                value: { transform: { exlude: { public.users: [password_hash] } } }
+              unknown_stream:
+                value: { stream: no-such-stream }
+      responses:
+        '200':
+          description: The events that the filter selects, in the order of their offsets. The search for them stops after about half a second.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [stream, results, scan, warnings]
+                properties:
+                  stream: { $ref: '#/components/schemas/Name' }
+                  results:
+                    type: array
+                    maxItems: 100
+                    items:
+                      type: object
+                      required: [offset, input]
+                      properties:
+                        offset: { $ref: '#/components/schemas/Offset' }
+                        input: { $ref: '#/components/schemas/Event' }
+                        output: { description: 'The message, which may be any JSON value. Missing if the transform has failed.' }
+                        error: { type: string, description: Why the transform has failed. }
+                  scan: { $ref: '#/components/schemas/Scan' }
+                  warnings: { type: array, items: { type: string }, description: Sentences for people about the filter and the transform. }
+              examples:
+                tried:
+                  value: { stream: main, results: [], warnings: [], scan: { from: '0000000000000000', to: '0000000000000000', complete: true,
+                      earliest: '0000000000000000', end: '0000000000000000' } }
+        '400':
+          description: The transform or the filter is not valid, or the transform has a mistyped name.
+          content:
+            application/problem+json:
+              schema: { $ref: '#/components/schemas/Problem' }
+              examples:
+                misspelt:
+                  value: { type: 'urn:penstock:problem:invalid-request', title: The request is not valid, status: 400,
+                      code: INVALID_REQUEST, detail: "unknown member 'transform.exlude'; did you mean exclude? …", request_id: 9f0c }
         '401': { $ref: '#/components/responses/Unauthenticated' }
         '403': { $ref: '#/components/responses/Forbidden' }
         '404': { $ref: '#/components/responses/UnknownStream' }
@@ -3676,6 +3748,13 @@ components:
       name: preview
       in: query
       schema: { $ref: '#/components/schemas/PreviewBytes' }
+    Transform:
+      name: transform
+      in: query
+      description: >-
+        A transform as JSON (`#/components/schemas/Transform`). With a token it applies to what the token shows. If it fails on an event, an item
+        with the action `error` and the member `error` takes its place.
+      schema: { type: string }
     Source:
       name: source
       in: path
@@ -4171,6 +4250,11 @@ components:
             bytes: { type: integer, minimum: 0, description: Size of the whole event. }
             columns: { type: array, items: { type: string } }
         filter_error: { type: string, description: 'Only in a search, if its expression has failed on the event.' }
+        error:
+          type: object
+          description: Only for a reader whose transform has failed on the event. The action is then `error`, and the record and the key are null.
+          required: [code, detail]
+          properties: { code: { const: TRANSFORM_FAILED }, detail: { type: string } }
 
     Events: { type: array, items: { $ref: '#/components/schemas/Event' } }
 
@@ -4468,7 +4552,31 @@ components:
     FilterWarnings:
       type: array
       items: { type: string }
-      description: Sentences for people about parts of the filter that can never match, each with what helps. Missing if there are none.
+      description: Sentences for people about parts of the filter that can never match, and about names in the transform that are not published, each with what helps. Missing if there are none.
+
+    Transform:
+      type: object
+      additionalProperties: false
+      description: >-
+        What a reader gets of each event, in at most 65,536 bytes. The rules name columns as Postgres does, and `format` or `body` sees the result.
+        With one of these two, the message takes the place of the event object in every response, and may be any JSON value.
+      properties:
+        include: { $ref: '#/components/schemas/ColumnsByTable', description: Only these columns of these tables are shown. }
+        exclude: { $ref: '#/components/schemas/ColumnsByTable', description: These columns are left out. }
+        mask: { $ref: '#/components/schemas/ColumnsByTable', description: These columns have the value `***`. }
+        rename:
+          type: object
+          maxProperties: 1000
+          description: The new name of each column, by table or pattern.
+          additionalProperties: { type: object, additionalProperties: { type: string, minLength: 1, maxLength: 63 } }
+        format: { enum: [native, row, cloudevents, debezium] }
+        body: { type: string, description: An expression that builds the whole message. It excludes `format`. }
+        allow_unknown: { type: boolean, description: Names that are not published give a warning instead of an error. }
+
+    ColumnsByTable:
+      type: object
+      maxProperties: 1000
+      additionalProperties: { type: array, items: { type: string, minLength: 1, maxLength: 63 } }
 
     GroupChange:
       type: object
@@ -4481,6 +4589,7 @@ components:
         dead_letter_group: { type: string, description: "Group of the same stream and ordering that receives the dead letters as messages. Default of a new one: '', dead letters are kept." }
         mode: { enum: [changes, rows], description: "rows: deliver only the newest version of a row, and no deletes." }
         retention: { enum: [trim, hold], description: "hold: retention keeps the events that this group has not acknowledged." }
+        transform: { anyOf: [{ $ref: '#/components/schemas/Transform' }, { type: 'null' }], description: "Columns to include, exclude, mask or rename, and the format or body of each message. Null restores the default." }
         # end of settings
         ordering: { enum: [none, key], description: Cannot be changed. }
         filter: { $ref: '#/components/schemas/Filter', description: Replaces the whole filter. }
@@ -4500,6 +4609,7 @@ components:
         dead_letter_group: { type: string, default: "", description: "Group of the same stream and ordering that receives the dead letters as messages. Default of a new one: '', dead letters are kept." }
         mode: { enum: [changes, rows], default: "changes", description: "rows: deliver only the newest version of a row, and no deletes." }
         retention: { enum: [trim, hold], default: "trim", description: "hold: retention keeps the events that this group has not acknowledged." }
+        transform: { $ref: '#/components/schemas/Transform', default: {}, description: "Columns to include, exclude, mask or rename, and the format or body of each message. Default of a new one: {}, events as they are." }
         # end of settings
         ordering: { enum: [none, key], default: none, description: '`key`: a change of a row is delivered after the earlier ones were acknowledged.' }
         key_columns: { type: object, maxProperties: 1000, additionalProperties: { type: array, minItems: 1, maxItems: 16, items: { type: string } },
@@ -4527,6 +4637,7 @@ components:
         dead_letter_group: { $ref: '#/components/schemas/GroupName', description: "Group of the same stream and ordering that receives the dead letters as messages." }
         mode: { enum: [changes, rows], description: "rows: deliver only the newest version of a row, and no deletes." }
         retention: { enum: [trim, hold], description: "hold: retention keeps the events that this group has not acknowledged." }
+        transform: { $ref: '#/components/schemas/Transform', description: "Columns to include, exclude, mask or rename, and the format or body of each message." }
         # end of settings
         ordering: { enum: [none, key] }
         key_columns: { type: object, maxProperties: 1000, additionalProperties: { type: array, minItems: 1, maxItems: 16, items: { type: string } },
@@ -4639,6 +4750,7 @@ components:
             description: 'End of a pause that the endpoint has caused, by `Retry-After` or by failing.' }
         stream: { $ref: '#/components/schemas/Name' }
         ordering: { enum: [none, key] }
+        transform: { $ref: '#/components/schemas/Transform' }
         backlog: { type: integer, minimum: 0 }
         in_flight: { type: integer, minimum: 0 }
         delayed: { type: integer, minimum: 0, description: Events that wait for their next attempt. }
@@ -4668,7 +4780,7 @@ components:
         delivery_count: { type: integer, minimum: 1 }
         first_delivered_at: { $ref: '#/components/schemas/Time' }
         filter_error: { type: string, description: Why the filter of the group failed on the event. }
-        event: { $ref: '#/components/schemas/Event' }
+        event: { $ref: '#/components/schemas/Event', description: 'As the group''s transform leaves it.' }
     Outcome:
       type: object
       required: [ok]
@@ -4697,19 +4809,19 @@ components:
         ends_in: { $ref: '#/components/schemas/Duration', description: 'Remaining time of the lease or of the delay, by the clock of the cluster.' }
         ends_at: { $ref: '#/components/schemas/Time', description: 'End of that time, estimated by the clock of the leader.' }
         last_error: { $ref: '#/components/schemas/LastError' }
-        event: { $ref: '#/components/schemas/Event' }
+        event: { $ref: '#/components/schemas/Event', description: 'As the group''s transform leaves it.' }
         withheld: { $ref: '#/components/schemas/Withheld' }
     ParkedKey:
       type: object
       required: [key_hash, table, offset, id, why]
       properties:
-        key_hash: { type: string, pattern: '^[0-9a-f]{16}$' }
+        key_hash: { type: string, pattern: '^[0-9a-f]{16}$', description: 'In a group that hides columns, a number that tells nothing about the key.' }
         table: { type: [string, 'null'] }
         offset: { $ref: '#/components/schemas/Offset', description: Offset of the first blocked event. It can be lower for a while after a change of the leader. }
         id: { type: [string, 'null'], description: 'Id of the event at `offset`; null, and without `event`, if that event has another key.' }
         why: { enum: [key, other_key, truncate, table, nothing, unknown], description: 'What the key waits for, as in a trace.' }
         blocked_by: { $ref: '#/components/schemas/Unsettled' }
-        event: { $ref: '#/components/schemas/Event' }
+        event: { $ref: '#/components/schemas/Event', description: 'As the group''s transform leaves it.' }
         withheld: { $ref: '#/components/schemas/Withheld' }
     DeadLetter:
       type: object
@@ -4721,13 +4833,13 @@ components:
         table: { type: [string, 'null'] }
         action: { $ref: '#/components/schemas/Action' }
         state: { const: dead }
-        reason: { type: string }
+        reason: { type: string, description: '`max_deliveries`, `transform_failed`, or `rejected` by a sink.' }
         delivery_count: { type: integer, minimum: 1, description: 'All deliveries, also those before an earlier redrive.' }
         first_delivered_at: { $ref: '#/components/schemas/Time' }
         last_delivered_at: { $ref: '#/components/schemas/Time' }
         died_at: { $ref: '#/components/schemas/Time' }
         last_error: { $ref: '#/components/schemas/LastError' }
-        event: { $ref: '#/components/schemas/Event' }
+        event: { $ref: '#/components/schemas/Event', description: 'As the group''s transform leaves it.' }
         withheld: { $ref: '#/components/schemas/Withheld' }
     Dropped:
       type: object

@@ -3,6 +3,7 @@ package dev.penstock.broker.http.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.broker.events.Events;
+import dev.penstock.broker.events.ReaderTransforms;
 import dev.penstock.broker.http.OnTestNode;
 import dev.penstock.broker.http.RawClient;
 import dev.penstock.broker.http.Response;
@@ -153,7 +154,10 @@ class DurableStreamsTest extends OnTestNode {
         List<EventFilter> none = List.of(new EventFilter(List.of(), List.of(), "record.id > 3"));
         Response.Feed feed = follow
         .new Following(
-                new FollowStream.Reader("main", EventFraming.SSE, none, new StreamCursor(0)), 0, false, Runnable::run);
+                new FollowStream.Reader("main", EventFraming.SSE, none, ReaderTransforms.NONE, new StreamCursor(0)),
+                0,
+                false,
+                Runnable::run);
 
         List<byte[]> piece = feed.next().get(1, TimeUnit.MINUTES);
 

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.penstock.broker.events.EventReader;
 import dev.penstock.broker.events.Events;
+import dev.penstock.broker.events.ReaderTransforms;
 import dev.penstock.broker.http.OnTestNode;
 import dev.penstock.broker.http.RawClient;
 import dev.penstock.broker.http.Response;
@@ -306,7 +307,8 @@ class FollowStreamTest extends OnTestNode {
     }
 
     private static FollowStream.Reader reader(EventFilter filter) {
-        return new FollowStream.Reader("main", EventFraming.SSE, List.of(filter), new StreamCursor(0));
+        return new FollowStream.Reader(
+                "main", EventFraming.SSE, List.of(filter), ReaderTransforms.NONE, new StreamCursor(0));
     }
 
     /** The cursor depends on the time. */

@@ -107,7 +107,7 @@ class SearchEventsApiTest extends OnTestNode {
             changes.commit();
         }
         EventSelector paid = EventSelector.of(new EventFilter(List.of(), List.of(), "record.status == 'paid'"));
-        EventSearch.Wanted wanted = new EventSearch.Wanted(paid, 100, json -> json);
+        EventSearch.Wanted wanted = new EventSearch.Wanted(paid, 100, (event, stored) -> event.json());
         List<EventSearch.Page> pages = new ArrayList<>();
 
         for (long before = 17;

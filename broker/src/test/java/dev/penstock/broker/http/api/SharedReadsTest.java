@@ -2,6 +2,7 @@ package dev.penstock.broker.http.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.penstock.broker.events.ReaderTransforms;
 import dev.penstock.broker.http.api.SharedReads.Piece;
 import dev.penstock.broker.http.api.SharedReads.Position;
 import java.util.ArrayList;
@@ -11,7 +12,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class SharedReadsTest {
-    private static final Position AT_SEVEN = new Position("main", 7, List.of(), EventFraming.SSE);
+    private static final Position AT_SEVEN =
+            new Position("main", 7, List.of(), ReaderTransforms.NONE, EventFraming.SSE);
     private static final Piece NOTHING = new Piece(new byte[0], false, 7, true);
     private static final Piece SOMETHING = new Piece(new byte[] {1}, true, 8, true);
 

@@ -15,7 +15,8 @@ import java.util.Optional;
 
 /**
  * The group in which SQS orders a message: the row's key or the columns chosen for that, as {@code schema.table:value,…}, or a
- * hash of that where SQS' rules on characters or length forbid it. Stateless.
+ * hash of that where SQS' rules on characters or length forbid it. It is made of the transformed event, so a hidden
+ * column is no part of it. Stateless.
  */
 final class MessageGroupId {
 
@@ -31,6 +32,9 @@ final class MessageGroupId {
                 .append(event.table())
                 .append(':');
         List<String> chosen = KeyColumns.of(keyColumns, new TableName(event.schema(), event.table()))
+                .map(columns -> columns.stream()
+                        .flatMap(column -> event.shownName(column).stream())
+                        .toList())
                 .orElse(null);
         Optional<JsonNode> row =
                 chosen == null ? Json.valueAt(event.json(), "metadata", "key") : Json.valueAt(event.json(), "record");

@@ -70,7 +70,7 @@ record ReceivedMessage(
         boolean fifo = queue.fifo();
         return new ReceivedMessage(
                 event.id().toString(),
-                new JsonString.Range(event.json(), 0, event.json().length),
+                new JsonString.Range(event.body(), 0, event.body().length),
                 Optional.empty(),
                 withAttributes ? MessageAttributes.ofEvent(delivery) : new TreeMap<>(),
                 fifo ? Optional.of(MessageGroupId.of(event, keyColumns(delivery, queue))) : Optional.empty(),
