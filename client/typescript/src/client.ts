@@ -6,6 +6,7 @@ import type {Message} from './leases.js';
 import {Nodes} from './nodes.js';
 import {createQueue, send, type SendOptions} from './queues.js';
 import {eventPath, history, search, transaction, type Get, type GroupTrace, type SearchOptions, type Version} from './search.js';
+import type {Transform} from './transforms.js';
 import {Transport, type Call, type TokenSource} from './transport.js';
 
 /** For single requests: repeated for longer than an election or the restart of a node takes. */
@@ -157,8 +158,8 @@ export class PenstockClient<T extends object = Record<string, Row>> {
         }
     }
 
-    /** A token with which a browser can follow a stream, as far as the filter selects it. */
-    createStreamToken(stream: string, options: {expires_in?: Duration; filter?: Filter} = {}): Promise<StreamToken> {
+    /** A token with which a browser can follow a stream, as far as the filter selects it and the transform shows it. */
+    createStreamToken(stream: string, options: {expires_in?: Duration; filter?: Filter; transform?: Transform} = {}): Promise<StreamToken> {
         return this.#json({method: 'POST', path: `/v1/streams/${encodeURIComponent(stream)}/tokens`, body: options});
     }
 

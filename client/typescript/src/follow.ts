@@ -2,6 +2,7 @@ import {Connection} from './connection.js';
 import type {AnyEvent} from './events.js';
 import {isAfter, positionOf, type Position} from './position.js';
 import type {ServerSentEvent} from './sse.js';
+import type {Transform} from './transforms.js';
 import {Retries, type OnRetry, type Transport} from './transport.js';
 import {isAborted} from './watchdog.js';
 
@@ -13,6 +14,8 @@ export interface FollowOptions {
     actions?: readonly string[] | undefined;
     /** An expression such as `record.amount > 100`. */
     where?: string | undefined;
+    /** What to get of each event. Where it fails, an item comes for which `isTransformError` is true. */
+    transform?: Transform | undefined;
     /** Ends the loop. */
     signal?: AbortSignal | undefined;
     onRetry?: OnRetry | undefined;
@@ -70,9 +73,10 @@ function decoded<E>(sent: ServerSentEvent): Received<E> {
     return {events: sent.type === 'data' ? (JSON.parse(sent.data) as E[]) : [], next: sent.id};
 }
 
-function pathOf(stream: string, position: Position, {tables, actions, where}: FollowOptions): string {
+function pathOf(stream: string, position: Position, {tables, actions, where, transform}: FollowOptions): string {
     const query = new URLSearchParams({live: 'sse', offset: position});
-    for (const [name, value] of Object.entries({tables: tables?.join(','), actions: actions?.join(','), where})) {
+    const asked = {tables: tables?.join(','), actions: actions?.join(','), where, transform: transform && JSON.stringify(transform)};
+    for (const [name, value] of Object.entries(asked)) {
         if (value !== undefined && value !== '') {
             query.set(name, value);
         }

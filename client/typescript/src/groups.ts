@@ -1,5 +1,6 @@
 import {PenstockError} from './errors.js';
 import type {Action, AnyEvent, ChangeEvent} from './events.js';
+import type {Transform} from './transforms.js';
 import type {RequestOptions, Transport} from './transport.js';
 
 /** How an old node, and a cluster that is being upgraded, refuse the member `error`. */
@@ -22,6 +23,7 @@ export interface GroupSettings {
     stream?: string;
     start?: 'earliest' | 'latest' | {offset: string} | {time: string} | {lsn: string};
     filter?: Filter;
+    transform?: Transform;
     visibility_timeout?: Duration;
     delay?: Duration;
     max_deliveries?: number;

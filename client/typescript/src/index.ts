@@ -7,4 +7,5 @@ export type {Message} from './leases.js';
 export {bodyOf, type SendOptions} from './queues.js';
 export type {GroupTrace, SearchOptions, Version} from './search.js';
 export {isOfTable} from './tables.js';
+export {isTransformError, type Transform, type TransformError} from './transforms.js';
 export type {OnRetry, TokenSource} from './transport.js';

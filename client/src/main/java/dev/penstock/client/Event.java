@@ -25,7 +25,7 @@ public record Event(@JsonValue ObjectNode json) {
         return json.path("offset").asText();
     }
 
-    /** insert, update, delete, truncate, read, message or gap. */
+    /** insert, update, delete, truncate, read, message or gap; or error, if the transform of a reader has failed. */
     public String action() {
         return json.path("action").asText();
     }
@@ -38,6 +38,11 @@ public record Event(@JsonValue ObjectNode json) {
     /** Old values of changed columns, as far as Postgres sends them. */
     public JsonNode changes() {
         return json.path("changes");
+    }
+
+    /** Why the transform of a reader has failed, in an item with the action {@code error}; else empty. */
+    public String error() {
+        return json.path("error").path("detail").asText("");
     }
 
     public JsonNode metadata() {

@@ -49,7 +49,10 @@ public final class EventStream implements Iterable<Event>, AutoCloseable {
         this.path = "/v1/streams/" + Requests.encoded(stream) + "?live=sse"
                 + parameter("tables", String.join(",", options.tables()))
                 + parameter("actions", String.join(",", options.actions()))
-                + parameter("where", options.where());
+                + parameter("where", options.where())
+                + parameter(
+                        "transform",
+                        options.transform().isNone() ? "" : options.transform().toString());
     }
 
     private static String parameter(String name, String value) {

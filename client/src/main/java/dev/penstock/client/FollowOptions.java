@@ -11,13 +11,24 @@ import java.util.function.Consumer;
  * @param actions such as {@code insert}; empty = all
  * @param where filter expression such as {@code record.amount > 100}; empty = all
  * @param onRetry called for each temporary fault, such as a node that stops
+ * @param transform what the reader gets of each event
  */
 public record FollowOptions(
-        String from, List<String> tables, List<String> actions, String where, Consumer<PenstockException> onRetry) {
+        String from,
+        List<String> tables,
+        List<String> actions,
+        String where,
+        Consumer<PenstockException> onRetry,
+        Transform transform) {
 
     public FollowOptions {
         tables = List.copyOf(tables);
         actions = List.copyOf(actions);
+    }
+
+    public FollowOptions(
+            String from, List<String> tables, List<String> actions, String where, Consumer<PenstockException> onRetry) {
+        this(from, tables, actions, where, onRetry, Transform.none());
     }
 
     public static FollowOptions from(String position) {
@@ -25,18 +36,22 @@ public record FollowOptions(
     }
 
     public FollowOptions tables(String... patterns) {
-        return new FollowOptions(from, List.of(patterns), actions, where, onRetry);
+        return new FollowOptions(from, List.of(patterns), actions, where, onRetry, transform);
     }
 
     public FollowOptions actions(String... names) {
-        return new FollowOptions(from, tables, List.of(names), where, onRetry);
+        return new FollowOptions(from, tables, List.of(names), where, onRetry, transform);
     }
 
     public FollowOptions where(String expression) {
-        return new FollowOptions(from, tables, actions, expression, onRetry);
+        return new FollowOptions(from, tables, actions, expression, onRetry, transform);
     }
 
     public FollowOptions onRetry(Consumer<PenstockException> observer) {
-        return new FollowOptions(from, tables, actions, where, observer);
+        return new FollowOptions(from, tables, actions, where, observer, transform);
+    }
+
+    public FollowOptions transform(Transform given) {
+        return new FollowOptions(from, tables, actions, where, onRetry, given);
     }
 }

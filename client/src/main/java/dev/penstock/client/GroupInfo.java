@@ -175,6 +175,10 @@ public record GroupInfo(@JsonValue ObjectNode json) {
         return texts;
     }
 
+    public Transform transform() {
+        return json.path("transform") instanceof ObjectNode transform ? new Transform(transform) : Transform.none();
+    }
+
     @Override
     public String toString() {
         return Json.text(json);

@@ -105,6 +105,10 @@ public final class GroupSpec {
         return withFilter("where", expression);
     }
 
+    public GroupSpec transformedBy(Transform transform) {
+        return with("transform", transform);
+    }
+
     /** Adds the settings of a change. */
     public GroupSpec with(GroupUpdate settings) {
         Map<String, Object> all = new LinkedHashMap<>(members);

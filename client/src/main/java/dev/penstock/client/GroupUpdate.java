@@ -63,6 +63,11 @@ public final class GroupUpdate {
         return with("filter", GroupSpec.filter(tables, actions, where));
     }
 
+    /** Replaces the whole transform. It also applies to the messages that wait, and to dead letters. */
+    public GroupUpdate transformedBy(Transform transform) {
+        return with("transform", transform);
+    }
+
     /**
      * Gives settings by their names in the HTTP API, including those for which this version has no method.
      *

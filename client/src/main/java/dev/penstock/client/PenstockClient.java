@@ -397,6 +397,14 @@ public final class PenstockClient {
         return new Alerts(requests);
     }
 
+    public Transforms transforms() {
+        return new Transforms(requests);
+    }
+
+    public StreamTokens streamTokens() {
+        return new StreamTokens(requests);
+    }
+
     public Audit audit() {
         return new Audit(requests, Map.of());
     }

@@ -6,6 +6,7 @@ import dev.penstock.broker.sinks.types.SinkTypes;
 import dev.penstock.client.GroupSpec;
 import dev.penstock.client.GroupUpdate;
 import dev.penstock.client.Sinks;
+import dev.penstock.client.Transform;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
@@ -70,6 +71,9 @@ final class AddSinkCommand extends ParentCommand {
         private final SettingOptions groupSettings = SettingOptions.ofGroup(SinkSettings.OF_GROUP);
 
         @Mixin
+        private final TransformOptions transform = new TransformOptions.WithFormat();
+
+        @Mixin
         private final NewBackfillOptions backfill = new NewBackfillOptions();
 
         @Mixin
@@ -88,7 +92,8 @@ final class AddSinkCommand extends ParentCommand {
 
         @Override
         public Integer call() {
-            GroupUpdate ordered = groupSettings.update().withSettings(Map.of("ordering", ordering.name()));
+            GroupUpdate ordered =
+                    transform.with(groupSettings, Transform::none).withSettings(Map.of("ordering", ordering.name()));
             GroupSpec group = newGroup.of(sink).with(ordered);
             // Standard input can be read only once.
             Map<String, Object> given = settings.given();

@@ -76,12 +76,16 @@ final class GroupChangeCommands {
     @Command(
             name = "update",
             description =
-                    "Changes the given settings of a group. A new filter applies to events that the group has not read yet.",
+                    "Changes the given settings of a group. A new filter applies to events that the group has not read yet."
+                            + " --transform replaces the transform, and options such as --exclude add to it.",
             footer = {"", "Example: ./penstock groups update workers --visibility-timeout 1m"})
     static final class Update extends ClientCommand.OfGroup implements Runnable {
 
         @Mixin
         private final SettingOptions settings = SettingOptions.ofGroup(GroupSettings.ALL);
+
+        @Mixin
+        private final TransformOptions transform = new TransformOptions.WithFormat();
 
         @Option(
                 names = "--table",
@@ -115,7 +119,8 @@ final class GroupChangeCommands {
                 throw new CommandFailed(
                         ExitCode.USAGE, "--no-filter and a filter exclude each other", "give one of the two");
             }
-            GroupUpdate update = settings.update();
+            GroupUpdate update =
+                    transform.with(settings, () -> session.client().group(group).transform());
             update = filters || noFilter ? update.filteredBy(tables, actions, where) : update;
             if (update.isNone()) {
                 throw new CommandFailed(

@@ -6,6 +6,7 @@ import dev.penstock.client.GroupSpec;
 import dev.penstock.client.PenstockClient;
 import dev.penstock.client.Sought;
 import dev.penstock.client.StartAt;
+import dev.penstock.client.Transform;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
@@ -129,6 +130,9 @@ final class GroupsCommand extends ParentCommand {
         private final SettingOptions settings = SettingOptions.ofGroup(GroupSettings.ALL);
 
         @Mixin
+        private final TransformOptions transform = new TransformOptions.WithFormat();
+
+        @Mixin
         private final NewBackfillOptions backfill = new NewBackfillOptions();
 
         @Mixin
@@ -155,7 +159,7 @@ final class GroupsCommand extends ParentCommand {
         }
 
         private GroupSpec spec() {
-            GroupSpec spec = newGroup.of(group).with(settings.update());
+            GroupSpec spec = newGroup.of(group).with(transform.with(settings, Transform::none));
             spec = ordering == Ordering.key ? spec.inOrder() : spec;
             for (Map.Entry<String, String> column : keyColumns.entrySet()) {
                 spec = spec.inOrderOf(column.getKey(), List.of(column.getValue().split(",")));

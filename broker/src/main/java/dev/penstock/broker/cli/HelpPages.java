@@ -22,7 +22,16 @@ final class HelpPages {
             new Section("See", List.of("status", "stats", "cluster", "streams", "tail", "events", "history", "trace")),
             new Section(
                     "Consume",
-                    List.of("groups", "filters", "receive", "replay", "webhooks", "sinks", "dead-letters", "types")),
+                    List.of(
+                            "groups",
+                            "filters",
+                            "transforms",
+                            "receive",
+                            "replay",
+                            "webhooks",
+                            "sinks",
+                            "dead-letters",
+                            "types")),
             new Section("Administer", List.of("sources", "backfill", "keys", "audit")));
 
     private static final String LINE = "  %-12s  %s%n";

@@ -103,6 +103,7 @@ public final class PenstockCommand extends ParentCommand {
         commands.put("sinks", SinksCommand::new);
         commands.put("dead-letters", DeadLettersCommand::new);
         commands.put("filters", FiltersCommand::new);
+        commands.put("transforms", TransformsCommand::new);
         commands.put("replay", ReplayCommand::new);
         commands.put("trace", TraceCommand::new);
         commands.put("receive", ReceiveCommand::new);

@@ -1,6 +1,8 @@
 package dev.penstock.broker.cli;
 
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.penstock.broker.DurationText;
@@ -174,9 +176,13 @@ final class SettingOptions {
                         "expected one of " + words + " (case-insensitive) but was '" + text + "'"));
     }
 
-    private static JsonNode json(String text) {
+    static JsonNode json(String text) {
         try {
-            return new ObjectMapper().readValue(text, JsonNode.class);
+            // A member that comes twice would silently replace its first value.
+            return new ObjectMapper()
+                    .enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION)
+                    .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                    .readValue(text, JsonNode.class);
         } catch (JsonProcessingException e) {
             throw new TypeConversionException("expected well-formed JSON");
         }

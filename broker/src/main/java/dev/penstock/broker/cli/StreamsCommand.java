@@ -25,7 +25,8 @@ import picocli.CommandLine.Option;
             StreamsCommand.Ls.class,
             StreamsCommand.Show.class,
             StreamsCommand.Retain.class,
-            StreamsCommand.Remove.class
+            StreamsCommand.Remove.class,
+            StreamTokenCommand.class
         })
 final class StreamsCommand extends ParentCommand {
 

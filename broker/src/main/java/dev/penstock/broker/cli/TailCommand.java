@@ -8,10 +8,12 @@ import dev.penstock.client.GroupSpec;
 import dev.penstock.client.PenstockClient;
 import dev.penstock.client.PenstockException;
 import dev.penstock.client.StreamInfo;
+import dev.penstock.client.Transform;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -51,6 +53,11 @@ final class TailCommand extends ClientCommand implements Runnable {
     @Option(names = "--where", paramLabel = "EXPRESSION", description = "Only events for which this filter is true.")
     private String where = "";
 
+    @Mixin
+    private final TransformOptions.Whole transformOptions = new TransformOptions.Whole();
+
+    private Transform transform = Transform.none();
+
     /** Events are left out until the first one that was committed at this time or later. */
     private Instant since = Instant.MIN;
 
@@ -63,9 +70,10 @@ final class TailCommand extends ClientCommand implements Runnable {
             stream = onlyOne(client.streams(), "STREAM");
         }
         left = limit > 0 ? limit : Long.MAX_VALUE;
-        String offset = firstOffset(client);
+        transform = transformOptions.over(Transform.none());
+        String offset = transform.isShaped() ? exactly(client, firstOffset(client)) : firstOffset(client);
         session.cli().endWithOutput().run();
-        if (events.tables().isEmpty() && events.actions().isEmpty() && where.isEmpty()) {
+        if (events.tables().isEmpty() && events.actions().isEmpty() && where.isEmpty() && transform.isNone()) {
             printAll(client, offset);
         } else {
             warnOfFilter(client);
@@ -90,7 +98,12 @@ final class TailCommand extends ClientCommand implements Runnable {
             client.events(stream, Long.toString(after), 1, WAIT);
         }
         FollowOptions options = new FollowOptions(
-                Long.toString(after), events.tables(), events.actions(), where, TailCommand::failUnlessReconnecting);
+                Long.toString(after),
+                events.tables(),
+                events.actions(),
+                where,
+                TailCommand::failUnlessReconnecting,
+                transform);
         try (EventStream live = client.follow(stream, options)) {
             Iterator<Event> selected = live.iterator();
             while (wantsMore() && selected.hasNext()) {
@@ -109,10 +122,12 @@ final class TailCommand extends ClientCommand implements Runnable {
     /** A filter that can never match would look like an idle stream. */
     private void warnOfFilter(PenstockClient client) {
         GroupSpec filter = events.narrow(GroupSpec.named("tail").on(stream));
-        client.testFilter(where.isEmpty() ? filter : filter.matching(where), 1)
-                .json()
-                .path("warnings")
-                .forEach(warning -> session.err().println("warning: " + warning.asText()));
+        filter = where.isEmpty() ? filter : filter.matching(where);
+        GroupsCommand.warn(
+                session,
+                transform.isNone()
+                        ? client.testFilter(filter, 1).warnings()
+                        : client.transforms().test(transform, filter, null, 1).warnings());
     }
 
     private boolean wantsMore() {
@@ -123,7 +138,7 @@ final class TailCommand extends ClientCommand implements Runnable {
         if (left > 0 && (since.equals(Instant.MIN) || !event.commitTimestamp().isBefore(since))) {
             since = Instant.MIN;
             left--;
-            session.out().println(session.isJson() ? event.toString() : line(event));
+            session.out().println(session.isJson() || transform.isShaped() ? event.toString() : line(event));
         }
     }
 
@@ -161,10 +176,25 @@ final class TailCommand extends ClientCommand implements Runnable {
         return from;
     }
 
+    /** Skips the events before {@link #since} as native ones, because a shaped message need not have a time. */
+    private String exactly(PenstockClient client, String shortlyBefore) {
+        String offset = shortlyBefore;
+        while (!since.equals(Instant.MIN)) {
+            EventPage page = client.events(stream, offset, PAGE_EVENTS, WAIT);
+            Optional<Event> first = page.events().stream()
+                    .filter(event -> !event.commitTimestamp().isBefore(since))
+                    .findFirst();
+            offset = first.map(Event::offset).orElse(page.next());
+            since = first.isPresent() ? Instant.MIN : since;
+        }
+        return offset;
+    }
+
     static String line(Event event) {
         String table = event.table().isEmpty() ? "-" : event.schema() + "." + event.table();
         String time = event.metadata().path("commit_timestamp").asText("-");
-        return event.offset() + "  " + time + "  " + event.action() + "  " + table + "  " + Event.text(event.key())
-                + "  " + Event.text(event.row());
+        String values =
+                event.error().isEmpty() ? Event.text(event.key()) + "  " + Event.text(event.row()) : event.error();
+        return event.offset() + "  " + time + "  " + event.action() + "  " + table + "  " + values;
     }
 }

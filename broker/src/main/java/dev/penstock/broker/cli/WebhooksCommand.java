@@ -3,6 +3,7 @@ package dev.penstock.broker.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.penstock.broker.settings.GroupSettings;
 import dev.penstock.client.GroupSpec;
+import dev.penstock.client.Transform;
 import dev.penstock.client.WebhookInfo;
 import dev.penstock.client.Webhooks;
 import java.util.ArrayList;
@@ -109,6 +110,9 @@ final class WebhooksCommand extends ParentCommand {
         private final SettingOptions settings = SettingOptions.ofGroup(GroupSettings.OF_WEBHOOKS);
 
         @Mixin
+        private final TransformOptions transform = new TransformOptions();
+
+        @Mixin
         private final NewBackfillOptions backfill = new NewBackfillOptions();
 
         @Mixin
@@ -122,7 +126,7 @@ final class WebhooksCommand extends ParentCommand {
 
         @Override
         public void run() {
-            GroupSpec group = newGroup.of(webhook).with(settings.update());
+            GroupSpec group = newGroup.of(webhook).with(transform.with(settings, Transform::none));
             group = (ordering == Ordering.key ? group.inOrder() : group).with(routes.update());
             group = backfill.applyTo(group, session, consent);
             show(session, session.client().webhooks().create(group, endpoint.settings(url)));

@@ -1,0 +1,34 @@
+import type {Metadata} from './events.js';
+
+/** Names of columns by table, or by a pattern such as `tenant_*.users`. */
+export type Columns = Readonly<Record<string, readonly string[]>>;
+
+/** What a group, a reader or a token gets of each event. The rules name columns as Postgres does. */
+export interface Transform {
+    /** Show only these columns of the tables. */
+    include?: Columns;
+    exclude?: Columns;
+    /** Show `***` in place of the values. */
+    mask?: Columns;
+    /** The new name of each column, by table. */
+    rename?: Readonly<Record<string, Readonly<Record<string, string>>>>;
+    format?: 'native' | 'row' | 'cloudevents' | 'debezium';
+    /** An expression that builds the whole message. */
+    body?: string;
+    /** Allow tables and columns that do not exist yet. */
+    allow_unknown?: boolean;
+}
+
+/** What a reader of a stream gets in place of an event on which its transform fails. */
+export interface TransformError {
+    id: string;
+    offset: string;
+    action: 'error';
+    metadata: Metadata;
+    error: {code: 'TRANSFORM_FAILED'; detail: string};
+}
+
+export function isTransformError(item: unknown): item is TransformError {
+    const {action, error} = (item ?? {}) as {action?: unknown; error?: {code?: unknown} | null};
+    return action === 'error' && error?.code === 'TRANSFORM_FAILED';
+}
