@@ -1,7 +1,6 @@
 package dev.penstock.sinks.kafka;
 
 import java.util.Optional;
-import java.util.OptionalInt;
 
 /**
  * All that a {@link KafkaSink} needs to know.
@@ -19,8 +18,8 @@ public record KafkaSettings(
         String compression,
         long timeoutMillis) {
 
-    /** Says how the sink creates a topic. A number that is absent is the broker's default. */
-    public record NewTopics(OptionalInt partitions, OptionalInt replicationFactor, boolean compact) {}
+    /** Says how the sink creates a topic. The number 0 stands for the broker's default. */
+    public record NewTopics(int partitions, int replicationFactor, boolean compact) {}
 
     /** A batch may wait for the transaction before it, for its topics and for its own transaction. */
     int clientTimeoutMillis() {

@@ -98,8 +98,8 @@ final class Topics {
             throws ExecutionException, InterruptedException {
         NewTopic request = new NewTopic(
                 topic,
-                rules.partitions().stream().boxed().findAny(),
-                rules.replicationFactor().stream().mapToObj(n -> (short) n).findAny());
+                Optional.of(rules.partitions()).filter(n -> n > 0),
+                Optional.of((short) rules.replicationFactor()).filter(n -> n > 0));
         if (rules.compact() && hasKeys) {
             request.configs(Map.of("cleanup.policy", "compact"));
         }

@@ -14,7 +14,6 @@ import dev.penstock.storage.model.Action;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -194,7 +193,7 @@ class KafkaSinkTest {
 
     @Test
     void shouldCompactOnlyTheTopicsOfRowsWithKeys() throws Exception {
-        settings.newTopics = new KafkaSettings.NewTopics(OptionalInt.of(1), OptionalInt.of(1), true);
+        settings.newTopics = new KafkaSettings.NewTopics(1, 1, true);
 
         List<Outcome> outcomes = settings.send(
                 order(1),
@@ -209,7 +208,7 @@ class KafkaSinkTest {
 
     @Test
     void shouldWriteATruncateToEachPartition() throws Exception {
-        settings.newTopics = new KafkaSettings.NewTopics(OptionalInt.of(3), OptionalInt.empty(), false);
+        settings.newTopics = new KafkaSettings.NewTopics(3, 0, false);
         settings.truncates = true;
 
         assertThat(settings.send(events.add(Action.TRUNCATE, "orders", "", "null", "{}", "[]")))
@@ -230,7 +229,7 @@ class KafkaSinkTest {
 
     @Test
     void shouldStopIfATopicCannotBeCreatedAsTheSettingsSay() throws Exception {
-        settings.newTopics = new KafkaSettings.NewTopics(OptionalInt.empty(), OptionalInt.of(3), false);
+        settings.newTopics = new KafkaSettings.NewTopics(0, 3, false);
 
         Outcome outcome = settings.send(order(1)).get(0);
 

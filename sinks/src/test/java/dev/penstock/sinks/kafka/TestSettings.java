@@ -6,7 +6,6 @@ import dev.penstock.sinks.SinkEvent;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -25,7 +24,7 @@ final class TestSettings {
     boolean tombstones = true;
     boolean truncates;
     RecordRules.Envelope envelope = RecordRules.Envelope.OTHER;
-    KafkaSettings.NewTopics newTopics = new KafkaSettings.NewTopics(OptionalInt.empty(), OptionalInt.empty(), false);
+    KafkaSettings.NewTopics newTopics = new KafkaSettings.NewTopics(0, 0, false);
     String compression = "none";
     long timeoutMillis = TestKafka.TIMEOUT.toMillis();
 
