@@ -1,11 +1,14 @@
 package dev.penstock.broker.sinks.types;
 
 import java.net.InetAddress;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongFunction;
 import java.util.function.Predicate;
 
 /**
  * What a node provides to the types of sinks.
  *
  * @param addresses says whether a sink may connect to an address; webhooks have the same rule
+ * @param confirmLeader completes once a majority has confirmed that this node leads in the given term, or else fails
  */
-public record SinkPorts(Predicate<InetAddress> addresses) {}
+public record SinkPorts(Predicate<InetAddress> addresses, LongFunction<CompletableFuture<?>> confirmLeader) {}

@@ -6,7 +6,7 @@ import java.util.List;
 public final class SinkTypes {
 
     /** The console and the command line offer them in this order. */
-    public static final List<SinkType> ALL = List.of();
+    public static final List<SinkType> ALL = List.of(new KafkaSinkType());
 
     private SinkTypes() {}
 }

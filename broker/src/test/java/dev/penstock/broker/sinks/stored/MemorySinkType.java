@@ -23,7 +23,7 @@ import java.util.function.Function;
 public final class MemorySinkType implements SinkType {
 
     public static final String PASSWORD = "correct horse";
-    public static final SinkPorts PORTS = new SinkPorts(address -> false);
+    public static final SinkPorts PORTS = new SinkPorts(address -> false, CompletableFuture::completedFuture);
 
     private static final Setting<URI> ENDPOINT =
             Setting.tagged(1, 5, "endpoint", ValueType.url("mem"), "The list.").required();
