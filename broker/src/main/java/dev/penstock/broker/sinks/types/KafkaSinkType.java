@@ -4,6 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.penstock.broker.plan.filter.ExpressionFailed;
 import dev.penstock.broker.plan.filter.ValueExpression;
+import dev.penstock.broker.plan.format.Format;
+import dev.penstock.broker.plan.format.MessageShape;
+import dev.penstock.broker.settings.GroupSettings;
 import dev.penstock.broker.settings.Setting;
 import dev.penstock.broker.settings.ValueType;
 import dev.penstock.broker.tls.PemFiles;
@@ -202,7 +205,14 @@ final class KafkaSinkType implements SinkType {
                 expression(config, KEY),
                 config.get(TOMBSTONES),
                 config.get(TRUNCATE),
-                Envelope.OTHER);
+                envelopeOf(GroupSettings.transformOf(config.group()).shape()));
+    }
+
+    private static Envelope envelopeOf(MessageShape shape) {
+        if (shape == Format.DEBEZIUM) {
+            return Envelope.DEBEZIUM;
+        }
+        return shape == Format.CLOUDEVENTS ? Envelope.CLOUDEVENTS : Envelope.OTHER;
     }
 
     private static Optional<Function<SinkEvent, String>> expression(SinkConfig config, Setting<String> setting) {

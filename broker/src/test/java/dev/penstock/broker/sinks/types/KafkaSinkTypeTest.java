@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.broker.ports.Refused;
+import dev.penstock.broker.settings.GroupSettings;
+import dev.penstock.broker.settings.SettingCodec;
 import dev.penstock.broker.settings.SettingValues;
 import dev.penstock.broker.sinks.stored.MemorySinkType;
 import dev.penstock.broker.tls.CertificateAuthority;
@@ -19,7 +22,9 @@ import dev.penstock.sinks.kafka.RecordRules;
 import dev.penstock.storage.model.GroupConfig;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,7 +34,7 @@ class KafkaSinkTypeTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final ObjectNode request = JSON.createObjectNode();
-    private final GroupConfig group = new GroupConfig.Builder().build();
+    private GroupConfig group = new GroupConfig.Builder().build();
 
     private KafkaSettings settings(Map<String, Object> members) {
         request.withArray("brokers").removeAll().add("kafka.example.com:9092");
@@ -60,6 +65,17 @@ class KafkaSinkTypeTest {
         assertThatThrownBy(() -> rules.key().orElseThrow().apply(event))
                 .isInstanceOf(InvalidEventException.class)
                 .hasMessageStartingWith("key: ");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"debezium, DEBEZIUM", "cloudevents, CLOUDEVENTS", "row, OTHER"})
+    void shouldKnowTheEnvelopeOfTheTransform(String format, RecordRules.Envelope envelope) {
+        JsonNode members = JSON.valueToTree(Map.of("transform", Map.of("format", format)));
+        SettingValues transform = SettingValues.read(List.of(GroupSettings.TRANSFORM), members);
+        group = group.withSettings(
+                new SettingCodec(level -> true, Optional.empty()).change(transform, "out", group.settings()));
+
+        assertThat(settings(Map.of()).records().envelope()).isEqualTo(envelope);
     }
 
     @Test
