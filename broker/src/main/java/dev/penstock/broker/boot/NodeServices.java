@@ -113,9 +113,10 @@ final class NodeServices {
         sampler = new Sampler(ports, ports, groups, readers::status, Clock.systemUTC(), System::nanoTime);
         metrics.countWith(groups.activities()::counts, sampler::tables);
         metrics.countWith(groups.delivery().policyCounts());
-        sinks = NodeSinks.open(config, ports, groups, metrics.sinks());
-        webhooks =
-                NodeWebhooks.open(config, ports, groups, masterKey, network, metrics.webhooks(), sinks.stored(), open);
+        var endpoints = open.add("endpoint connections", NodeWebhooks.openClient(config, network.loops()));
+        sinks = NodeSinks.open(config, ports, groups, endpoints, metrics.sinks());
+        webhooks = NodeWebhooks.open(
+                config, ports, groups, masterKey, network, metrics.webhooks(), sinks.stored(), endpoints);
         status = open.add("status", openStatus(config, disk, network));
         report = open.add("alerts", new NodeReport(config, ports, network.peers(), status));
         upgrade = new UpgradeTask(

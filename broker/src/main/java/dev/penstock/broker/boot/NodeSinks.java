@@ -2,6 +2,7 @@ package dev.penstock.broker.boot;
 
 import dev.penstock.broker.config.NodeConfig;
 import dev.penstock.broker.groups.GroupService;
+import dev.penstock.broker.http.webhooks.SearchRequests;
 import dev.penstock.broker.ports.CommandExecutor;
 import dev.penstock.broker.settings.SettingCodec;
 import dev.penstock.broker.sinks.stored.SinkDestinations;
@@ -11,6 +12,7 @@ import dev.penstock.broker.sinks.stored.StoredSinks;
 import dev.penstock.broker.sinks.types.SinkPorts;
 import dev.penstock.broker.sinks.types.SinkTypes;
 import dev.penstock.broker.webhooks.AddressRule;
+import dev.penstock.broker.webhooks.EndpointClient;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.Reply;
 import java.time.Clock;
@@ -20,9 +22,11 @@ import java.util.concurrent.CompletableFuture;
 /** Wires the sinks other than webhooks. The task of {@link NodeWebhooks} runs both. */
 record NodeSinks(SinkService service, StoredSinks stored) {
 
-    static NodeSinks open(NodeConfig config, RaftPorts ports, GroupService groups, SinkObserver observer) {
+    static NodeSinks open(
+            NodeConfig config, RaftPorts ports, GroupService groups, EndpointClient client, SinkObserver observer) {
         AddressRule rule = AddressRule.allowing(config.webhooks().allowedNetworks());
-        SinkPorts sinkPorts = new SinkPorts(rule::allows, term -> confirmLeader(ports, term));
+        SinkPorts sinkPorts =
+                new SinkPorts(rule::allows, term -> confirmLeader(ports, term), new SearchRequests(client));
         SettingCodec codec = new SettingCodec(ports::hasFeatureLevel, NodeSettings.masterKey(config));
         SinkService service = new SinkService(
                 groups,

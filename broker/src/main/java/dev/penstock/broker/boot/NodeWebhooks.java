@@ -33,9 +33,7 @@ record NodeWebhooks(WebhookService service, WebhookSinks sinks, SinkTask task) {
             NodeNetwork network,
             WebhookObserver observer,
             SinkCatalog otherSinks,
-            OpenParts open)
-            throws StartRefused {
-        EndpointClient client = open.add("endpoint connections", openClient(config, network.loops()));
+            EndpointClient client) {
         Clock clock = Clock.systemUTC();
         WebhookService service = new WebhookService(
                 groups, ports, masterKey, clock, config.cluster().id());
@@ -57,7 +55,7 @@ record NodeWebhooks(WebhookService service, WebhookSinks sinks, SinkTask task) {
         return new NodeWebhooks(service, sinks, task);
     }
 
-    private static HttpEndpointClient openClient(NodeConfig config, EventLoops loops) throws StartRefused {
+    static HttpEndpointClient openClient(NodeConfig config, EventLoops loops) throws StartRefused {
         AddressRule rule = AddressRule.allowing(config.webhooks().allowedNetworks());
         EndpointProxy proxy = EndpointProxy.parse(
                 config.webhooks().proxy().map(url -> url.reveal().strip()).orElse(EndpointProxy.NONE));

@@ -59,10 +59,7 @@ public final class SearchProcess implements AutoCloseable {
 
     /** Starts the program meilisearch of the PATH with further options. The test is skipped if there is none. */
     public static SearchProcess meilisearch(Path directory, String... options) throws IOException {
-        Optional<Path> program = Stream.of(System.getenv("PATH").split(File.pathSeparator))
-                .map(entry -> Path.of(entry, "meilisearch").toAbsolutePath())
-                .filter(Files::isExecutable)
-                .findFirst();
+        Optional<Path> program = findMeilisearch();
         assumeTrue(program.isPresent(), "the program meilisearch is not on the PATH; conda-forge has it");
         int port = freePort();
         List<String> command = new ArrayList<>(List.of(
@@ -74,6 +71,13 @@ public final class SearchProcess implements AutoCloseable {
                 "--log-level=WARN"));
         command.addAll(List.of(options));
         return new SearchProcess(command, directory, port, "/health");
+    }
+
+    public static Optional<Path> findMeilisearch() {
+        return Stream.of(System.getenv("PATH").split(File.pathSeparator))
+                .map(entry -> Path.of(entry, "meilisearch").toAbsolutePath())
+                .filter(Files::isExecutable)
+                .findFirst();
     }
 
     private static int freePort() throws IOException {

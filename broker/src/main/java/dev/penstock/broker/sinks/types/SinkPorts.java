@@ -1,5 +1,6 @@
 package dev.penstock.broker.sinks.types;
 
+import dev.penstock.sinks.search.SearchHttp;
 import java.net.InetAddress;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
@@ -10,5 +11,7 @@ import java.util.function.Predicate;
  *
  * @param addresses says whether a sink may connect to an address; webhooks have the same rule
  * @param confirmLeader completes once a majority has confirmed that this node leads in the given term, or else fails
+ * @param searchHttp sends requests as those of webhooks are sent
  */
-public record SinkPorts(Predicate<InetAddress> addresses, LongFunction<CompletableFuture<?>> confirmLeader) {}
+public record SinkPorts(
+        Predicate<InetAddress> addresses, LongFunction<CompletableFuture<?>> confirmLeader, SearchHttp searchHttp) {}

@@ -6,7 +6,12 @@ import java.util.List;
 public final class SinkTypes {
 
     /** The console and the command line offer them in this order. */
-    public static final List<SinkType> ALL = List.of(new KafkaSinkType());
+    public static final List<SinkType> ALL = List.of(
+            new KafkaSinkType(),
+            SearchType.ELASTICSEARCH,
+            SearchType.OPENSEARCH,
+            SearchType.MEILISEARCH,
+            SearchType.TYPESENSE);
 
     private SinkTypes() {}
 }

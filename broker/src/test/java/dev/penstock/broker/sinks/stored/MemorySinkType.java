@@ -10,6 +10,7 @@ import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.Sink;
 import dev.penstock.sinks.SinkBatch;
 import dev.penstock.sinks.SinkEvent;
+import dev.penstock.sinks.search.TypesenseStandIn;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
@@ -23,7 +24,8 @@ import java.util.function.Function;
 public final class MemorySinkType implements SinkType {
 
     public static final String PASSWORD = "correct horse";
-    public static final SinkPorts PORTS = new SinkPorts(address -> false, CompletableFuture::completedFuture);
+    public static final SinkPorts PORTS =
+            new SinkPorts(address -> false, CompletableFuture::completedFuture, new TypesenseStandIn());
 
     private static final Setting<URI> ENDPOINT =
             Setting.tagged(1, 5, "endpoint", ValueType.url("mem"), "The list.").required();
