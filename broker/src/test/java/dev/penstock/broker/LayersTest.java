@@ -86,6 +86,9 @@ class LayersTest {
                         "dev.penstock.broker.send..",
                         "dev.penstock.broker.sinks..",
                         "dev.penstock.broker.webhooks..")
+                .and()
+                // A sink reads a connection string with the pure parser that the sources have in config.
+                .doNotHaveSimpleName("PostgresUrl")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(

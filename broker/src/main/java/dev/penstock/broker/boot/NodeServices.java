@@ -114,7 +114,7 @@ final class NodeServices {
         metrics.countWith(groups.activities()::counts, sampler::tables);
         metrics.countWith(groups.delivery().policyCounts());
         var endpoints = open.add("endpoint connections", NodeWebhooks.openClient(config, network.loops()));
-        sinks = NodeSinks.open(config, ports, groups, endpoints, metrics.sinks());
+        sinks = NodeSinks.open(config, ports, groups, endpoints, sources, metrics.sinks());
         webhooks = NodeWebhooks.open(
                 config, ports, groups, masterKey, network, metrics.webhooks(), sinks.stored(), endpoints);
         status = open.add("status", openStatus(config, disk, network));

@@ -11,6 +11,7 @@ import dev.penstock.broker.sinks.stored.SinkService;
 import dev.penstock.broker.sinks.stored.StoredSinks;
 import dev.penstock.broker.sinks.types.SinkPorts;
 import dev.penstock.broker.sinks.types.SinkTypes;
+import dev.penstock.broker.sources.ClusterSources;
 import dev.penstock.broker.webhooks.AddressRule;
 import dev.penstock.broker.webhooks.EndpointClient;
 import dev.penstock.storage.command.Command;
@@ -23,10 +24,18 @@ import java.util.concurrent.CompletableFuture;
 record NodeSinks(SinkService service, StoredSinks stored) {
 
     static NodeSinks open(
-            NodeConfig config, RaftPorts ports, GroupService groups, EndpointClient client, SinkObserver observer) {
+            NodeConfig config,
+            RaftPorts ports,
+            GroupService groups,
+            EndpointClient client,
+            ClusterSources sources,
+            SinkObserver observer) {
         AddressRule rule = AddressRule.allowing(config.webhooks().allowedNetworks());
-        SinkPorts sinkPorts =
-                new SinkPorts(rule::allows, term -> confirmLeader(ports, term), new SearchRequests(client));
+        SinkPorts sinkPorts = new SinkPorts(
+                rule::allows,
+                term -> confirmLeader(ports, term),
+                new SearchRequests(client),
+                stream -> new PostgresSinkSource(sources, ports, stream));
         SettingCodec codec = new SettingCodec(ports::hasFeatureLevel, NodeSettings.masterKey(config));
         SinkService service = new SinkService(
                 groups,

@@ -37,7 +37,7 @@ public final class TestCertificate {
      * @param algorithm as keytool names it: RSA, EC, Ed25519
      * @param names as keytool takes them, such as dns:localhost
      */
-    static TestCertificate make(Path directory, String algorithm, String names)
+    public static TestCertificate make(Path directory, String algorithm, String names)
             throws IOException, GeneralSecurityException {
         Path store = Files.createTempDirectory(directory, "store").resolve("key.p12");
         Process keytool = new ProcessBuilder(

@@ -1,8 +1,10 @@
 package dev.penstock.broker.sinks.types;
 
+import dev.penstock.sinks.postgres.Source;
 import dev.penstock.sinks.search.SearchHttp;
 import java.net.InetAddress;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
 
@@ -12,6 +14,10 @@ import java.util.function.Predicate;
  * @param addresses says whether a sink may connect to an address; webhooks have the same rule
  * @param confirmLeader completes once a majority has confirmed that this node leads in the given term, or else fails
  * @param searchHttp sends requests as those of webhooks are sent
+ * @param sources returns the source of a stream, for one sink; it connects only when it is asked
  */
 public record SinkPorts(
-        Predicate<InetAddress> addresses, LongFunction<CompletableFuture<?>> confirmLeader, SearchHttp searchHttp) {}
+        Predicate<InetAddress> addresses,
+        LongFunction<CompletableFuture<?>> confirmLeader,
+        SearchHttp searchHttp,
+        Function<String, Source> sources) {}

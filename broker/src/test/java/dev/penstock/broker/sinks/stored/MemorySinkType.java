@@ -25,7 +25,9 @@ public final class MemorySinkType implements SinkType {
 
     public static final String PASSWORD = "correct horse";
     public static final SinkPorts PORTS =
-            new SinkPorts(address -> false, CompletableFuture::completedFuture, new TypesenseStandIn());
+            new SinkPorts(address -> false, CompletableFuture::completedFuture, new TypesenseStandIn(), stream -> {
+                throw new UnsupportedOperationException("these sinks have no source");
+            });
 
     private static final Setting<URI> ENDPOINT =
             Setting.tagged(1, 5, "endpoint", ValueType.url("mem"), "The list.").required();

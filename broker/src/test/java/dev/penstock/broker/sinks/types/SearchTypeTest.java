@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.broker.ports.Refused;
 import dev.penstock.broker.settings.GroupSettings;
 import dev.penstock.broker.settings.SettingValues;
+import dev.penstock.broker.sinks.stored.MemorySinkType;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.SinkBatch;
 import dev.penstock.sinks.SinkEvent;
@@ -48,7 +49,10 @@ class SearchTypeTest {
         members.setAll(JSON.<ObjectNode>valueToTree(settings));
         type.normalize(members);
         SinkConfig config = new SinkConfig("search", "c", "main", group, SettingValues.read(type.settings(), members));
-        return type.destination(config, new SinkPorts(address -> false, CompletableFuture::completedFuture, server));
+        return type.destination(
+                config,
+                new SinkPorts(
+                        address -> false, CompletableFuture::completedFuture, server, MemorySinkType.PORTS.sources()));
     }
 
     private List<Outcome> send(GroupConfig group, String index, String id, SinkEvent e) throws Exception {

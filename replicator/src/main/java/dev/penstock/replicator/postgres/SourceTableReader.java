@@ -1,0 +1,151 @@
+package dev.penstock.replicator.postgres;
+
+import dev.penstock.replicator.feed.SourceFault;
+import dev.penstock.storage.model.TableName;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Types;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Reads what a copy of a table needs and its events lack, over one connection. It blocks, and is for one thread. */
+public final class SourceTableReader implements AutoCloseable {
+
+    /** The role may not read the row, or the table has changed so that it cannot be read like this. */
+    public static final class Unreadable extends Exception {
+        private static final long serialVersionUID = 1;
+
+        private Unreadable(String reason) {
+            super(reason, null, false, false);
+        }
+    }
+
+    /**
+     * @param type as SQL writes it, with domains replaced by their base types
+     * @param substitute the built-in type that takes the JSON of its values as it is
+     */
+    public record Column(String name, String type, String substitute, boolean inIdentityIndex) {}
+
+    /** @param columns those that the publication sends */
+    public record Table(List<Column> columns, List<String> primaryKey) {}
+
+    /** Before Postgres 15 a publication has no lists of columns, and sends all but the generated ones. */
+    private static final String COLUMNS = """
+            select a.attname, base.type, base.substitute,
+              (select pg_catalog.array_position((cast(i.indkey as int2[]))[0 : i.indnkeyatts - 1], a.attnum)
+                from pg_catalog.pg_index i where i.indrelid = c.oid and i.indisprimary),
+              exists (select from pg_catalog.pg_index i where i.indrelid = c.oid and i.indisreplident
+                and not i.indisprimary and a.attnum = any ((cast(i.indkey as int2[]))[0 : i.indnkeyatts - 1]))
+            from pg_catalog.pg_class c
+            join pg_catalog.pg_namespace n on n.oid = c.relnamespace
+            join pg_catalog.pg_attribute a on a.attrelid = c.oid and a.attnum > 0 and not a.attisdropped
+            left join pg_catalog.pg_publication_tables p
+              on p.pubname = ? and p.schemaname = n.nspname and p.tablename = c.relname
+            cross join lateral (
+              with recursive step(oid, typmod, suffix, depth) as (
+                select a.atttypid, a.atttypmod, '', 0
+                union all
+                select coalesce(e.oid, t.typbasetype), case when e.oid is null then t.typtypmod else typmod end,
+                  case when e.oid is null then suffix else '[]' end, depth + 1
+                from step join pg_catalog.pg_type t on t.oid = step.oid
+                left join pg_catalog.pg_type e on e.oid = t.typelem and e.typarray = t.oid
+                where t.typtype = 'd' or e.oid is not null)
+              select pg_catalog.format_type(t.oid, typmod) || suffix as type,
+                case when t.typtype = 'c' or t.typname in ('hstore', 'vector', 'halfvec') then 'jsonb' else 'text' end
+                  || suffix as substitute
+              from step join pg_catalog.pg_type t on t.oid = step.oid
+              order by depth desc limit 1) base
+            where n.nspname = ? and c.relname = ? and c.relkind in ('r', 'p')
+              and coalesce(pg_catalog.jsonb_exists(pg_catalog.to_jsonb(p) -> 'attnames', cast(a.attname as text)),
+                a.attgenerated = '')
+            order by a.attnum
+            """;
+
+    private final PgSettings settings;
+    private final Connection connection;
+
+    public SourceTableReader(PgSettings settings) throws SourceFault {
+        this.settings = settings;
+        this.connection = PgConnections.rows(settings);
+    }
+
+    /** Returns nothing if there is no such table. */
+    public Optional<Table> table(TableName name) throws SourceFault {
+        try (PreparedStatement statement = connection.prepareStatement(COLUMNS)) {
+            statement.setString(1, settings.publication());
+            statement.setString(2, name.schema());
+            statement.setString(3, name.table());
+            List<Column> columns = new ArrayList<>();
+            Map<Integer, String> key = new TreeMap<>();
+            try (ResultSet row = statement.executeQuery()) {
+                while (row.next()) {
+                    columns.add(new Column(row.getString(1), row.getString(2), row.getString(3), row.getBoolean(5)));
+                    if (row.getObject(4) != null) {
+                        key.put(row.getInt(4), row.getString(1));
+                    }
+                }
+            }
+            return columns.isEmpty() ? Optional.empty() : Optional.of(new Table(columns, List.copyOf(key.values())));
+        } catch (SQLException e) {
+            throw SqlFaults.of(e, settings, "looking up the columns of a table");
+        }
+    }
+
+    /** Returns the present values of a row's columns, or nothing if there is no such row. All values are text. */
+    public Optional<Map<String, @Nullable String>> values(
+            TableName table, Map<String, @Nullable String> key, List<String> columns) throws SourceFault, Unreadable {
+        // A cast to text gives another text than the stream has for some types, and format turns null into ''.
+        String sql = columns.stream()
+                        .map(TableName::quoted)
+                        .map(name -> "case when pg_catalog.num_nulls(" + name + ") = 0 then pg_catalog.format('%s', "
+                                + name + ") end")
+                        .collect(Collectors.joining(", ", "select ", " from " + table.sql()))
+                + key.keySet().stream()
+                        .map(name -> TableName.quoted(name) + " = ?")
+                        .collect(Collectors.joining(" and ", " where ", " limit 1"));
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            int index = 1;
+            for (String value : key.values()) {
+                statement.setObject(index++, value, Types.OTHER);
+            }
+            try (ResultSet row = statement.executeQuery()) {
+                return row.next() ? Optional.of(values(row, columns)) : Optional.empty();
+            }
+        } catch (SQLException e) {
+            // Postgres' messages of these classes can have the key.
+            String state = String.valueOf(e.getSQLState());
+            if (state.startsWith("42") || state.startsWith("22")) {
+                throw new Unreadable(
+                        state.equals("42501")
+                                ? "the role " + settings.user() + " needs SELECT, and BYPASSRLS if there are policies"
+                                : "the table has been altered (SQLSTATE " + state + ")");
+            }
+            throw SqlFaults.of(e, settings, "reading a row");
+        }
+    }
+
+    private static Map<String, @Nullable String> values(ResultSet row, List<String> columns) throws SQLException {
+        Map<String, @Nullable String> values = new LinkedHashMap<>();
+        for (int i = 0; i < columns.size(); i++) {
+            values.put(columns.get(i), row.getString(i + 1));
+        }
+        return values;
+    }
+
+    @Override
+    public void close() {
+        try {
+            connection.close();
+        } catch (SQLException e) {
+            PgConnections.abort(connection);
+        }
+    }
+}
