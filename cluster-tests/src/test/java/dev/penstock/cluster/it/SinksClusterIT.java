@@ -1,0 +1,49 @@
+package dev.penstock.cluster.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Runs the {@link SinkScenario} once, for all destinations side by side. */
+@Tag("sinks")
+class SinksClusterIT {
+
+    /** {@code -Ddestinations=postgres,kafka} chooses some, and {@code -Dseed} another workload. */
+    private static Map<String, Callable<SinkDestination>> destinations() {
+        Map<String, Callable<SinkDestination>> all = new LinkedHashMap<>();
+        all.put("postgres", PostgresDestination::new);
+        return all;
+    }
+
+    private final List<SinkDestination> started = new ArrayList<>();
+
+    @AfterEach
+    void stopDestinations() throws IOException {
+        for (SinkDestination destination : started) {
+            destination.close();
+        }
+    }
+
+    @Test
+    @Timeout(value = 10, unit = TimeUnit.MINUTES)
+    void shouldMakeEachDestinationEqualToTheSourceDespiteFaults() throws Exception {
+        Map<String, Callable<SinkDestination>> all = destinations();
+        String chosen = System.getProperty("destinations", String.join(",", all.keySet()));
+        for (String name : chosen.split(",", -1)) {
+            assertThat(all).containsKey(name);
+            started.add(all.get(name).call());
+        }
+
+        SinkScenario.run(Long.getLong("seed", 1), started);
+    }
+}
