@@ -181,7 +181,7 @@ final class ModelGroups {
     /** The simulation uses the tags 0 to 3. */
     static TaggedFields changed(TaggedFields before, TaggedFields change) {
         Map<Integer, byte[]> after = new HashMap<>();
-        for (int tag = 0; tag < 4; tag++) {
+        for (int tag = 0; tag <= GroupConfig.SINK_TAG; tag++) {
             byte[] value = (change.tags().contains(tag) ? change : before).get(tag);
             if (value.length > 0) {
                 after.put(tag, value);
