@@ -30,11 +30,14 @@ final class DebeziumEnvelope {
         } else {
             envelope.put("before", before(event, action));
             envelope.put("after", action == Action.DELETE ? JsonSlice.NULL : after(event));
-            envelope.put("transaction", JsonSlice.NULL);
         }
-        envelope.put("source", source(event, action, committed)).put("op", op(action));
+        envelope.put("transaction", JsonSlice.NULL)
+                .put("source", source(event, action, committed))
+                .put("op", op(action));
         // Debezium has the time of processing here. The commit time makes each delivery the same.
-        return withTimes(envelope, committed).finish().bytes();
+        return (isMessage ? envelope.put("ts_ms", committed.toEpochMilli()) : withTimes(envelope, committed))
+                .finish()
+                .bytes();
     }
 
     private static String op(Action action) {
@@ -114,6 +117,8 @@ final class DebeziumEnvelope {
                 .put("txId", event.metadata("xid"))
                 .put("lsn", lsn.isNull() ? 0 : Lsn.parse(lsn.text()).value())
                 .put("xmin", JsonSlice.NULL)
+                .put("origin", JsonSlice.NULL)
+                .put("origin_lsn", JsonSlice.NULL)
                 .put("offset", Long.parseLong(event.member("offset").text()));
         return withTimes(source, committed).finish();
     }

@@ -90,6 +90,7 @@ class MessageShapeTest {
                 .isEqualTo(
                         "{'version':'penstock','connector':'postgresql','name':'main','snapshot':'false','db':'shop',"
                                 + "'sequence':null,'schema':'public','table':'orders','txId':565,'lsn':4294967312,'xmin':null,"
+                                + "'origin':null,'origin_lsn':null,"
                                 + "'offset':4711,'ts_ms':1795255200120,'ts_us':1795255200120000,'ts_ns':1795255200120000000}");
         assertThat(debezium(MESSAGE).get("message")).hasToString("{\"prefix\":\"p\",\"content\":\"w6k=\"}");
         assertThat(debezium(binary).at("/message/content").binaryValue()).containsExactly(0xff);
