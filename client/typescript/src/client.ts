@@ -1,5 +1,5 @@
 import {consume, messages, type ConsumeOptions, type Handler, type ReceiveOptions} from './consume.js';
-import type {Action, AnyEvent, ChangeEvent, EventOf, Row, TablePattern} from './events.js';
+import type {Action, ChangeEvent, EventOf, Row, TablePattern} from './events.js';
 import {follow, type FollowOptions} from './follow.js';
 import {GroupRequests, type Duration, type Filter, type Group, type GroupSettings} from './groups.js';
 import type {Message} from './leases.js';
@@ -31,8 +31,15 @@ export interface StreamToken {
     warnings?: string[];
 }
 
+/** The methods of the client with the same names, for messages that are not native events. */
+export interface Shaped<M> {
+    stream(stream: string, options?: FollowOptions): AsyncGenerator<M, void, undefined>;
+    consume(group: string, handler: Handler<M>, options?: ConsumeOptions<M>): Promise<void>;
+    messages(group: string, options?: ReceiveOptions): AsyncGenerator<Message<M>, void, undefined>;
+}
+
 /** A message that a group has given up. */
-export interface DeadLetter<E extends AnyEvent = ChangeEvent> {
+export interface DeadLetter<E = ChangeEvent> {
     dead_letter: string;
     offset: string;
     id: string;
@@ -124,6 +131,15 @@ export class PenstockClient<T extends object = Record<string, Row>> {
         options: ReceiveOptions = {},
     ): AsyncGenerator<Message<EventOf<T, P>>, void, undefined> {
         return messages(this.#group(group), options);
+    }
+
+    /** Reads messages that the `format` or the `body` of a transform has given the type `M`. Nothing checks that type. */
+    shaped<M>(): Shaped<M> {
+        return {
+            stream: (stream, options = {}) => follow(this.#transport, stream, options),
+            consume: (group, handler, options = {}) => consume(this.#group(group), handler, options),
+            messages: (group, options = {}) => messages(this.#group(group), options),
+        };
     }
 
     /** Creates a group. If it exists with the same settings, nothing changes. */

@@ -1,5 +1,5 @@
 import {redeliveryMillis} from './backoff.js';
-import type {AnyEvent, ChangeEvent} from './events.js';
+import type {ChangeEvent} from './events.js';
 import type {GroupRequests} from './groups.js';
 import {Leases, type Message} from './leases.js';
 import type {OnRetry} from './transport.js';
@@ -21,7 +21,7 @@ export interface ReceiveOptions {
     onRetry?: OnRetry | undefined;
 }
 
-export interface ConsumeOptions<E extends AnyEvent = ChangeEvent> extends ReceiveOptions {
+export interface ConsumeOptions<E = ChangeEvent> extends ReceiveOptions {
     /** How many messages are handled at once; 1 by default. */
     concurrency?: number | undefined;
     /** Learns why a handler failed. By default the error goes to the console. */
@@ -29,10 +29,10 @@ export interface ConsumeOptions<E extends AnyEvent = ChangeEvent> extends Receiv
 }
 
 /** The work. The message is acknowledged when it succeeds, and delivered again if it throws. */
-export type Handler<E extends AnyEvent = ChangeEvent> = (event: E, message: Message<E>) => unknown;
+export type Handler<E = ChangeEvent> = (event: E, message: Message<E>) => unknown;
 
 /** Handles messages until the signal is aborted; then finishes those at hand, and releases what takes too long. */
-export async function consume<E extends AnyEvent>(
+export async function consume<E>(
     requests: GroupRequests,
     handler: Handler<E>,
     options: ConsumeOptions<E>,
@@ -87,7 +87,7 @@ export async function consume<E extends AnyEvent>(
 }
 
 /** Yields messages until the signal is aborted. One is acknowledged when the next is asked for; `break` releases it. */
-export async function* messages<E extends AnyEvent>(
+export async function* messages<E>(
     requests: GroupRequests,
     {batch = DEFAULT_BATCH, signal, onRetry}: ReceiveOptions,
 ): AsyncGenerator<Message<E>, void, undefined> {
@@ -108,7 +108,7 @@ export async function* messages<E extends AnyEvent>(
 }
 
 /** The messages whose handlers run, and the time that these have after the end. */
-class Work<E extends AnyEvent> {
+class Work<E> {
     readonly #running = new Set<Message<E>>();
 
     /** Woken by each change. With `Promise.race` every message would leave something at a promise that stays open. */
@@ -155,6 +155,9 @@ function described(error: unknown): string | undefined {
     return error instanceof Error || typeof error === 'string' ? String(error).slice(0, MAX_ERROR_CHARACTERS) : undefined;
 }
 
-function printed(error: unknown, {event, deliveryCount}: Message<AnyEvent>): void {
-    console.error(`event ${event.id} failed (delivery ${deliveryCount})`, error);
+/** The message of a transform need not have an id, and the `id` of a bare row is one of its values. */
+function printed(error: unknown, {event, deliveryCount}: Message<unknown>): void {
+    const {id, offset} = event as Partial<ChangeEvent>;
+    const what = typeof id === 'string' && typeof offset === 'string' ? `event ${id}` : 'a message';
+    console.error(`${what} failed (delivery ${deliveryCount})`, error);
 }

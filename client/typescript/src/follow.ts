@@ -1,5 +1,4 @@
 import {Connection} from './connection.js';
-import type {AnyEvent} from './events.js';
 import {isAfter, positionOf, type Position} from './position.js';
 import type {ServerSentEvent} from './sse.js';
 import type {Transform} from './transforms.js';
@@ -22,7 +21,7 @@ export interface FollowOptions {
 }
 
 /** Yields the events of a stream one by one and in order, over any number of connections. */
-export async function* follow<E extends AnyEvent>(
+export async function* follow<E>(
     transport: Transport,
     stream: string,
     options: FollowOptions,
@@ -47,9 +46,9 @@ export async function* follow<E extends AnyEvent>(
                 await retries.afterFailure(node, error, signal);
                 continue;
             }
+            // Only the id of a server-sent event gives the position, because a transform can give its items any form.
             for (const {events, next} of received) {
-                for (const event of events.filter((one) => isAfter(one.offset, position))) {
-                    position = event.offset;
+                for (const event of isAfter(next, position) ? events : []) {
                     yield event;
                     if (isAborted(signal)) {
                         return;

@@ -1,5 +1,5 @@
 import {PenstockError} from './errors.js';
-import type {Action, AnyEvent, ChangeEvent} from './events.js';
+import type {Action, ChangeEvent} from './events.js';
 import type {Transform} from './transforms.js';
 import type {RequestOptions, Transport} from './transport.js';
 
@@ -46,7 +46,7 @@ export interface Group extends Omit<GroupSettings, 'backfill'> {
 }
 
 /** A message as a receive returns it. */
-export interface Leased<E extends AnyEvent = ChangeEvent> {
+export interface Leased<E = ChangeEvent> {
     receipt: string;
     delivery_count: number;
     first_delivered_at: string;
@@ -74,7 +74,7 @@ export class GroupRequests {
         return this.#transport.json({method: 'GET', path: this.#path}, options);
     }
 
-    async receive<E extends AnyEvent>(max: number, leaseMillis: number, options: RequestOptions): Promise<Leased<E>[]> {
+    async receive<E>(max: number, leaseMillis: number, options: RequestOptions): Promise<Leased<E>[]> {
         const body = {max, wait: millis(options.holdMillis ?? 0), visibility_timeout: millis(leaseMillis)};
         const {messages} = await this.#post<{messages: Leased<E>[]}>('receive', body, options);
         return messages;

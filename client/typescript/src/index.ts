@@ -1,4 +1,4 @@
-export {PenstockClient, type ClientOptions, type DeadLetter, type StreamOptions, type StreamToken} from './client.js';
+export {PenstockClient, type ClientOptions, type DeadLetter, type Shaped, type StreamOptions, type StreamToken} from './client.js';
 export type {ConsumeOptions, Handler, ReceiveOptions} from './consume.js';
 export {PenstockError} from './errors.js';
 export type {Action, ChangeEvent, EventOf, Metadata, Records, Row} from './events.js';

@@ -1,4 +1,4 @@
-import type {AnyEvent, ChangeEvent} from './events.js';
+import type {ChangeEvent} from './events.js';
 import type {Group, GroupRequests, Leased} from './groups.js';
 import type {OnRetry, RequestOptions} from './transport.js';
 import {sleep} from './watchdog.js';
@@ -14,7 +14,7 @@ const CLOSE_MILLIS = 5_000;
 const MAX_RECEIPTS = 10_000;
 
 /** An event under a lease. */
-export interface Message<E extends AnyEvent = ChangeEvent> {
+export interface Message<E = ChangeEvent> {
     readonly event: E;
     readonly receipt: string;
     /** 1 at the first delivery. */
@@ -57,13 +57,13 @@ export class Leases {
      * Waits for messages; returns none if none came, or if the signal is aborted. In an ordered group it returns one at most: a
      * response can have several changes of a row, of which the later ones must wait if the first fails.
      */
-    async receive<E extends AnyEvent>(max: number, signal?: AbortSignal): Promise<Message<E>[]> {
+    async receive<E>(max: number, signal?: AbortSignal): Promise<Message<E>[]> {
         const options = {...this.#options, signal, holdMillis: WAIT_MILLIS};
         const received = await untilAborted(signal, this.#requests.receive<E>(this.isOrdered ? 1 : max, this.#leaseMillis, options));
         return (received ?? []).map((leased) => this.#hold(leased));
     }
 
-    #hold<E extends AnyEvent>(leased: Leased<E>): Message<E> {
+    #hold<E>(leased: Leased<E>): Message<E> {
         const lost = new AbortController();
         this.#held.set(leased.receipt, lost);
         return {

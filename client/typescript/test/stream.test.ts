@@ -43,6 +43,26 @@ test('goes on after the last event when a connection breaks within the next one'
     assert.deepEqual(asked, ['-1', offset(3)]);
 });
 
+test('yields messages of any form, and goes on after them', async (context) => {
+    const asked: (string | null)[] = [];
+    const messages = [{offset: offset(9)}, {offset: offset(1)}, [1], 'text', {id: 1}];
+    const url = await serve(context, (request, response) => {
+        const first = asked.push(request.url.searchParams.get('offset')) === 1;
+        const items = JSON.stringify(first ? messages.slice(0, 3) : messages.slice(3));
+        begin(response).end(`id: ${offset(first ? 3 : 5)}\nevent: data\ndata: ${items}\n\n`);
+    });
+
+    const got = [];
+    for await (const message of new PenstockClient({url, token}).shaped<unknown>().stream('main', {from: 0})) {
+        if (got.push(message) === messages.length) {
+            break;
+        }
+    }
+
+    assert.deepEqual(got, messages);
+    assert.deepEqual(asked, [offset(0), offset(3)]);
+});
+
 test('does not ask again for events that the filter rejected', async (context) => {
     const asked: string[] = [];
     const url = await serve(context, (request, response) => {

@@ -80,7 +80,7 @@ public final class DeadLetters {
 
         /** Empty unless asked for. */
         public Optional<Event> event() {
-            return json.path("event") instanceof ObjectNode event ? Optional.of(new Event(event)) : Optional.empty();
+            return json.hasNonNull("event") ? Optional.of(Event.of(json.path("event"))) : Optional.empty();
         }
 
         @Override

@@ -3,18 +3,35 @@ package dev.penstock.client;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
 
 /**
- * Event of a stream. {@link #json} also has members that this version does not know.
+ * Event of a stream. {@link #json} also has members that this version does not know. If a transform has a format or
+ * a body, use {@link #body}: the other methods read the members of a native event.
  *
  * @param json whole event; callers must not change it
  */
-public record Event(@JsonValue ObjectNode json) {
+public record Event(ObjectNode json) {
+
+    /** A body that is no object is the only member of {@link #json}, under this name. */
+    private static final String VALUE = "__value";
 
     @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
-    public Event {}
+    static Event of(JsonNode body) {
+        return new Event(
+                body instanceof ObjectNode object
+                        ? object
+                        : JsonNodeFactory.instance.objectNode().set(VALUE, body));
+    }
+
+    /** The message as the node has sent it. The body of a transform may also be an array, a string, a number or a boolean. */
+    @JsonValue
+    public JsonNode body() {
+        JsonNode value = json.path(VALUE);
+        return json.size() == 1 && (value.isArray() || (value.isValueNode() && !value.isNull())) ? value : json;
+    }
 
     public String id() {
         return json.path("id").asText();
@@ -87,6 +104,6 @@ public record Event(@JsonValue ObjectNode json) {
 
     @Override
     public String toString() {
-        return Json.text(json);
+        return Json.text(body());
     }
 }

@@ -149,7 +149,7 @@ public record GroupMessages(@JsonValue ObjectNode json) {
     }
 
     private static Optional<Event> eventOf(ObjectNode item) {
-        return item.path("event") instanceof ObjectNode event ? Optional.of(new Event(event)) : Optional.empty();
+        return item.hasNonNull("event") ? Optional.of(Event.of(item.path("event"))) : Optional.empty();
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.penstock.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -62,6 +63,22 @@ class EventStreamTest {
         String path = "GET /v1/streams/main?live=sse&tables=public.orders%2Caudit.*&where=record.a%20%3E%201&offset=";
         assertThat(first.asked()).containsExactly(path + "now");
         assertThat(second.asked()).containsExactly(path + "0000000000000003");
+    }
+
+    @Test
+    void shouldReadMessagesOfAnyForm() {
+        List<String> bodies = List.of("{\"offset\":1}", "[1,{}]", "\"text\"", "19.90", "true", "{\"__value\":{}}");
+        first.responses(200, "id: 0000000000000009\nevent: data\ndata: [" + String.join(",", bodies) + "]\n\n", TYPE);
+
+        try (EventStream stream = client.follow("main", FollowOptions.from("earliest"))) {
+            Iterator<Event> events = stream.iterator();
+            for (String body : bodies) {
+                Event event = events.next();
+                assertThat(event.body()).hasToString(body);
+                assertThat(new Message("r", 1, Instant.EPOCH, null, event).toJson())
+                        .endsWith("\"event\":" + body + "}");
+            }
+        }
     }
 
     @Test

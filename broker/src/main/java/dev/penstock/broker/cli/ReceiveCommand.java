@@ -100,6 +100,9 @@ final class ReceiveCommand extends ClientCommand.OfGroup implements Runnable {
     }
 
     private static String line(Message message) {
-        return message.deliveryCount() + "x  " + TailCommand.line(message.event());
+        // A transform can give the message any other form.
+        boolean isNative = message.event().metadata().has("commit_timestamp")
+                && message.event().json().has("record");
+        return message.deliveryCount() + "x  " + (isNative ? TailCommand.line(message.event()) : message.event());
     }
 }
