@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -24,8 +25,9 @@ final class EndpointOptions {
 
     @Option(
             names = "--format",
-            paramLabel = "native|cloudevents",
-            description = "Format of the body. Default: native, the events as in the HTTP API.")
+            paramLabel = "native|cloudevents|row|debezium",
+            description =
+                    "Format of the body. Default: native, the events as in the HTTP API. row and debezium are a part of the group's transform, which penstock groups update changes.")
     private @Nullable String format;
 
     @Option(
@@ -75,11 +77,16 @@ final class EndpointOptions {
                     "Private key of that certificate in PEM. It is stored encrypted. Default: the certificate's file.")
     private @Nullable String clientKey;
 
+    /** Returns the format if only a transform has it. */
+    Optional<String> formatOfTransform() {
+        return Optional.ofNullable(format).filter(List.of("row", "debezium")::contains);
+    }
+
     Webhooks.Settings settings(@Nullable String url) {
         return new Webhooks.Settings(
                 url,
                 method == null ? null : method.name(),
-                format,
+                formatOfTransform().isPresent() ? null : format,
                 timeout,
                 batchSize,
                 concurrency,

@@ -6,6 +6,7 @@ import dev.penstock.broker.settings.GroupSettings;
 import dev.penstock.client.GroupUpdate;
 import dev.penstock.client.Transform;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
@@ -43,6 +44,8 @@ class TransformOptions {
     @Option(names = "--allow-unknown", description = "Allow tables and columns in the transform that do not exist yet.")
     private boolean allowsUnknown;
 
+    private @Nullable String format;
+
     /** Also has {@code --format}, which a webhook has among the options of its endpoint. */
     static class WithFormat extends TransformOptions {
 
@@ -50,15 +53,8 @@ class TransformOptions {
                 names = "--format",
                 paramLabel = "native|row|cloudevents|debezium",
                 description = "Form of each message.")
-        private @Nullable String format;
-
-        @Override
-        Transform addedTo(Transform base) {
-            if (format != null && super.body != null) {
-                throw new CommandFailed(
-                        ExitCode.USAGE, "--format and --body exclude each other", "give one of the two");
-            }
-            return super.addedTo(format == null ? base : base.format(format));
+        void setFormat(@Nullable String given) {
+            withFormat(Optional.ofNullable(given));
         }
     }
 
@@ -98,8 +94,16 @@ class TransformOptions {
         return settings.update().transformedBy(addedTo(given == null ? present.get() : whole(given)));
     }
 
+    TransformOptions withFormat(Optional<String> given) {
+        format = given.orElse(null);
+        return this;
+    }
+
     Transform addedTo(Transform base) {
-        Transform transform = base;
+        if (format != null && body != null) {
+            throw new CommandFailed(ExitCode.USAGE, "--format and --body exclude each other", "give one of the two");
+        }
+        Transform transform = format == null ? base : base.format(format);
         for (String rule : included) {
             transform = transform.include(table(rule, COLUMNS), columns(rule));
         }

@@ -126,7 +126,8 @@ final class WebhooksCommand extends ParentCommand {
 
         @Override
         public void run() {
-            GroupSpec group = newGroup.of(webhook).with(transform.with(settings, Transform::none));
+            GroupSpec group = newGroup.of(webhook)
+                    .with(transform.withFormat(endpoint.formatOfTransform()).with(settings, Transform::none));
             group = (ordering == Ordering.key ? group.inOrder() : group).with(routes.update());
             group = backfill.applyTo(group, session, consent);
             show(session, session.client().webhooks().create(group, endpoint.settings(url)));
@@ -198,6 +199,12 @@ final class WebhooksCommand extends ParentCommand {
 
         @Override
         public void run() {
+            endpoint.formatOfTransform().ifPresent(format -> {
+                throw new CommandFailed(
+                        ExitCode.USAGE,
+                        format + " is a format of the group's transform",
+                        "run: penstock groups update " + webhook + " --format " + format);
+            });
             Webhooks.Settings settings = endpoint.settings(url);
             if (settings.isNone() && routes.given().isEmpty()) {
                 throw new CommandFailed(ExitCode.USAGE, "nothing to change was given", WHICH_URL);

@@ -1,13 +1,16 @@
 package dev.penstock.broker.webhooks;
 
 import dev.penstock.broker.plan.filter.ExpressionFailed;
-import dev.penstock.broker.plan.format.Format;
 import dev.penstock.broker.plan.format.MessageShape;
 import dev.penstock.broker.ports.ErrorCode;
 import dev.penstock.broker.ports.Refused;
+import dev.penstock.broker.settings.GroupSettings;
 import dev.penstock.sinks.SinkEvent;
 import dev.penstock.storage.codec.Digests;
+import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.Webhook;
+import dev.penstock.storage.model.WebhookState;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
@@ -20,13 +23,13 @@ import java.util.stream.Collectors;
 /**
  * What requests to a group's endpoint need, its secrets open. Printing one never shows them.
  *
- * @param revision Raft index of the last change of the webhook, or of the settings of its group
+ * @param revision of the stored webhook
  * @param source URI reference of the stream, for CloudEvents
  * @param ordered whether the group's messages come in order of their keys
  * @param webhook with the timeout that applies
  * @param headers further header fields
  * @param previousSecret signs too, until {@link Webhook#previousUntilWallMillis}
- * @param shape of the group's transform
+ * @param shape of the group's transform, for the test event; other events come with their bodies
  */
 record Endpoint(
         String group,
@@ -45,13 +48,32 @@ record Endpoint(
     /** The id of a batch has this many bytes of a digest. */
     private static final int DIGEST_BYTES = 8;
 
+    /** Throws {@link Refused} if a secret that requests need could not be opened. */
+    static Endpoint of(GroupState group, WebhookState state, EndpointSecrets.Opened secrets, String source) {
+        if (!secrets.fault().isEmpty()) {
+            throw new Refused(ErrorCode.MASTER_KEY, secrets.fault());
+        }
+        Webhook webhook = state.effective();
+        return new Endpoint(
+                group.name(),
+                state.revision(),
+                source,
+                group.config().ordering() == GroupConfig.Ordering.KEY,
+                URI.create(webhook.url()),
+                webhook,
+                secrets.headers(),
+                secrets.secret().orElseThrow(),
+                secrets.previousSecret(),
+                secrets.transport(),
+                GroupSettings.transformOf(group.config()).shape(),
+                EventRoutes.in(group.config().settings()));
+    }
+
     /** Makes the request for these events, signed at the time of the attempt. */
     EndpointRequest request(List<SinkEvent> events, EventRoutes.Route route, long wallMillis) {
         boolean batch = webhook.batchSize() > 1;
-        WebhookBody body = isWrapped()
-                ? WebhookBody.cloudEvents(
-                        source, events.stream().map(this::unwrapped).toList(), batch)
-                : WebhookBody.events(events, batch);
+        WebhookBody body =
+                isWrapped() ? WebhookBody.cloudEvents(source, events, batch) : WebhookBody.events(events, batch);
         List<SigningSecret> secrets = previousSecret
                 .filter(previous -> wallMillis < webhook.previousUntilWallMillis())
                 .map(previous -> List.of(secret, previous))
@@ -83,18 +105,13 @@ record Endpoint(
 
     /** Returns what the event adds to the body of a batch, with the comma or bracket after it. */
     long bytesInBatch(SinkEvent event) {
-        return unwrapped(event).body().length
+        return event.body().length
                 + 1L
                 + (isWrapped() ? WebhookBody.cloudEvent(source, event).envelopeBytes() : 0);
     }
 
     private boolean isWrapped() {
-        return webhook.format() == Webhook.Format.CLOUDEVENTS || shape == Format.CLOUDEVENTS;
-    }
-
-    /** A transform's CloudEvent gives way to that of the webhook, whose source also names the cluster. */
-    private SinkEvent unwrapped(SinkEvent event) {
-        return shape == Format.CLOUDEVENTS ? withBody(event, event.json()) : event;
+        return webhook.format() == Webhook.Format.CLOUDEVENTS;
     }
 
     /** Returns the test event in the webhook's format. A body that expects rows would make it look like a real change. */
@@ -104,23 +121,19 @@ record Endpoint(
             return event;
         }
         try {
-            return withBody(event, shape.message(event.json()));
+            return new SinkEvent(
+                    event.offset(),
+                    event.id(),
+                    event.action(),
+                    event.schema(),
+                    event.table(),
+                    event.commitMicros(),
+                    event.key(),
+                    event.json(),
+                    shape.message(event.json()));
         } catch (ExpressionFailed failed) {
             throw new Refused(ErrorCode.INVALID_REQUEST, "the body fails on the test event: " + failed.getMessage());
         }
-    }
-
-    private static SinkEvent withBody(SinkEvent of, byte[] body) {
-        return new SinkEvent(
-                of.offset(),
-                of.id(),
-                of.action(),
-                of.schema(),
-                of.table(),
-                of.commitMicros(),
-                of.key(),
-                of.json(),
-                body);
     }
 
     @Override

@@ -17,20 +17,29 @@ import java.util.function.Function;
  */
 public record WebhookBody(String contentType, byte[] bytes) {
 
-    /** The events as the API has them. */
+    /** The messages as they are. The events decide the content type, because their transform can change at any time. */
     public static WebhookBody events(List<SinkEvent> events, boolean batch) {
-        return new WebhookBody("application/json", joined(events, batch, SinkEvent::body));
+        String type = events.stream().allMatch(WebhookBody::isCloudEvent) ? cloudEventsType(batch) : "application/json";
+        return new WebhookBody(type, joined(events, batch, SinkEvent::body));
     }
 
     /**
-     * CloudEvents 1.0 in JSON; {@code data} is the event as the API has it.
+     * CloudEvents 1.0 in JSON; {@code data} is the message, unless a transform has made a CloudEvent already.
      *
      * @param source URI reference of the stream; an event's id is unique within it
      */
     public static WebhookBody cloudEvents(String source, List<SinkEvent> events, boolean batch) {
-        String type = batch ? "application/cloudevents-batch+json" : "application/cloudevents+json";
-        return new WebhookBody(
-                type, joined(events, batch, event -> cloudEvent(source, event).around(event.body())));
+        Function<SinkEvent, byte[]> wrapped = event ->
+                isCloudEvent(event) ? event.body() : cloudEvent(source, event).around(event.body());
+        return new WebhookBody(cloudEventsType(batch), joined(events, batch, wrapped));
+    }
+
+    private static String cloudEventsType(boolean batch) {
+        return batch ? "application/cloudevents-batch+json" : "application/cloudevents+json";
+    }
+
+    private static boolean isCloudEvent(SinkEvent event) {
+        return CloudEvent.isOf(event.id(), event.body());
     }
 
     static CloudEvent cloudEvent(String source, SinkEvent event) {

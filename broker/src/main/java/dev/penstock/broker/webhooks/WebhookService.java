@@ -5,7 +5,6 @@ import dev.penstock.broker.groups.GroupDescription;
 import dev.penstock.broker.groups.GroupService;
 import dev.penstock.broker.groups.RetryService;
 import dev.penstock.broker.keys.MasterKey;
-import dev.penstock.broker.plan.format.Format;
 import dev.penstock.broker.ports.AppliedState;
 import dev.penstock.broker.ports.ErrorCode;
 import dev.penstock.broker.ports.GroupCommandExecutor;
@@ -267,11 +266,11 @@ public final class WebhookService {
         return change(name, OptionalLong.empty(), change, webhook);
     }
 
-    /** @param revision after which the webhook must not have been changed, if any */
+    /** @param revision that the webhook must have, if any */
     private CompletableFuture<Long> change(
             String name, OptionalLong revision, GroupChange change, Function<Webhook, Webhook> webhook) {
         return submit(name, change, before -> {
-            if (revision.orElse(before.revision()) < before.revision()) {
+            if (revision.orElse(before.revision()) != before.revision()) {
                 throw new Refused(ErrorCode.GROUP_CHANGED, "webhook '" + name + "' was changed meanwhile");
             }
             return GroupParts.ofWebhook(before.revision(), webhook.apply(before.webhook()), Optional.empty());
@@ -384,25 +383,7 @@ public final class WebhookService {
     }
 
     private Endpoint open(MachineView view, GroupState group, WebhookState state) {
-        Webhook webhook = state.effective();
-        String name = group.name();
-        EndpointSecrets.Opened opened = secrets.open(name, state);
-        if (!opened.fault().isEmpty()) {
-            throw new Refused(ErrorCode.MASTER_KEY, opened.fault());
-        }
-        return new Endpoint(
-                name,
-                Math.max(state.revision(), group.planVersion()),
-                "/penstock/" + cluster + "/"
-                        + view.stream(group.streamId()).orElseThrow().name(),
-                group.config().ordering() == GroupConfig.Ordering.KEY,
-                URI.create(webhook.url()),
-                webhook,
-                opened.headers(),
-                opened.secret().orElseThrow(),
-                opened.previousSecret(),
-                opened.transport(),
-                Format.NATIVE,
-                EventRoutes.in(group.config().settings()));
+        String stream = view.stream(group.streamId()).orElseThrow().name();
+        return Endpoint.of(group, state, secrets.open(group.name(), state), "/penstock/" + cluster + "/" + stream);
     }
 }

@@ -23,8 +23,8 @@ class ManualCommandsTest {
     private static final Path ROOT = Path.of("..");
     private static final Pattern BLOCK = Pattern.compile("(?s)```(\\w*)\\n(.*?)```");
     private static final Pattern CODE = Pattern.compile("`([^`\\n]+)`");
-    private static final Pattern COMMAND =
-            Pattern.compile("(?:^|[;'(|] *|&& *|sudo )(?:\\./|/opt/penstock/)?penstock ([a-z][^;|&#>)]*)");
+    private static final Pattern COMMAND = Pattern.compile(
+            "(?:^|[;'(|] *|&& *|sudo )(?:\\./|/opt/penstock/)?penstock ([a-z](?:'[^']*'|\"[^\"]*\"|[^;|&#>)])*)");
     private static final Pattern WORD = Pattern.compile("'[^']*'|\"[^\"]*\"|\\S+");
 
     @Test

@@ -64,6 +64,22 @@ class WebhooksCommandTest extends OnFakeApi {
     }
 
     @Test
+    void shouldGiveAFormatToTheTransformAndAPathToTheWebhook() {
+        api.responses("POST /v1/webhooks", WEBHOOK).responses("PATCH /v1/webhooks/orders", WEBHOOK);
+
+        run("webhooks", "add", "orders", "https://example.com", "--format", "row", "--path", "record.id");
+        run("webhooks", "update", "orders", "--endpoint", "https://example.com", "--event-headers", "{\"a\":\"id\"}");
+        CliRun refused = run("webhooks", "update", "orders", "--format", "debezium");
+
+        assertThat(api.asked()).hasSize(2);
+        assertThat(api.asked().get(0))
+                .contains("\"transform\":{\"format\":\"row\"}", "\"path\":\"record.id\"")
+                .containsOnlyOnce("format");
+        assertThat(api.asked().get(1)).contains("\"event_headers\":{\"a\":\"id\"}");
+        assertThat(refused.err()).contains("penstock groups update orders --format debezium");
+    }
+
+    @Test
     void shouldSayWhyAnActiveWebhookGetsNothing() {
         api.responses("POST /v1/webhooks/orders/resume", WEBHOOK.replace("\"reason\":null", "\"reason\":\"no key\""));
 

@@ -3,6 +3,8 @@ package dev.penstock.broker.plan.format;
 import dev.penstock.broker.plan.filter.JsonOutput;
 import dev.penstock.broker.plan.filter.JsonSlice;
 import dev.penstock.storage.model.Action;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.Set;
 
@@ -28,6 +30,12 @@ public record CloudEvent(
                 event.member("offset").text(),
                 event.name("schema"),
                 event.name("table"));
+    }
+
+    /** Whether a message begins as the CloudEvent of the event with this id does. */
+    public static boolean isOf(String id, byte[] message) {
+        byte[] start = ("{\"specversion\":\"1.0\",\"id\":\"" + id + "\"").getBytes(StandardCharsets.UTF_8);
+        return Arrays.equals(message, 0, Math.min(message.length, start.length), start, 0, start.length);
     }
 
     /** Returns the CloudEvent with this JSON value as its data. */

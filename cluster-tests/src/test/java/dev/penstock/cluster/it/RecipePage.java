@@ -1,0 +1,93 @@
+package dev.penstock.cluster.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.penstock.cluster.process.BrokerProgram;
+import dev.penstock.cluster.rig.ClusterRig;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Runs the recipes of {@code docs/recipes.md} on tables of their own, in the schema {@code recipes}, which stands for the
+ * page's {@code public}.
+ */
+final class RecipePage implements AutoCloseable {
+
+    private static final Pattern BLOCK = Pattern.compile("```(\\w+)\n(.*?)```", Pattern.DOTALL);
+    private static final String TABLES = "recipes.orders, recipes.users";
+
+    private final TestPostgres postgres;
+    private final ClusterRig rig;
+    private final Path directory;
+
+    RecipePage(TestPostgres postgres, ClusterRig rig, Path directory) throws SQLException, IOException {
+        this.postgres = postgres;
+        this.rig = rig;
+        this.directory = directory;
+        Files.createSymbolicLink(
+                directory.resolve("penstock"), BrokerProgram.home().resolve("penstock"));
+        postgres.execute(
+                "create schema recipes",
+                "create table recipes.orders (id int primary key, status text, amount numeric(12,2), note text)",
+                "create table recipes.users (id int primary key, name text, email text, password_hash text)",
+                "grant usage on schema recipes to " + rig.names().role(),
+                "grant select on " + TABLES + " to " + rig.names().role(),
+                "alter publication " + rig.names().publication() + " add table " + TABLES);
+    }
+
+    /** Returns the code in this language under the heading. */
+    static String code(String heading, String language) throws IOException {
+        String page = Files.readString(Path.of("../docs/recipes.md"));
+        assertThat(page).contains("\n## " + heading + "\n");
+        String section =
+                page.substring(page.indexOf("\n## " + heading + "\n") + 1).split("\n## ", 2)[0];
+        return BLOCK.matcher(section)
+                .results()
+                .filter(block -> block.group(1).equals(language))
+                .map(block -> block.group(2).replace("public.", "recipes."))
+                .collect(Collectors.joining());
+    }
+
+    /**
+     * Runs the SQL and the commands of a recipe at a follower.
+     *
+     * @param variables the secrets and addresses that the recipe reads from its environment
+     * @param receiver replaces {@code https:/} in each URL, so that its host becomes a part of a local path
+     */
+    void run(String heading, Map<String, String> variables, String receiver) throws Exception {
+        String sql = code(heading, "sql");
+        if (!sql.isEmpty()) {
+            postgres.execute(sql);
+        }
+        Path output = Files.createTempFile(directory, "recipe-", ".txt");
+        ProcessBuilder shell = new ProcessBuilder(
+                        "sh", "-euc", code(heading, "sh").replace("https:/", receiver))
+                .directory(directory.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile());
+        shell.environment().putAll(variables);
+        shell.environment().put("PENSTOCK_NO_BUILD", "1");
+        shell.environment().put("PENSTOCK_URL", rig.node(rig.followers().get(0)).url());
+        shell.environment().put("PENSTOCK_TOKEN", rig.plan().key().token());
+        Process process = shell.start();
+        try {
+            assertThat(process.waitFor(Operator.PATIENCE.toSeconds(), TimeUnit.SECONDS))
+                    .isTrue();
+        } finally {
+            process.destroyForcibly();
+        }
+        assertThat(process.exitValue()).as(Files.readString(output)).isZero();
+        assertThat(Files.readString(output)).doesNotContain("warning");
+    }
+
+    @Override
+    public void close() throws SQLException {
+        postgres.execute("drop schema recipes cascade");
+    }
+}
