@@ -107,7 +107,7 @@
     <test.jvm.args>-Xmx2g -XX:+UseParallelGC -XX:TieredStopAtLevel=1 -Dfile.encoding=UTF-8 --enable-native-access=ALL-UNNAMED</test.jvm.args>
     <test.jvm.args.jdk/>
     <!-- Tests that only the profile of their tag runs. -->
-    <test.excluded-tags>benchmarks, browser, faults, sinks, slow</test.excluded-tags>
+    <test.excluded-tags>benchmarks, browser, faults, peers, sinks, slow</test.excluded-tags>
     <test.parallel>
       junit.jupiter.execution.parallel.enabled = true
       junit.jupiter.execution.parallel.mode.default = same_thread
@@ -852,7 +852,7 @@
     <profile>
       <id>benchmarks</id>
       <properties>
-        <test.excluded-tags>browser, faults, sinks, slow</test.excluded-tags>
+        <test.excluded-tags>browser, faults, peers, sinks, slow</test.excluded-tags>
       </properties>
     </profile>
     <!-- Only the longest tests, and those that need more than a JDK, Maven and Node.js. -->
@@ -891,12 +891,16 @@
         <groups>sinks</groups>
       </properties>
     </profile>
-    <!-- Other programs to measure beside, for the option peers of the benchmarks. -->
+    <!-- Other programs to measure beside, for the option peers of the benchmarks, and only the tests that compare with them. -->
     <profile>
       <id>peers</id>
       <modules>
         <module>peers</module>
       </modules>
+      <properties>
+        <test.excluded-tags/>
+        <groups>peers</groups>
+      </properties>
     </profile>
     <!-- Which lines the tests reach: target/site/jacoco of each module. Counting every step slows all tests. -->
     <profile>

@@ -49,7 +49,7 @@ public final class DebeziumReader {
         thread.shutdown();
     }
 
-    private static Properties settings(String[] args) {
+    static Properties settings(String[] args) {
         Properties settings = new Properties();
         URI server = URI.create(args[0].substring("jdbc:".length()));
         settings.setProperty("name", "peer");
