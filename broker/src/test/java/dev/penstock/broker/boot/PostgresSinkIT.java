@@ -189,6 +189,32 @@ class PostgresSinkIT {
     }
 
     @Test
+    void shouldFollowATransformAlsoForLargeValuesThatItReadsFromTheSource() throws Exception {
+        cluster.sql("""
+                create table users (org text, id int, hash text, pin int, bio text, cv text, n int, primary key (id, org));
+                alter table users alter hash set storage external, alter bio set storage external,
+                  alter cv set storage external;
+                insert into users select 'a', n, repeat('h', 3000), 1, repeat('b', 3000), repeat('c', 3000), 0
+                  from generate_series(1, 2) n
+                """);
+        publish("users");
+        post("/v1/sinks", sink("users", url("reports"), """
+                'create_tables':true,'target_schema':'crm','filter':{'tables':['public.users']},
+                'transform':{'exclude':{'public.users':['hash']},'mask':{'public.users':['pin','cv']},
+                  'rename':{'public.users':{'id':'user id','bio':'about'}}}
+                """).put("target_table", "'all_' + metadata.table"), 201);
+
+        cluster.sql("update users set n = 1 where id = 1", "update users set id = 3 where id = 2");
+
+        String about = "b".repeat(3000);
+        awaitRows("users", "crm.all_users", List.of("(a,1,***," + about + ",***,1)", "(a,3,***," + about + ",***,0)"));
+        assertThat(query(
+                        "reports",
+                        "select pg_get_constraintdef(oid) from pg_constraint where conname = 'all_users_pkey'"))
+                .containsExactly("PRIMARY KEY (\"user id\", org)");
+    }
+
+    @Test
     void shouldMakeADeadLetterOfABadRowAndStopAtANewColumnUntilItExists() throws Exception {
         cluster.sql("create table stock (id int primary key, amount text)");
         query("reports", "create table stock (id int primary key, amount int); select 1");
