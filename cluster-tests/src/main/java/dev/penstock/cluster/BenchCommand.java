@@ -20,6 +20,7 @@ import picocli.CommandLine.Spec;
             BenchStreamsCommand.class,
             BenchBackfillCommand.class,
             BenchGroupsCommand.class,
+            BenchSinksCommand.class,
             BenchEnduranceCommand.class
         })
 final class BenchCommand implements Runnable {
@@ -31,7 +32,7 @@ final class BenchCommand implements Runnable {
         if (spec != null) {
             throw new ParameterException(
                     spec.commandLine(),
-                    "say what to measure: ingest, deliver, latency, backlog, all, streams, backfill, groups, endurance");
+                    "say what to measure: ingest, deliver, latency, backlog, all, streams, backfill, groups, sinks, endurance");
         }
     }
 }

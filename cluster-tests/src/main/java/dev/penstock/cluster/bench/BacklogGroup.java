@@ -64,20 +64,25 @@ final class BacklogGroup {
         });
     }
 
-    /** Each receive acknowledges the messages of the one before. */
     Clients.Done overHttpApi(BooleanSupplier goesOn) throws InterruptedException {
         client.seek(NAME, StartAt.earliest(), false);
+        return consume(client, NAME, goesOn);
+    }
+
+    /** Each receive acknowledges the messages of the one before. */
+    static Clients.Done consume(PenstockClient client, String group, BooleanSupplier goesOn)
+            throws InterruptedException {
         return Clients.run(NATIVE_CONSUMERS, () -> {
             long messages = 0;
             List<String> receipts = List.of();
             do {
                 Received received =
-                        client.receive(NAME, ReceiveOptions.upTo(NATIVE_BATCH).acking(receipts));
+                        client.receive(group, ReceiveOptions.upTo(NATIVE_BATCH).acking(receipts));
                 receipts = received.receipts();
                 messages += receipts.size();
             } while (!receipts.isEmpty() && goesOn.getAsBoolean());
             if (!receipts.isEmpty()) {
-                client.ack(NAME, receipts);
+                client.ack(group, receipts);
             }
             return messages;
         });

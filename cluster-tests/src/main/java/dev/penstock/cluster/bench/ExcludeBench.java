@@ -1,0 +1,67 @@
+package dev.penstock.cluster.bench;
+
+import dev.penstock.client.GroupSpec;
+import dev.penstock.client.GroupUpdate;
+import dev.penstock.client.PenstockClient;
+import dev.penstock.client.StartAt;
+import dev.penstock.cluster.rig.ClusterRig;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/** How fast consumers of the HTTP API get the same events from a group that excludes a column, and from one that does not. */
+final class ExcludeBench {
+    private static final String PLAIN = "bench_plain";
+    private static final String EXCLUDING = "bench_excluding";
+    private static final Duration PATIENCE = Duration.ofMinutes(10);
+
+    /** The column is short, so that smaller messages do not hide what the transform costs. */
+    private static final Map<String, Object> TRANSFORM =
+            Map.of("exclude", Map.of("public." + Backlog.TABLE, List.of("status")));
+
+    private final BenchRun run;
+    private final ClusterRig rig;
+    private final SinksBench.Options options;
+    private final PenstockClient client;
+
+    ExcludeBench(BenchRun run, ClusterRig rig, SinksBench.Options options) {
+        this.run = run;
+        this.rig = rig;
+        this.options = options;
+        this.client = GroupsBench.client(rig);
+    }
+
+    void measure(Report report) throws SQLException, InterruptedException {
+        if (rig.logEnd() == 0) {
+            SinksBench.writeRound(run, rig, options);
+            rig.awaitLogEnd(options.rows(), PATIENCE);
+        }
+        client.createGroup(GroupSpec.named(PLAIN).on(ClusterRig.STREAM));
+        client.createGroup(GroupSpec.named(EXCLUDING)
+                .on(ClusterRig.STREAM)
+                .with(GroupUpdate.none().withSettings(Map.of("transform", TRANSFORM))));
+        run.step("warming up");
+        rate(PLAIN, report);
+        rate(EXCLUDING, report);
+        Rounds plain = new Rounds();
+        Rounds excluding = new Rounds();
+        for (int round = 1; round <= options.rounds(); round++) {
+            plain.add(run.rate(round, options.rounds(), "without a transform", rate(PLAIN, report)));
+            excluding.add(run.rate(round, options.rounds(), "with exclude", rate(EXCLUDING, report)));
+        }
+        client.deleteGroup(PLAIN);
+        client.deleteGroup(EXCLUDING);
+        report.compare("exclude", Figure.beside("group with exclude", excluding, "group without", plain));
+    }
+
+    private double rate(String group, Report report) throws InterruptedException {
+        client.seek(group, StartAt.earliest(), false);
+        Clients.Done done = BacklogGroup.consume(client, group, () -> true);
+        if (done.messages() != rig.logEnd()) {
+            run.step("the group " + group + " delivered " + done.messages() + " of " + rig.logEnd() + " events");
+            report.failCheck();
+        }
+        return done.perSecond();
+    }
+}
