@@ -96,14 +96,19 @@ export async function startNode(directory, port) {
     };
 }
 
-/** Runs each statement in a transaction of its own. @param {string} url @param {...string} statements */
+/**
+ * Runs each statement in a transaction of its own, and returns the rows of the last.
+ * @param {string} url @param {...string} statements
+ */
 export async function sql(url, ...statements) {
     const client = new pg.Client(url);
     await client.connect();
     try {
+        let rows = [];
         for (const statement of statements) {
-            await client.query(statement);
+            ({rows} = await client.query(statement));
         }
+        return rows;
     } finally {
         await client.end();
     }

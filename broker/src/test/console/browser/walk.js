@@ -89,6 +89,42 @@ async function push(tab, endpoint, requests) {
     await assertAccessible(tab);
 }
 
+/** A second database gets the existing rows without one column. @param {Tab} tab @param {string} copy its URL */
+async function copyTable(tab, copy) {
+    await visit(tab, '#/new-consumer');
+    await type(tab, 'Name', 'copy');
+    await tick(tab, /public\.people/);
+    await tick(tab, /^Existing rows/);
+    await press(tab, 'Add a rule for a column');
+    await type(tab, 'Table of rule 1', 'public.people');
+    await type(tab, 'Column of rule 1', 'name');
+    await tab.getByLabel('Rule 1', {exact: true}).selectOption('Mask');
+    await sees(tab, '"name": "Ada"');
+    await sees(tab, '"name": "***"');
+    await tick(tab, /^Sink/);
+    await type(tab, 'Database', `${copy}_misspelt`);
+    await press(tab, 'Test the connection');
+    await sees(tab, /does not exist/);
+    await type(tab, 'Database', copy);
+    await tab.getByText('More settings').press('Enter');
+    await tick(tab, /^Create tables/);
+    await press(tab, 'Test the connection');
+    await sees(tab, 'accepts the settings');
+    assert.doesNotMatch(await tab.locator('main').textContent() ?? '', /hunter2/);
+    await assertAccessible(tab);
+    await press(tab, 'Create the consumer');
+    await until('the copied row', async () => (await sql(copy, 'select name from people').catch(() => []))[0]?.name === '***');
+
+    await press(tab, 'Open the consumer');
+    await sees(tab, 'masks name');
+    await press(tab, 'Edit the destination');
+    await tab.getByText('More settings').press('Enter');
+    await type(tab, 'Batch size', '10');
+    await press(tab.getByRole('dialog'), 'Save');
+    await sees(tab, 'penstock sinks update copy --batch-size 10');
+    await assertAccessible(tab);
+}
+
 /** @param {Tab} tab */
 async function addTable(tab) {
     await visit(tab, '#/sources/main?tab=tables');
@@ -137,6 +173,11 @@ export function walkSuite(world) {
         const port = await listen(endpoint);
         context.after(() => endpoint.close().closeAllConnections());
         await signedIn((tab) => push(tab, `http://127.0.0.1:${port}/hook`, requests));
+    });
+
+    it('should create a sink that copies a table with a masked column', async () => {
+        await sql(world.demo().postgres, 'create database walk_copy owner walker');
+        await signedIn((tab) => copyTable(tab, `${url()}_copy`));
     });
 
     it('should add a table and backfill it', () => signedIn(addTable));

@@ -12,6 +12,12 @@ const endpoint = {url: 'https://app.example/hook', timeout: '5s', headers: {'X-T
 const filter = {tables: ['public.a'], actions: ['insert', 'read'], where: 'record.n > 1'};
 const consumer = {name: 'billing', stream: 'crm', filter, mode: 'rows', ordering: 'key', max_deliveries: 5, exclusive_backfill: true};
 const groups = /** @type {Api.Group[]} */ ([{name: 'billing', delivery: 'pull'}, {name: 'hook', delivery: 'webhook'}]);
+const transform = {exclude: {'public.a': ['secret']}, format: 'row'};
+/** @type {Api.SinkSetting[]} */
+const definitions = Object.entries({database: 'text', password: 'text', tls_ca: 'pem', truncate: 'flag', batch_size: 'integer'})
+    .map(([name, kind]) => ({name, kind, description: '', required: false, secret: name === 'password'}));
+const destination = {database: `postgresql://me:${SECRET}@db/copy`, password: SECRET, tls_ca: 'PEM', truncate: true, batch_size: 100};
+const sink = /** @type {Api.Group} */ ({name: 'copy', delivery: 'sink'});
 const backfill = /** @type {Api.Backfill} */ ({source: 'crm', id: 3});
 
 const EXAMPLES = [
@@ -35,6 +41,11 @@ const EXAMPLES = [
     actions.createKey('app', ['consume:a-*', 'view']), actions.rotateKey('app', '12h'), actions.revokeKey('app'),
     actions.transferLeadership('n2'), actions.finalizeUpgrade(), actions.acceptLoss('billing'), actions.retain('crm', null),
     actions.retain('crm', {disk_share: 70, time: '7d', bytes: '20GiB', hold_bytes: '50GiB'}),
+    actions.testTransform('crm', filter, transform), actions.updateGroup('billing', {transform}),
+    actions.updateGroup('billing', {transform: null}), actions.createSink({...consumer, transform}, 'postgres', destination, definitions),
+    actions.testDestination('crm', 'postgres', destination, definitions), actions.testSink('copy'), actions.acceptSinkGap('copy'),
+    actions.updateSink('copy', {password: null, truncate: false}, definitions), actions.controlGroup(sink, 'pause'),
+    actions.deleteGroup(sink),
 ];
 
 it('should show the commands of commands.txt', () => {

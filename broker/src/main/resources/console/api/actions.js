@@ -2,6 +2,7 @@
 import {path} from '../logic/address.js';
 import {positionWord} from '../logic/position.js';
 import {withoutPassword, words} from '../logic/shell.js';
+import {sinkOptions, withoutSecrets} from '../logic/sinks.js';
 
 /** @param {string} method @param {(string | number)[]} segments @param {string[]} command @param {object} [body] */
 const request = (method, segments, command, body) => ({method, path: path(['v1', ...segments]), command, body});
@@ -16,6 +17,7 @@ const filterOptions = (filter) => ({table: filter?.tables, action: filter?.actio
 const settingOptions = (settings) => ({
     ...filterOptions(settings.filter), 'mode': settings.mode, 'visibility-timeout': settings.visibility_timeout,
     'max-deliveries': settings.max_deliveries, 'retention': settings.retention,
+    'transform': settings.transform === undefined ? undefined : JSON.stringify(settings.transform ?? {}),
 });
 
 /** @param {Api.NewConsumer} consumer */
@@ -118,6 +120,35 @@ export const createWebhook = (consumer, endpoint) => ({
     shown: {...consumer, ...masked(endpoint)},
 });
 
+/**
+ * @type {(consumer: Api.NewConsumer, type: string, settings: Api.SinkSettings, definitions: Api.SinkSetting[])
+ *     => Api.Action<{secret?: string}>}
+ */
+export const createSink = (consumer, type, settings, definitions) => ({
+    ...post(['sinks'], words(`sinks add ${type}`, [consumer.name], {...sinkOptions(definitions, settings), ...consumerOptions(consumer)}),
+        {...consumer, type, ...settings}),
+    shown: {...consumer, type, ...withoutSecrets(definitions, settings)},
+});
+
+/** @type {(stream: string, type: string, settings: Api.SinkSettings, definitions: Api.SinkSetting[]) => Api.Action<Api.TestResult>} */
+export const testDestination = (stream, type, settings, definitions) => ({
+    ...post(['sinks', 'test'], words(`sinks add ${type}`, ['NAME'], {...sinkOptions(definitions, settings), stream, 'dry-run': true}),
+        {stream, type, ...settings}),
+    shown: {stream, type, ...withoutSecrets(definitions, settings)},
+});
+
+/** @type {(sink: string) => Api.Action<Api.TestResult>} */
+export const testSink = (sink) => post(['sinks', sink, 'test'], words('sinks test', [sink]));
+
+/** @type {(sink: string, changes: Api.SinkSettings, definitions: Api.SinkSetting[]) => Api.Action<unknown>} */
+export const updateSink = (sink, changes, definitions) => ({
+    ...request('PATCH', ['sinks', sink], words('sinks update', [sink], sinkOptions(definitions, changes)), changes),
+    shown: withoutSecrets(definitions, changes),
+});
+
+/** @type {(sink: string) => Api.Action<unknown>} */
+export const acceptSinkGap = (sink) => post(['sinks', sink, 'accept-gap'], words('sinks accept-gap', [sink]));
+
 /** @type {(group: string, change: Api.Settings) => Api.Action<unknown>} */
 export function updateGroup(group, change) {
     const unfiltered = change.filter !== undefined && Object.values(change.filter).every((part) => part === undefined);
@@ -126,14 +157,16 @@ export function updateGroup(group, change) {
 }
 
 /** @param {Api.Group} group */
-const nounOf = (group) => (group.delivery === 'webhook' ? 'webhooks' : 'groups');
+const nounOf = (group) => (group.delivery === 'webhook' ? 'webhooks' : group.delivery === 'sink' ? 'sinks' : 'groups');
 
 /** @type {(group: Api.Group, verb: 'pause' | 'resume') => Api.Action<unknown>} */
 export const controlGroup = (group, verb) => post([nounOf(group), group.name, verb], words(`${nounOf(group)} ${verb}`, [group.name]));
 
 /** @type {(group: Api.Group, offset?: string) => Api.Action<{retried: number}>} */
-export const retryNow = (group, offset) =>
-    post([nounOf(group), group.name, 'retry-now'], words(`${nounOf(group)} retry-now`, [group.name], {offset}), {offset});
+export function retryNow(group, offset) {
+    const noun = group.delivery === 'webhook' ? 'webhooks' : 'groups';
+    return post([noun, group.name, 'retry-now'], words(`${noun} retry-now`, [group.name], {offset}), {offset});
+}
 
 /** @type {(group: Api.Group) => Api.Action<unknown>} */
 export const deleteGroup = (group) => request('DELETE', [nounOf(group), group.name], words(`${nounOf(group)} rm`, [group.name]));
@@ -168,6 +201,13 @@ export const testFilter = (stream, filter) => ({
     ...post(['filters', 'test'],
         words('filters test', filter.where ? [filter.where] : [], {stream, ...filterOptions({...filter, where: ''})}),
         {stream, filter, last: 1000, preview: 1024}),
+    rows: true,
+});
+
+/** @type {(stream: string, filter: Api.Filter, transform: Api.Transform) => Api.Action<Api.TransformTest>} */
+export const testTransform = (stream, filter, transform) => ({
+    ...post(['transforms', 'test'], words('transforms test', [], {stream, ...filterOptions(filter), transform: JSON.stringify(transform)}),
+        {stream, filter, transform, limit: 2, preview: 2048}),
     rows: true,
 });
 

@@ -75,6 +75,12 @@ export const webhook = (name) => get(['webhooks', name]);
 /** @type {(webhook: string) => Api.Query<{attempts: Api.Attempt[]}>} */
 export const attempts = (webhook) => get(['webhooks', webhook, 'attempts']);
 
+/** @type {() => Api.Query<Api.SinkTypes>} */
+export const sinkTypes = () => get(['sink-types']);
+
+/** @type {(name: string) => Api.Query<Api.Sink>} */
+export const sink = (name) => get(['sinks', name]);
+
 /** @type {() => Api.Query<{keys: Api.Key[]}>} */
 export const keys = () => get(['keys']);
 

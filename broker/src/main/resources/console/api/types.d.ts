@@ -98,19 +98,25 @@ declare namespace Api {
         matches: { offset: string; filter_error?: string; event: Event }[];
     }
 
+    interface Transform {
+        include?: Record<string, string[]>; exclude?: Record<string, string[]>; mask?: Record<string, string[]>;
+        rename?: Record<string, Record<string, string>>; format?: string; body?: string; allow_unknown?: boolean;
+    }
+    interface TransformTest { results: { offset: string; input: Json; output?: Json; error?: string }[]; warnings?: string[] }
+
     interface Settings {
-        filter?: Filter; mode?: string; visibility_timeout?: string; max_deliveries?: number; retention?: string;
+        transform?: Transform | null; filter?: Filter; mode?: string; visibility_timeout?: string; max_deliveries?: number; retention?: string;
     }
     interface Endpoint { url: string; timeout?: string; headers?: Record<string, string | null> }
     interface NewConsumer extends Settings {
         name: string; stream: string; start?: string; ordering?: string; backfill?: boolean; exclusive_backfill?: boolean;
     }
     interface Group {
-        name: string; stream: string; sqs_queue?: string; delivery?: 'pull' | 'webhook' | 'pulse'; visibility_timeout: string;
+        name: string; stream: string; sqs_queue?: string; delivery?: 'pull' | 'webhook' | 'sink' | 'pulse'; visibility_timeout: string;
         delay?: string; max_deliveries: number; dead_letter_group?: string; ordering: string; mode: string; retention: string;
         filter: Filter; queue?: object; created_at: string; warnings?: string[]; withheld?: string[]; state?: 'active' | 'paused';
-        start_offset: string; backlog?: number; in_flight?: number; delayed?: number; ready?: number; parked?: number;
-        dead_letters?: number; lost_at_most?: number; oldest_unsettled_age?: number;
+        transform?: Transform | null; start_offset: string; backlog?: number; in_flight?: number; delayed?: number; ready?: number;
+        parked?: number; dead_letters?: number; lost_at_most?: number; oldest_unsettled_age?: number;
         activity?: { since: string; acknowledged_per_second: number | null; last_receive_at: string | null; waiting_receives: number };
     }
     interface GroupPage { groups: Group[]; total: number; next: number | null }
@@ -123,6 +129,16 @@ declare namespace Api {
     interface Webhook {
         name: string; url: string; method: string; timeout: string; headers: string[]; batch_size: number; concurrency: number;
         state: 'active' | 'paused' | 'disabled'; reason: string | null; failing_since: string | null; secret?: string;
+    }
+    type SinkValue = string | number | boolean | string[] | null;
+    type SinkSettings = Record<string, SinkValue>;
+    interface SinkSetting {
+        name: string; description: string; kind: string; words?: string[]; default?: SinkValue; required: boolean; secret: boolean;
+    }
+    interface SinkTypes { types: { name: string; description: string; settings: SinkSetting[] }[]; settings: SinkSetting[] }
+    interface Sink {
+        name: string; type: string; destination: string; settings: SinkSettings; state: 'active' | 'paused' | 'disabled';
+        reason: string | null; failure: string | null; failing_since: string | null; gap: { offset: string } | null;
     }
     interface Outcome { status: number | null; failure: string | null; took: string; body?: string }
     interface TestResult extends Outcome { ok: boolean }

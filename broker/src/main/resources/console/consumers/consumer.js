@@ -1,4 +1,4 @@
-// One consumer group, queue or webhook.
+// One consumer group, queue, webhook or sink.
 import * as actions from '../api/actions.js';
 import {useQuery} from '../api/hooks.js';
 import * as queries from '../api/queries.js';
@@ -18,16 +18,19 @@ import {badge, isolated, prose} from '../ui/text.js';
 import {DeadLetters} from './dead-letters.js';
 import {Replay, Settings} from './dialogs.js';
 import {Messages} from './messages.js';
+import {sinkCard} from './sink.js';
 import {Charts, groupFigures, settingsCard} from './summary.js';
 import {Attempts, endpointCard} from './webhook.js';
 
-/** @param {Api.Group} group @param {Api.Webhook | undefined} webhook */
-function buttons(group, webhook) {
+/** @typedef {Api.Webhook | Api.Sink | undefined} Destination */
+
+/** @param {Api.Group} group @param {Destination} destination */
+function buttons(group, destination) {
     const {name} = group;
     const unfinished = (waiting(group) ?? 0) + (group.in_flight ?? 0) + (group.delayed ?? 0);
     return [
         !group.queue && button({label: 'Try it', href: href(['try', name])}),
-        group.state === 'paused' || webhook?.state === 'disabled'
+        group.state === 'paused' || destination?.state === 'disabled'
             ? actionButton({label: 'Resume', icon: 'play', look: 'primary'}, actions.controlGroup(group, 'resume'),
                 () => `${name} runs again.`)
             : actionButton({label: 'Pause', icon: 'pause'}, actions.controlGroup(group, 'pause'),
@@ -42,8 +45,8 @@ function buttons(group, webhook) {
     ];
 }
 
-/** @param {Route} route @param {Api.Group} group @param {Api.Webhook | undefined} webhook */
-function body(route, group, webhook) {
+/** @param {Route} route @param {Api.Group} group @param {Destination} destination */
+function body(route, group, destination) {
     const {tab = ''} = route.query;
     const link = (/** @type {string} */ title, /** @type {string} */ name, number = 0) =>
         ({title, href: href(route.segments, {tab: name}), current: name === tab, count: number > 0 ? count(number) : ''});
@@ -54,8 +57,8 @@ function body(route, group, webhook) {
         'attempts': () => Attempts({group}),
     }[tab];
     return [
-        Alerts({about: ({subject, subject_kind: kind}) => subject === group.name && ['group', 'webhook'].includes(kind)}),
-        webhook?.reason && notice('warn', prose(sentence(webhook.reason))),
+        Alerts({about: ({subject, subject_kind: kind}) => subject === group.name && ['group', 'webhook', 'sink'].includes(kind)}),
+        destination?.reason && notice('warn', prose(sentence(destination.reason))),
         group.warnings?.map((warning) => notice('warn', prose(warning))),
         groupFigures(group),
         h('div.tab-row',
@@ -64,7 +67,8 @@ function body(route, group, webhook) {
                 ...(group.delivery === 'webhook' ? [link('Attempts', 'attempts')] : []),
             ]),
             !view && allows(me().scopes, 'monitor') && rangeSwitch(route)),
-        view ? view() : [Charts({route, group}), h('div.columns', settingsCard(group, edit), webhook && endpointCard(webhook))],
+        view ? view() : [Charts({route, group}), h('div.columns', settingsCard(group, edit),
+            destination && ('type' in destination ? sinkCard(destination) : endpointCard(destination)))],
     ];
 }
 
@@ -74,13 +78,15 @@ export const page = component(({route}) => {
     const state = useQuery(queries.group(name), {everyMillis: 2000});
     const group = state.data;
     const webhook = useQuery(group?.delivery === 'webhook' && queries.webhook(name), {everyMillis: 5000}).data;
+    const sink = useQuery(group?.delivery === 'sink' && queries.sink(name), {everyMillis: 5000}).data;
+    const destination = webhook ?? sink;
     return [
         PageHead({
             title: name, parent: ['Consumers', '#/consumers'],
-            status: group && badge(webhook?.state === 'disabled' ? {tone: 'bad', word: 'Disabled'} : groupStatus(group, Date.now())),
+            status: group && badge(destination?.state === 'disabled' ? {tone: 'bad', word: 'Disabled'} : groupStatus(group, Date.now())),
             lead: group && isolated(groupText(group)),
-            actions: group && buttons(group, webhook),
+            actions: group && buttons(group, destination),
         }),
-        loaded(state, (data) => body(route, data, webhook)),
+        loaded(state, (data) => body(route, data, destination)),
     ];
 });

@@ -4,12 +4,14 @@ import {useForm, useQuery, useSettled} from '../api/hooks.js';
 import {seekText} from '../logic/consumers.js';
 import {offset} from '../logic/format.js';
 import {POSITION_FORMS, positionOf} from '../logic/position.js';
+import {fieldsOf, transformOf} from '../logic/transform.js';
 import {actionForm} from '../ui/action.js';
 import {Choice, Field, fieldRow, Select} from '../ui/form.js';
 import {component, h} from '../ui/h.js';
 import {loaded, notice} from '../ui/layout.js';
 import {preferences} from '../ui/preferences.js';
 import {filterFields, FilterTrial, tidy} from './filter.js';
+import {TransformFields, TransformTrial} from './transform.js';
 
 /** The button works only once the preview of that very position is shown. @type {Component<{group: Api.Group}>} */
 export const Replay = component(({group}) => {
@@ -35,9 +37,9 @@ export const Replay = component(({group}) => {
         h('p', 'Receipts of messages in flight become invalid. Dead letters stay.'))));
 });
 
-/** @param {string} value @param {(value: string) => void} onInput */
-export const maxDeliveriesField = (value, onInput) => Field({
-    label: 'Deliveries before a dead letter', value, onInput, pattern: '\\d{1,9}', placeholder: 'No limit',
+/** @param {string} value @param {(value: string) => void} onInput @param {string} [placeholder] what applies if it is empty */
+export const maxDeliveriesField = (value, onInput, placeholder = 'No limit') => Field({
+    label: 'Deliveries before a dead letter', value, onInput, pattern: '\\d{1,9}', placeholder,
 });
 
 /** Sends only what was changed, so that the command shows just that. @type {Component<{group: Api.Group}>} */
@@ -46,7 +48,9 @@ export const Settings = component(({group}) => {
         filter: group.filter, mode: group.mode, retention: group.retention, timeout: group.visibility_timeout,
         most: String(group.max_deliveries || ''),
     };
-    const [fields, set] = useForm(before);
+    const [fields, set] = useForm({...before, shape: fieldsOf(group.transform)});
+    const transform = transformOf(fields.shape);
+    const isReshaped = JSON.stringify(transform) !== JSON.stringify(transformOf(fieldsOf(group.transform)));
     /** @type {Api.Settings} */
     const change = {
         ...(fields.filter !== before.filter && {filter: tidy(fields.filter)}),
@@ -54,6 +58,7 @@ export const Settings = component(({group}) => {
         ...(fields.retention !== before.retention && {retention: fields.retention}),
         ...(fields.timeout !== before.timeout && {visibility_timeout: fields.timeout}),
         ...(fields.most !== before.most && {max_deliveries: Number(fields.most)}),
+        ...(isReshaped && {transform: transform ?? null}),
     };
     const action = Object.keys(change).length > 0 ? actions.updateGroup(group.name, change) : undefined;
     return actionForm({action, label: 'Save', done: () => `The settings of ${group.name} are saved.`},
@@ -71,5 +76,7 @@ export const Settings = component(({group}) => {
                 h('p.hint', 'A new filter applies to events that the consumer has not read yet. For older ones, replay.'),
                 FilterTrial({stream: group.stream, filter: fields.filter}),
             ],
+            group.delivery !== 'pulse' && TransformFields({stream: group.stream, fields: fields.shape, onChange: (shape) => set({shape})}),
+            change.transform && TransformTrial({stream: group.stream, filter: fields.filter, transform: change.transform}),
         ]);
 });

@@ -50,16 +50,16 @@ export const page = component(({route}) => {
     const isNew = state.data?.total === 0 && !search && !delivery;
     return [
         PageHead({title: 'Consumers', actions: !isNew && createButton(),
-            lead: 'Consumer groups, queues and webhooks. Each has its own position in a stream, and gets every event at least once.'}),
+            lead: 'Groups, queues, webhooks and sinks. Each has its own position in a stream, and gets every event at least once.'}),
         !isNew && !refused && h('div.narrow', fieldRow(
             Field({label: 'Name', type: 'search', value: search, placeholder: 'Search',
                 onInput: (text) => amend({search: text, skip: ''})}),
             Select({label: 'Delivery', value: delivery, onChange: (word) => amend({delivery: word, skip: ''}),
-                options: [['', 'All kinds'], ['pull', 'Pull'], ['webhook', 'Webhook'], ['pulse', 'Prisma Pulse']]}))),
+                options: [['', 'All kinds'], ['pull', 'Pull'], ['webhook', 'Webhook'], ['sink', 'Sink'], ['pulse', 'Prisma Pulse']]}))),
         card({flush: true}, refused ? empty('lock', 'Your key cannot see consumers', refused) : loaded(state, (data) => {
             if (isNew) {
                 return empty('consumer', 'Nobody consumes the changes yet',
-                    'A consumer gets the changes that its filter selects. Your program pulls them, or Penstock calls a webhook.',
+                    'A consumer gets the changes that its filter selects. Your program pulls them, or Penstock sends them.',
                     createButton());
             }
             return data.groups.length > 0 ? list(route.query, data) : empty('consumer', 'No consumer matches', 'Try another name or kind.');

@@ -5,6 +5,7 @@ import {href} from '../logic/address.js';
 import {filterText, waiting} from '../logic/consumers.js';
 import {count, counted, duration, seconds, UNKNOWN} from '../logic/format.js';
 import {allows} from '../logic/scopes.js';
+import {transformText} from '../logic/transform.js';
 import {ageChart, backlogChart, latencyChart, throughputChart, useStats} from '../overview/charts.js';
 import {component, h} from '../ui/h.js';
 import {card, facts, figures} from '../ui/layout.js';
@@ -56,6 +57,7 @@ export function settingsCard(group, actions) {
         !group.queue && ['Filter',
             [isolated(filterText(filter)), group.withheld?.includes('where') && ', and an expression that is withheld',
             h('span.hint', h('a', {href: events}, 'See the events that it selects'))]],
+        group.transform ? ['Transform', isolated(transformText(group.transform))] : undefined,
         ['Gets', group.mode === 'rows' ? 'the newest version of each row' : 'every change'],
         ['Order', group.ordering === 'key' ? 'the changes of each row in order' : 'any order'],
         group.delivery === 'pull' && ['Visibility timeout', duration(group.visibility_timeout)],

@@ -1,20 +1,20 @@
 // The endpoint of a webhook: its fields, a test request, its secret and its attempts.
 import {useState} from 'preact/hooks';
 import * as actions from '../api/actions.js';
-import {useForm, useQuery, useRunner} from '../api/hooks.js';
-import {send} from '../api/http.js';
+import {useForm, useQuery} from '../api/hooks.js';
 import * as queries from '../api/queries.js';
 import {href} from '../logic/address.js';
 import {counted, duration, sentence, shortened} from '../logic/format.js';
-import {actionForm, adminButton, dialogButton} from '../ui/action.js';
+import {actionForm, dialogButton} from '../ui/action.js';
 import {button} from '../ui/button.js';
-import {Code, equivalent} from '../ui/code.js';
+import {Code} from '../ui/code.js';
 import {closeDialog, openDialog} from '../ui/dialog.js';
 import {Field, fieldRow, fieldset} from '../ui/form.js';
 import {component, h} from '../ui/h.js';
-import {card, disclosure, empty, facts, loaded, notice, problem} from '../ui/layout.js';
+import {card, empty, facts, loaded} from '../ui/layout.js';
 import {table} from '../ui/table.js';
 import {isolated, mark, mono, prose, Time} from '../ui/text.js';
+import {ConnectionTest} from './connection-test.js';
 
 /** @typedef {{url: string, timeout: string, headers: {name: string, value: string}[]}} Fields */
 
@@ -53,24 +53,13 @@ export function endpointFields({url, timeout, headers}, set, stored = []) {
     ];
 }
 
-/** @type {Component<{action: Api.Action<Api.TestResult>}>} */
-export const TestRequest = component(({action}) => {
-    const {busy, error, run} = useRunner();
-    const [last, setLast] = useState(/** @type {{action: string, result: Api.TestResult} | undefined} */ (undefined));
-    const id = JSON.stringify(action);
-    const result = last?.action === id && !busy && !error && last.result;
-    const onClick = () => run(async () => setLast({action: id, result: await send(action)}));
-    return [
-        h('div.actions', adminButton({label: 'Send a test request', icon: 'arrow', busy, onClick})),
-        problem(error),
-        result && [notice(result.ok ? 'good' : 'bad',
-            result.status === null
-                ? prose(sentence(result.failure ?? 'the endpoint did not answer'))
-                : `The endpoint answered with the status ${result.status} after ${duration(result.took)}.`,
-            result.body && h('pre', isolated(shortened(result.body, 500)))),
-        disclosure('Show the equivalent command', equivalent(action))],
-    ];
-});
+/** @param {Api.Action<Api.TestResult>} action */
+export const testRequest = (action) => ConnectionTest({action, label: 'Send a test request', describe: ({status, failure, took, body}) => [
+    status === null
+        ? prose(sentence(failure ?? 'the endpoint did not answer'))
+        : `The endpoint answered with the status ${status} after ${duration(took)}.`,
+    body && h('pre', isolated(shortened(body, 500))),
+]});
 
 /** @type {Component<{webhook: Api.Webhook}>} */
 const Edit = component(({webhook: {name, url, timeout, headers}}) => {
@@ -106,7 +95,7 @@ export const endpointCard = (webhook) => card({title: 'Endpoint', actions: [
     ['Timeout', duration(webhook.timeout)],
     ['Secret headers', isolated(webhook.headers?.join(', ') || 'none')],
     ['Pace', `${counted(webhook.batch_size, 'event')} in a request, ${counted(webhook.concurrency, 'request')} at a time`],
-]), TestRequest({action: actions.testWebhook(webhook.name)}));
+]), testRequest(actions.testWebhook(webhook.name)));
 
 /** @type {Component<{group: Api.Group}>} */
 export const Attempts = component(({group}) => {

@@ -4,9 +4,10 @@ import {counted, listed, shortened} from './format.js';
 /** A consumer that has not asked for this long counts as absent. The longest wait of a receive is a minute. */
 const ABSENT_MILLIS = 90_000;
 
+const KINDS = {pull: 'Pull', webhook: 'Webhook', sink: 'Sink', pulse: 'Pulse stream'};
+
 /** @param {Api.Group} group */
-const kindOf = (group) =>
-    (group.delivery === 'webhook' ? 'Webhook' : group.delivery === 'pulse' ? 'Pulse stream' : group.queue ? 'Queue' : 'Pull');
+const kindOf = (group) => (group.queue ? 'Queue' : KINDS[group.delivery ?? 'pull']);
 
 /** The messages that wait for their first or next delivery. @param {Api.Group} group */
 export const waiting = (group) => (group.backlog === undefined ? undefined : group.backlog + (group.ready ?? 0));

@@ -33,13 +33,32 @@ export const Field = component(({label, value, onInput, hint, type, code, sugges
         hint && h('p.hint', {id: `${id}-hint`}, hint));
 });
 
-/** @type {Component<{label: string, value: string, options: [value: string, title: string][], onChange: (value: string) => void}>} */
-export const Select = component(({label, value, options, onChange}) => {
+/**
+ * For code of several lines.
+ * @type {Component<{label: string, value: string, onInput: (value: string) => void, hint: Child, placeholder?: string,
+ *     required?: boolean}>}
+ */
+export const TextArea = component(({label, onInput, hint, ...attributes}) => {
     const id = useId();
     return h('div.field',
         h('label', {for: id}, label),
-        h('select', {id, value, onChange: (event) => onChange(event.currentTarget.value)},
-            options.map(([option, title]) => h('option', {value: option}, title))));
+        h('textarea', {...attributes, id, 'rows': 4, 'spellcheck': false, 'aria-describedby': `${id}-hint`,
+            'onInput': (event) => onInput(event.currentTarget.value)}),
+        h('p.hint', {id: `${id}-hint`}, hint));
+});
+
+/**
+ * @type {Component<{label: string, value: string, options: [value: string, title: string][], onChange: (value: string) => void,
+ *     hint?: Child}>}
+ */
+export const Select = component(({label, value, options, onChange, hint}) => {
+    const id = useId();
+    return h('div.field',
+        h('label', {for: id}, label),
+        h('select', {id, value, 'aria-describedby': hint ? `${id}-hint` : undefined,
+            'onChange': (event) => onChange(event.currentTarget.value)},
+            options.map(([option, title]) => h('option', {value: option}, title))),
+        hint && h('p.hint', {id: `${id}-hint`}, hint));
 });
 
 /** @param {Child} label @param {boolean} checked @param {(checked: boolean) => void} onChange @param {Child} [note] */

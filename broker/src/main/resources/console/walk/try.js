@@ -110,15 +110,16 @@ export const page = component(({route}) => {
     const secret = fresh?.consumer === name ? fresh.secret : undefined;
     const [hasKey, setHasKey] = useState(false);
     const [isDone, setDone] = useState(false);
+    const isSink = state.data?.delivery === 'sink';
     useLayoutEffect(() => () => issued.set(undefined), []);
     return h('div.walk.broad',
-        stepper(isDone ? 5 : hasKey || secret ? 4 : 3),
-        PageHead({title: `Try ${name}`, lead: 'Run the code, change a row, and watch its event arrive.',
+        stepper(isDone ? 5 : hasKey || secret || isSink ? 4 : 3),
+        PageHead({title: `Try ${name}`, lead: `${isSink ? 'Change' : 'Run the code, change'} a row, and watch its event arrive.`,
             actions: button({label: 'Open the consumer', look: isDone ? 'primary' : undefined, href: href(['consumers', name])})}),
         loaded(state, (group) => {
             const refused = refusal(me(), ['read'], group.stream);
             return [
-                group.delivery === 'webhook' ? endpointCode(secret) : KeyAndCode({group, onKey: () => setHasKey(true)}),
+                group.delivery === 'webhook' ? endpointCode(secret) : !isSink && KeyAndCode({group, onKey: () => setHasKey(true)}),
                 refused ? notice('info', refused) : Arrivals({group, isDone, onDone: () => setDone(true)}),
             ];
         }));

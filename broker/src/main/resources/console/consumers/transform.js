@@ -1,0 +1,67 @@
+// The fields of a transform, and the newest events beside what it makes of them.
+import * as actions from '../api/actions.js';
+import {useQuery, useSettled} from '../api/hooks.js';
+import {useTableNames} from '../events/parts.js';
+import {offset, sentence} from '../logic/format.js';
+import {stringify} from '../logic/json.js';
+import {button} from '../ui/button.js';
+import {Code} from '../ui/code.js';
+import {checkbox, Field, fieldRow, Select, TextArea} from '../ui/form.js';
+import {component, h} from '../ui/h.js';
+import {loaded, notice} from '../ui/layout.js';
+import {isolated, mono, prose} from '../ui/text.js';
+import {tidy} from './filter.js';
+
+/** @typedef {import('../logic/transform.js').TransformFields} Fields @typedef {import('../logic/transform.js').Rule} Rule */
+
+/** @param {Rule} rule @param {number} number @param {string[] | undefined} tables @param {(changed: Rule[]) => void} replace */
+const ruleRow = (rule, number, tables, replace) => fieldRow(
+    Select({label: `Rule ${number}`, value: rule.kind, onChange: (kind) => replace([{...rule, kind: /** @type {Rule['kind']} */ (kind)}]),
+        options: [['exclude', 'Hide'], ['mask', 'Mask'], ['rename', 'Rename'], ['include', 'Keep only']]}),
+    Field({label: `Table of rule ${number}`, value: rule.table, onInput: (table) => replace([{...rule, table}]), suggestions: tables,
+        placeholder: 'All tables'}),
+    Field({label: `Column of rule ${number}`, value: rule.column, onInput: (column) => replace([{...rule, column}]),
+        required: rule.kind !== 'include', placeholder: rule.kind === 'include' ? 'No column' : ''}),
+    rule.kind === 'rename'
+        && Field({label: `New name of rule ${number}`, value: rule.to, onInput: (to) => replace([{...rule, to}]), required: true}),
+    button({label: 'Remove', about: `rule ${number}`, onClick: () => replace([])}));
+
+/** @type {Component<{stream: string, fields: Fields, onChange: (fields: Fields) => void}>} */
+export const TransformFields = component(({stream, fields, onChange}) => {
+    const {rules, format, body} = fields;
+    const tables = useTableNames(stream);
+    return [
+        rules.map((rule, index) =>
+            ruleRow(rule, index + 1, tables, (changed) => onChange({...fields, rules: rules.toSpliced(index, 1, ...changed)}))),
+        h('div.actions',
+            button({label: 'Add a rule for a column', icon: 'plus', small: true,
+                onClick: () => onChange({...fields, rules: [...rules, {kind: 'exclude', table: '', column: '', to: ''}]})}),
+            h('span.hint', 'A rule hides, masks or renames it for this consumer. The stream keeps it.')),
+        rules.length > 0 && checkbox('Allow tables and columns that do not exist yet', fields.allowsUnknown,
+            (allowsUnknown) => onChange({...fields, allowsUnknown})),
+        Select({label: 'Message', value: format, onChange: (word) => onChange({...fields, format: word}), options: [
+            ['native', 'The whole event'], ['row', 'The bare row'], ['cloudevents', 'A CloudEvent'], ['debezium', 'As Debezium writes it'],
+            ['body', 'Built by an expression'],
+        ]}),
+        format === 'body' && TextArea({label: 'Expression of the message', value: body, required: true,
+            onInput: (text) => onChange({...fields, body: text}),
+            hint: ['An example is ', mono('{"text": "Order " + record.id + " is " + record.status}'), '.']}),
+    ];
+});
+
+/** @param {Api.TransformTest['results'][0]} result */
+const comparison = ({offset: at, input, output, error}) => h('div.beside', {key: at},
+    Code({label: `Event ${offset(at)}`, text: stringify(input, '  ')}),
+    error === undefined
+        ? Code({label: `Message of event ${offset(at)}`, text: stringify(output, '  ')})
+        : notice('warn', 'The transform fails, so this event would become a dead letter. ', isolated(sentence(error))));
+
+/** @type {Component<{stream: string, filter: Api.Filter, transform: Api.Transform}>} */
+export const TransformTrial = component(({stream, filter, transform}) => {
+    const state = useQuery(useSettled(actions.testTransform(stream, tidy(filter), transform)), {keep: true});
+    return h('div.stack', loaded(state, ({results, warnings = []}) => [
+        warnings.map((warning) => notice('warn', prose(warning))),
+        results.length === 0 && h('p.muted', 'No stored event matches the filter, so the transform cannot be tried yet.'),
+        results.map(comparison),
+    ]));
+});
