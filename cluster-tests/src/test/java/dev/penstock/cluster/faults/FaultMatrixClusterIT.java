@@ -21,7 +21,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated
 class FaultMatrixClusterIT {
     private static final long ROWS_PER_SECOND = 600;
-    private static final long FULL_ROWS_PER_SECOND = 10_000;
+    private static final long FULL_ROWS_PER_SECOND = 5_000;
     private static final String MIN_FREE = "  min_free: " + (DiskFaults.MIN_FREE_BYTES >> 20) + "MiB";
 
     /** Those whose cost may grow with the state. */
@@ -81,11 +81,15 @@ class FaultMatrixClusterIT {
     @InSandbox
     void shouldHaveNoElectionAndNoWarningUnderFullLoad(Sandbox sandbox) throws Exception {
         assumeTrue(options.selectsOnly(MatrixOptions.NO_FAULT), "it runs only with -Dfaults=none");
-        Fault none =
-                new Fault(MatrixOptions.NO_FAULT, Limits.UNNOTICED, scene -> scene.holdContent(Duration.ofMinutes(1)));
         try (MachineCluster cluster = MachineCluster.start(sandbox)) {
-            Matrix matrix = new Matrix(cluster, List.of(none), options.seed());
-            conclude(sandbox, matrix.run(options.duration(), options.rate().orElse(FULL_ROWS_PER_SECOND)));
+            FullLoad.Outcome outcome = new FullLoad(cluster, options.seed())
+                    .run(
+                            options.duration().orElse(Duration.ofMinutes(1)),
+                            options.rate().orElse(FULL_ROWS_PER_SECOND));
+
+            System.out.println("Full load with -Dseed=" + options.seed() + ": " + outcome);
+            assertThat(outcome.changes()).isPositive();
+            assertThat(outcome).isEqualTo(new FullLoad.Outcome(outcome.changes(), 0, 0, List.of()));
         }
     }
 

@@ -17,8 +17,7 @@ import java.util.stream.Stream;
 /** One run of one fault: a {@link Trial} around its script, with probes and limits. Confined to one thread. */
 final class FaultRun {
     /** They outlive the runs, so that a message that comes back after a later fault is noticed. */
-    private static final List<Trial.Group> GROUPS =
-            List.of(new Trial.Group("plain", false), new Trial.Group("ordered", true));
+    static final List<Trial.Group> GROUPS = List.of(new Trial.Group("plain", false), new Trial.Group("ordered", true));
 
     private static final String PROBE_GROUP = "probe";
     private static final org.slf4j.Logger LOG = org.slf4j.LoggerFactory.getLogger(FaultRun.class);
@@ -79,19 +78,15 @@ final class FaultRun {
         try {
             probes.start();
             scene.castRoles();
-            long term = term();
+            long term = cluster.term();
             startNanos = System.nanoTime();
             turn.fault().script().play(scene);
             scene.awaitContent();
             endNanos = System.nanoTime();
-            elections = term() - term;
+            elections = cluster.term() - term;
         } finally {
             probes.stop();
         }
-    }
-
-    private long term() {
-        return cluster.client().cluster().term();
     }
 
     private MatrixReport.Run judge(Trial.Outcome outcome) {

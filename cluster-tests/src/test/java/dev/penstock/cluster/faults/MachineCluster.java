@@ -161,6 +161,10 @@ final class MachineCluster implements AutoCloseable {
         }
     }
 
+    long term() {
+        return client().cluster().term();
+    }
+
     /** Returns the id of the leader that this node knows; empty if it knows none or does not respond. */
     String leaderKnownTo(Machine machine) throws InterruptedException {
         try {

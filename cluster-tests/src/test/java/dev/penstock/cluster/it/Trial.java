@@ -19,7 +19,6 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
-import org.awaitility.core.ConditionTimeoutException;
 
 /**
  * Load and consumers round a fault, and all the checks after it: each node's log is the same, holds what Postgres committed,
@@ -29,7 +28,6 @@ public final class Trial {
     private static final org.slf4j.Logger LOG = org.slf4j.LoggerFactory.getLogger(Trial.class);
     private static final AtomicInteger COUNTER = new AtomicInteger();
     public static final Duration VISIBILITY = Duration.ofSeconds(5);
-    private static final Duration DRAIN_PATIENCE = Duration.ofSeconds(60);
     private static final Duration STOP_PATIENCE = Duration.ofSeconds(30);
 
     private static final double ROWS_PER_SECOND = 600;
@@ -140,7 +138,7 @@ public final class Trial {
             startConsumers(BUSY_CONSUMERS, BUSY_MESSAGES);
             Awaitility.await("deliveries to the busy consumers")
                     .pollInterval(Duration.ofMillis(10))
-                    .atMost(DRAIN_PATIENCE)
+                    .atMost(Drain.STANDSTILL)
                     .until(() -> firstRecord().deliveries().size() >= BUSY_DELIVERIES);
         } else {
             records.values().forEach(ConsumerRecord::startWatch);
@@ -156,19 +154,17 @@ public final class Trial {
 
     /** Returns what is missing, if the consumers do not get all changes in time. */
     private Optional<String> awaitDrained() throws InterruptedException {
-        try {
-            Awaitility.await()
-                    .atMost(DRAIN_PATIENCE)
-                    .until(() -> ledger.isDrained()
-                            && records.values().stream()
-                                    .allMatch(record -> settled(record) >= ledger.committedChanges()));
+        if (Drain.await(
+                () -> ledger.isDrained()
+                        && records.values().stream().allMatch(record -> settled(record) >= ledger.committedChanges()),
+                () -> records.values().stream().mapToLong(Trial::settled).sum())) {
             return Optional.empty();
-        } catch (ConditionTimeoutException e) {
-            return Optional.of("of " + ledger.committedChanges() + " changes the groups acked "
-                    + records.values().stream().map(Trial::settled).toList() + " within " + DRAIN_PATIENCE.toSeconds()
-                    + " s; the first lacks " + ledger.outstanding() + "; last failure of a consumer: "
-                    + firstRecord().lastFailure() + "; the log ends at " + rig.logEnd());
         }
+        return Optional.of("of " + ledger.committedChanges() + " changes the groups acked "
+                + records.values().stream().map(Trial::settled).toList() + ", and then none for "
+                + Drain.STANDSTILL.toSeconds()
+                + " s; the first lacks " + ledger.outstanding() + "; last failure of a consumer: "
+                + firstRecord().lastFailure() + "; the log ends at " + rig.logEnd());
     }
 
     private static long settled(ConsumerRecord record) {
