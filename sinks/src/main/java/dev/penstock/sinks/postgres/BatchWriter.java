@@ -33,6 +33,7 @@ final class BatchWriter {
     private final Source source;
     private final Feedback feedback;
     private final Position position;
+    private final BulkInserts bulk;
     private Tables tables;
     private CopyChanges copies;
 
@@ -42,6 +43,7 @@ final class BatchWriter {
         this.source = source;
         this.feedback = new Feedback(session, source);
         this.position = new Position(session, settings, term);
+        this.bulk = new BulkInserts(session);
         this.tables = new Tables(session, settings, feedback);
         this.copies = new CopyChanges(settings, source, tables);
     }
@@ -156,7 +158,7 @@ final class BatchWriter {
             changes.forEach(change -> targets.put(change.table().name(), change.table()));
             feedback.refusePublished(Stream.concat(position.tables().stream(), targets.keySet().stream())
                     .toList());
-            new ChangeWriter(session, source, deadline).write(changes);
+            new ChangeWriter(session, source, bulk, deadline).write(changes);
             // A cast to a column's former type can lose digits without an error. By now the tables are locked.
             if (!new TableCatalog(session).areCurrent(targets.values())) {
                 throw new NotWritten(ALTERED);

@@ -27,6 +27,8 @@ record Change(
     enum Kind {
         /** Inserts a row that has no key. */
         APPEND,
+        /** Like {@link #UPSERT}, for a row that is not expected to exist. */
+        INSERT,
         /** Writes a whole row, whether it exists or not. */
         UPSERT,
         /** Updates a row without its unchanged values. */

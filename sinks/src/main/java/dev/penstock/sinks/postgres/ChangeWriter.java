@@ -19,9 +19,11 @@ final class ChangeWriter {
 
     private final Session session;
     private final Source source;
+    private final BulkInserts bulk;
     private final Deadline deadline;
 
-    ChangeWriter(Session session, Source source, Deadline deadline) {
+    ChangeWriter(Session session, Source source, BulkInserts bulk, Deadline deadline) {
+        this.bulk = bulk;
         this.session = session;
         this.source = source;
         this.deadline = deadline;
@@ -30,7 +32,11 @@ final class ChangeWriter {
     void write(List<Change> changes) throws SQLException, NotWritten {
         for (List<Change> set : Plan.of(changes)) {
             deadline.check();
-            writeSet(set);
+            Kind kind = set.get(0).kind();
+            boolean isNew = kind == Kind.INSERT || kind == Kind.APPEND;
+            if (!isNew || !bulk.tryToInsert(set)) {
+                writeSet(set);
+            }
         }
     }
 
@@ -38,7 +44,7 @@ final class ChangeWriter {
         Statements sql = new Statements(set);
         switch (set.get(0).kind()) {
             case APPEND -> session.update(sql.append(), sql.parameters());
-            case UPSERT -> session.update(sql.upsert(), sql.parameters());
+            case INSERT, UPSERT -> session.update(sql.upsert(), sql.parameters());
             case DELETE -> session.update(sql.delete(), sql.parameters());
             case TRUNCATE -> session.execute(sql.truncate());
             case PATCH -> complete(notFound(set, sql.patch(), sql));

@@ -7,6 +7,7 @@ import dev.penstock.sinks.postgres.PostgresSettings.Option;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.TableName;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
@@ -37,8 +38,9 @@ final class CopyChanges {
 
         static Parts of(SinkEvent event) {
             Map<String, RawJson> members = new RawJson(event.json()).members();
-            Map<String, RawJson> metadata =
-                    members.getOrDefault("metadata", ABSENT).members();
+            RawJson whole = members.getOrDefault("metadata", ABSENT);
+            // Only its lists of columns are needed, which few events have.
+            Map<String, RawJson> metadata = whole.contains('[') ? whole.members() : Map.of();
             return new Parts(
                     members.getOrDefault("record", ABSENT).members(),
                     members.getOrDefault("changes", ABSENT).members(),
@@ -116,9 +118,8 @@ final class CopyChanges {
         }
         TargetTable table = tables.with(settings.target(event), parts.columns(), () -> model(from));
         Map<String, @Nullable String> row = parts.values(table, parts.record.keySet(), false);
-        List<String> unchanged = parts.unchanged.stream()
-                .filter(name -> !table.column(name).generated())
-                .toList();
+        List<String> unchanged = new ArrayList<>(parts.unchanged);
+        unchanged.removeIf(name -> table.column(name).generated());
         if (eventKey.isEmpty()) {
             return withoutKey(event.action(), parts, new Change(Kind.APPEND, table, from, Map.of(), row, unchanged));
         }
@@ -134,7 +135,8 @@ final class CopyChanges {
                     + " index on (" + Statements.names(key) + "); add one that is not deferrable or partial");
         }
         refuseOmitted(parts, key);
-        Change change = new Change(unchanged.isEmpty() ? Kind.UPSERT : Kind.PATCH, table, from, match, row, unchanged);
+        Kind whole = event.action() == Action.UPDATE ? Kind.UPSERT : Kind.INSERT;
+        Change change = new Change(unchanged.isEmpty() ? whole : Kind.PATCH, table, from, match, row, unchanged);
         boolean moved = !parts.changes.isEmpty()
                 && !Change.identity(table, match).equals(Change.identity(table, change.newKey()));
         return moved ? change.as(Kind.MOVE) : change;
@@ -154,7 +156,7 @@ final class CopyChanges {
     }
 
     private static void refuseOmitted(Parts parts, Collection<String> needed) {
-        if (!Collections.disjoint(needed, parts.omitted)) {
+        if (!parts.omitted.isEmpty() && !Collections.disjoint(needed, parts.omitted)) {
             throw new InvalidEventException("the row cannot be found, because the event lacks the old values of "
                     + Statements.names(parts.omitted) + ", with which it would be larger than 16 MiB");
         }

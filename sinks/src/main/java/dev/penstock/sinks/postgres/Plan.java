@@ -3,12 +3,12 @@ package dev.penstock.sinks.postgres;
 import dev.penstock.sinks.postgres.Change.Kind;
 import dev.penstock.storage.model.TableName;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,8 +16,6 @@ import org.jspecify.annotations.Nullable;
  * possible, and otherwise go into later rounds, because a statement can touch a row only once. Pure.
  */
 final class Plan {
-
-    private record Shape(Kind kind, TableName table, Set<String> match, Set<String> row) {}
 
     private static final class Step {
         final int round;
@@ -53,7 +51,8 @@ final class Plan {
             return;
         }
         Change before = lastOfTable.put(change.table().name(), change);
-        if (before != null && !hasSameKeyColumns(before, change)) {
+        if (before != null && !hasSameColumns(before.match(), change.match())) {
+            // Rows cannot be compared across a change of the key's columns.
             closeRounds();
         }
         if (kind == Kind.APPEND) {
@@ -63,10 +62,16 @@ final class Plan {
         }
     }
 
-    /** Rows cannot be compared across a change of the key's columns, or of their order. */
-    private static boolean hasSameKeyColumns(Change one, Change other) {
-        return List.copyOf(one.match().keySet())
-                .equals(List.copyOf(other.match().keySet()));
+    private static boolean hasSameShape(Change one, Change other) {
+        return one.kind() == other.kind()
+                && one.table().name().equals(other.table().name())
+                && hasSameColumns(one.match(), other.match())
+                && hasSameColumns(one.row(), other.row());
+    }
+
+    /** Their order counts too. */
+    private static boolean hasSameColumns(Map<String, ?> one, Map<String, ?> other) {
+        return Arrays.equals(one.keySet().toArray(), other.keySet().toArray());
     }
 
     private void addKeyed(Change change) {
@@ -77,8 +82,10 @@ final class Plan {
             Step step = place(Math.max(after(last), after(lastOfRow.get(newRow))), change);
             lastOfRow.put(row, step);
             lastOfRow.put(newRow, step);
-        } else if (last != null && (last.change.kind() == Kind.UPSERT || last.change.kind() == Kind.PATCH)) {
-            last.change = change.kind() == Kind.PATCH ? change.completedBy(last.change.row()) : change;
+        } else if (last != null && last.change.kind() != Kind.MOVE && last.change.kind() != Kind.DELETE) {
+            Change merged = change.kind() == Kind.PATCH ? change.completedBy(last.change.row()) : change;
+            boolean staysNew = last.change.kind() == Kind.INSERT && merged.kind() == Kind.UPSERT;
+            last.change = staysNew ? merged.as(Kind.INSERT) : merged;
         } else {
             lastOfRow.put(row, place(after(last), change));
         }
@@ -103,15 +110,21 @@ final class Plan {
     private List<List<Change>> sets() {
         steps.sort(Comparator.<Step>comparingInt(step -> step.round).thenComparingInt(step -> rank(step.change)));
         Map<List<Object>, List<Change>> sets = new LinkedHashMap<>();
+        List<Change> set = new ArrayList<>();
+        Step before = null;
         for (Step step : steps) {
             Change change = step.change;
-            Shape shape = new Shape(
-                    change.kind(),
-                    change.table().name(),
-                    change.match().keySet(),
-                    change.row().keySet());
-            sets.computeIfAbsent(List.of(step.round, shape), key -> new ArrayList<>())
-                    .add(change);
+            if (before == null || before.round != step.round || !hasSameShape(before.change, change)) {
+                List<Object> shape = List.of(
+                        step.round,
+                        change.kind(),
+                        change.table().name(),
+                        change.match().keySet(),
+                        change.row().keySet());
+                set = sets.computeIfAbsent(shape, key -> new ArrayList<>());
+            }
+            set.add(change);
+            before = step;
         }
         return List.copyOf(sets.values());
     }

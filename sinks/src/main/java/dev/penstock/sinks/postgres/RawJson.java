@@ -51,6 +51,15 @@ final class RawJson {
         return at < to && bytes[at] == c;
     }
 
+    boolean contains(char c) {
+        for (int at = from; at < to; at++) {
+            if (bytes[at] == c) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     boolean isNull() {
         return startsWith('n');
     }

@@ -8,6 +8,8 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import org.postgresql.PGConnection;
+import org.postgresql.copy.CopyIn;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -87,6 +89,13 @@ final class Session {
             }
             return all;
         }
+    }
+
+    /** @param lines rows in the text format of COPY, as UTF-8 */
+    void copy(String sql, byte[] lines) throws SQLException {
+        CopyIn copy = connection.unwrap(PGConnection.class).getCopyAPI().copyIn(sql);
+        copy.writeToCopy(lines, 0, lines.length);
+        copy.endCopy();
     }
 
     boolean hasRows(String sql, Object... parameters) throws SQLException {

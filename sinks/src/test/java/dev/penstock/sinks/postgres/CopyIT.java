@@ -110,6 +110,26 @@ class CopyIT {
     }
 
     @Test
+    void shouldWriteManyNewRowsAlikeWhetherOrNotSomeExist() throws SQLException {
+        db.execute("create table fresh (id int generated always as identity primary key, \"a?\" text, b text, c bytea,"
+                + " twice int generated always as (id * 2) stored); create table partly (like fresh including all);"
+                + " insert into partly overriding system value values (77, 'old')");
+        String text = "\\\\N\\t\\r\\n\\\\.\\n\u00eb";
+
+        for (int id = 1; id <= 100; id++) {
+            for (String table : List.of("fresh", "partly")) {
+                String key = "{'id':" + id;
+                script.insert(table, key + "}", key + ",'a?':'" + text + "','b':null,'c':'\\\\x00','twice':0}");
+            }
+        }
+        script.writeTo(open());
+
+        assertThat(db.rows("fresh")).hasSize(100).isEqualTo(db.rows("partly"));
+        assertThat(db.query("select distinct \"a?\" from fresh where b is null and c = '\\x00' and twice = 2 * id"))
+                .containsExactly("\\N\t\r\n\\.\n\u00eb");
+    }
+
+    @Test
     void shouldTakeKeysToBeEqualIfPostgresDoes() throws SQLException {
         db.execute("create table prices (id numeric primary key, n int)");
 

@@ -42,14 +42,14 @@ class FaultsIT {
     @Test
     void shouldWriteTheEventsBeforeOneThatFails() throws SQLException {
         db.execute("create table orders (id int primary key, n int)");
-        for (int id = 0; id < 9; id++) {
-            script.insert("orders", "{'id':" + id + "}", "{'id':" + id + ",'n':" + (id == 6 ? "'private'}" : "0}"));
+        for (int id = 0; id < 90; id++) {
+            script.insert("orders", "{'id':" + id + "}", "{'id':" + id + ",'n':" + (id == 66 ? "'private'}" : "0}"));
         }
 
-        Outcome outcome = script.failAt(6, db.open(1, Mode.COPY));
+        Outcome outcome = script.failAt(66, db.open(1, Mode.COPY));
 
         assertOutcome(outcome, Fault.INVALID_EVENT, "22P02", "public.orders", "column \"n\" of type integer");
-        assertThat(db.rows("orders")).hasSize(6);
+        assertThat(db.rows("orders")).hasSize(66);
     }
 
     @Test
