@@ -1,7 +1,5 @@
 package dev.penstock.cluster.bench;
 
-import static org.awaitility.Awaitility.await;
-
 import dev.penstock.client.GroupSpec;
 import dev.penstock.client.PenstockClient;
 import dev.penstock.cluster.rig.ClusterRig;
