@@ -1,6 +1,8 @@
 package dev.penstock.broker.groups;
 
 import dev.penstock.broker.plan.GroupFilter;
+import dev.penstock.broker.plan.filter.ExpressionRefused;
+import dev.penstock.broker.plan.filter.ValueExpression;
 import dev.penstock.broker.ports.SourceView.Published;
 import dev.penstock.broker.transform.ColumnRules.Rule;
 import dev.penstock.broker.transform.TableRules;
@@ -14,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -41,6 +44,7 @@ public final class TransformNames {
 
     private final Transform transform;
     private final List<Finding> findings;
+    private final Supplier<Optional<Set<String>>> shownColumns;
 
     /** There are no findings while it is unknown what is published. */
     public TransformNames(Transform transform, EventFilter written, GroupFilter filter, Published published) {
@@ -48,6 +52,14 @@ public final class TransformNames {
         this.findings = transform.isNone() || !published.known()
                 ? List.of()
                 : findings(transform, new Selection(written, filter, published));
+        this.shownColumns = () -> published.known()
+                ? shownColumns(transform, new Selection(written, filter, published))
+                : Optional.empty();
+    }
+
+    /** Checks the columns of another expression that reads the transformed event, such as the path of a webhook. */
+    public Optional<ExpressionRefused> unknownColumn(ValueExpression expression) {
+        return shownColumns.get().flatMap(expression::unknownColumn);
     }
 
     public List<String> warnings() {
@@ -138,10 +150,18 @@ public final class TransformNames {
         return new Finding(hasOtherName ? Doubt.MISTYPED : Doubt.NOT_YET, where + warnings.unpublished(name.get()));
     }
 
-    /** A body reads the columns that the rules leave, of all tables that the filter selects. */
     private static Optional<Finding> ofBody(Transform transform, Selection selection) {
-        boolean areAllKnown = transform.hasBody()
-                && !selection.tables.isEmpty()
+        if (!transform.hasBody()) {
+            return Optional.empty();
+        }
+        return shownColumns(transform, selection)
+                .flatMap(transform.shape()::unknownColumn)
+                .map(unknown -> new Finding(Doubt.UNKNOWN, "in transform.body, " + unknown.getMessage()));
+    }
+
+    /** Returns the columns that the rules leave, of all tables that the filter selects, if these are known. */
+    private static Optional<Set<String>> shownColumns(Transform transform, Selection selection) {
+        boolean areAllKnown = !selection.tables.isEmpty()
                 && selection.tables.containsAll(selection.tableFilter.named())
                 && selection.tables.stream()
                         .noneMatch(table -> selection.columns(table).isEmpty());
@@ -155,9 +175,6 @@ public final class TransformNames {
                 (rules.isEmpty() ? Optional.of(column) : rules.get().shownName(column)).ifPresent(shown::add);
             }
         }
-        return transform
-                .shape()
-                .unknownColumn(shown)
-                .map(unknown -> new Finding(Doubt.UNKNOWN, "in transform.body, " + unknown.getMessage()));
+        return Optional.of(shown);
     }
 }

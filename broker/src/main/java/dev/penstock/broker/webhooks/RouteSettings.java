@@ -8,6 +8,7 @@ import dev.penstock.broker.plan.filter.ExpressionRefused;
 import dev.penstock.broker.plan.filter.ValueExpression;
 import dev.penstock.broker.settings.Setting;
 import dev.penstock.broker.settings.ValueType;
+import dev.penstock.storage.model.TaggedFields;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -47,6 +48,19 @@ public final class RouteSettings {
     public static final List<Setting<?>> ALL = List.of(PATH, EVENT_HEADERS);
 
     private RouteSettings() {}
+
+    /** Returns the expressions among the settings, each by the name that messages give it. */
+    public static Map<String, ValueExpression> expressions(TaggedFields settings) {
+        Map<String, ValueExpression> all = new TreeMap<>();
+        PATH.in(settings)
+                .filter(text -> !text.isEmpty())
+                .ifPresent(text -> all.put(PATH.name(), ValueExpression.compileText(text)));
+        EVENT_HEADERS
+                .in(settings)
+                .orElseThrow()
+                .forEach((name, expression) -> all.put(EVENT_HEADERS.name() + "." + name, expression));
+        return all;
+    }
 
     private static ValueExpression compiled(String text, String name) {
         try {

@@ -1,9 +1,13 @@
 package dev.penstock.broker.http.api;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import dev.penstock.broker.groups.TransformNames;
 import dev.penstock.broker.http.Durations;
 import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.Response;
+import dev.penstock.broker.plan.GroupFilter;
+import dev.penstock.broker.plan.filter.ValueExpression;
+import dev.penstock.broker.settings.GroupSettings;
 import dev.penstock.broker.settings.Setting;
 import dev.penstock.broker.sources.FilterCheck;
 import dev.penstock.broker.webhooks.Attempt;
@@ -19,8 +23,11 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Webhooks and their requests as JSON. Stateless. */
@@ -85,7 +92,21 @@ final class WebhookResponses {
         out.writeNumberField("in_flight", group.leased());
         out.writeNumberField("delayed", group.delayed());
         out.writeNumberField("dead_letters", group.deadLetters());
-        GroupResponses.writeWarnings(out, check, group, shown.group().stream());
+        GroupResponses.writeTexts(out, "warnings", warnings(check, group, shown.group().stream()));
+    }
+
+    private static List<String> warnings(FilterCheck check, GroupState group, String stream) {
+        List<String> warnings = new ArrayList<>(check.warnings(group, stream));
+        GroupConfig config = group.config();
+        Map<String, ValueExpression> routes = RouteSettings.expressions(config.settings());
+        Optional<GroupFilter> filter = routes.isEmpty() ? Optional.empty() : GroupFilter.ifReadable(group);
+        if (filter.isPresent()) {
+            TransformNames names =
+                    check.names(GroupSettings.transformOf(config), config.filter(), filter.get(), stream);
+            routes.forEach((name, expression) -> names.unknownColumn(expression)
+                    .ifPresent(unknown -> warnings.add("in " + name + ", " + unknown.getMessage())));
+        }
+        return warnings;
     }
 
     /** Without the credentials of the proxy and the key of the certificate. */

@@ -98,5 +98,13 @@ class FormatsApiTest extends OnTestNode {
         assertThat(created.get("event_headers")).hasToString(json("{'a':'id'}"));
         assertThat(changed.has("path")).isFalse();
         assertThat(changed.get("event_headers")).hasToString(json("{'b':'offset'}"));
+        assertThat(ok(call(
+                                "POST",
+                                "/v1/webhooks",
+                                hook.replace("hook", "typo")
+                                        + "'filter':{'tables':['audit.log']},'path':'record.lien'}"))
+                        .at("/warnings/0")
+                        .asText())
+                .startsWith("in path, line 1, column 1: unknown column 'lien', did you mean 'line'?");
     }
 }
