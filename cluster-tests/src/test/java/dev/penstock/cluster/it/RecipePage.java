@@ -54,6 +54,12 @@ final class RecipePage implements AutoCloseable {
                 .collect(Collectors.joining());
     }
 
+    /** Runs a recipe that takes all its addresses from the variables. */
+    void run(String heading, Map<String, String> variables) throws Exception {
+        assertThat(code(heading, "sh")).doesNotContain("://");
+        run(heading, variables, "");
+    }
+
     /**
      * Runs the SQL and the commands of a recipe at a follower.
      *

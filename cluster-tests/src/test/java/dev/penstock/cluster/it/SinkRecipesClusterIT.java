@@ -1,0 +1,78 @@
+package dev.penstock.cluster.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.penstock.client.PenstockClient;
+import dev.penstock.cluster.rig.ClusterRig;
+import java.net.URI;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The recipes of {@code docs/recipes.md} that write to a sink's server. */
+@Tag("sinks")
+@OnSharedCluster
+class SinkRecipesClusterIT {
+
+    private final TestPostgres postgres;
+    private final ClusterRig rig;
+    private final PenstockClient client;
+    private RecipePage page;
+
+    @TempDir
+    private Path directory;
+
+    SinkRecipesClusterIT(TestPostgres postgres, ClusterRig rig) {
+        this.postgres = postgres;
+        this.rig = rig;
+        client = new PenstockClient(
+                URI.create(rig.nodes().get(0).url()), rig.plan().key().token());
+    }
+
+    @BeforeEach
+    void haveTables() throws Exception {
+        page = new RecipePage(postgres, rig, directory);
+    }
+
+    @AfterEach
+    void dropTables() throws Exception {
+        page.close();
+    }
+
+    @Test
+    void shouldAppendEachChangeToTheAuditTable() throws Exception {
+        postgres.execute("create database history");
+        String url = postgres.server().url().replaceFirst("/shop\\b", "/history");
+        page.run("An audit table", Map.of("AUDIT_DATABASE_URL", url));
+
+        changeAnOrder();
+
+        String jdbc = postgres.server().jdbcUrl().replaceFirst("/shop\\b", "/history");
+        await().atMost(Operator.PATIENCE).ignoreExceptions().untilAsserted(() -> {
+            try (Connection audit = DriverManager.getConnection(jdbc);
+                    ResultSet rows = audit.createStatement()
+                            .executeQuery("select string_agg(concat_ws(' ', action, record->>'status'), ', '"
+                                    + " order by event_offset) from penstock_audit")) {
+                assertThat(rows.next()).isTrue();
+                assertThat(rows.getString(1)).isEqualTo("insert new, update paid, delete");
+            }
+        });
+        client.sinks().delete("history");
+    }
+
+    private void changeAnOrder() throws SQLException {
+        postgres.execute(
+                "insert into recipes.orders values (1, 'new', 19.9, null)",
+                "update recipes.orders set status = 'paid'",
+                "delete from recipes.orders");
+    }
+}
