@@ -3,11 +3,13 @@ package dev.penstock.broker.webhooks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.broker.events.Events;
+import dev.penstock.broker.transform.Transforms;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.StartPosition;
+import dev.penstock.storage.model.TaggedFields;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -374,5 +376,34 @@ class WebhookDeliveryTest {
         new ArrayList<>(sent).forEach(one -> respond(one, 200, ""));
 
         assertThat(webhooks.sinks.attempts("hook")).isNotEmpty();
+    }
+
+    @Test
+    void shouldSendNoHiddenColumnAndNoEventOnWhichTheTransformFails() {
+        create(Transforms.in(ORDERED, "{'exclude':{'*.*':['pw']},'body':'[record, 1 / record.n]'}"), 1, 4);
+
+        events.insert(Events.ORDERS, "{\"n\":0,\"pw\":\"secret\"}", "{\"n\":1,\"pw\":\"secret\"}");
+        webhooks.run();
+
+        assertThat(sent).extracting(Sent::body).containsExactly("[{\"n\":1},1]");
+        try (MachineView view = webhooks.log.openView()) {
+            GroupState hook = view.group("hook").orElseThrow();
+            assertThat(hook.exhausted() + hook.deadLetters()).isOne();
+        }
+    }
+
+    @Test
+    void shouldApplyANewTransformAlsoToMessagesThatAreLeasedAhead() {
+        workOffABacklog(UNORDERED);
+        TaggedFields hiding =
+                Transforms.in(UNORDERED, "{'mask':{'*.*':['id']}}").settings();
+
+        webhooks.groups
+                .service()
+                .update("hook", new GroupChange.Builder().build().withSettings(hiding))
+                .join();
+        respondToAll();
+
+        assertThat(sent).isNotEmpty().allSatisfy(one -> assertThat(one.body()).contains("***"));
     }
 }
