@@ -32,6 +32,7 @@ final class BodyRewriter {
 
     private byte[] in = new byte[0];
     private int at;
+    private int namedLeft;
     private boolean hidden;
 
     BodyRewriter(TableRules rules) {
@@ -79,8 +80,16 @@ final class BodyRewriter {
         if (at < to) {
             JsonScan.expect('{', in, at, to);
             char before = '{';
-            while (to - at > EMPTY_BYTES) {
+            // An object has each column once, so the members after the last named one need no scan.
+            namedLeft = rules.named();
+            while (namedLeft > 0 && to - at > EMPTY_BYTES) {
                 before = member(before, to) ? ',' : before;
+            }
+            if (to - at > EMPTY_BYTES && rules.showsOthers()) {
+                out.u8(before).raw(in, at + 1, to - at - EMPTY_BYTES);
+                before = ',';
+            } else if (to - at > EMPTY_BYTES) {
+                hidden = true;
             }
             if (before == ',') {
                 out.u8('}');
@@ -99,6 +108,7 @@ final class BodyRewriter {
         int nameEnd = at;
         JsonScan.expect(':', in, nameEnd, to);
         at = JsonScan.endOfValue(in, nameEnd + 1, to);
+        namedLeft -= column.name().isEmpty() ? 0 : 1;
         hidden |= column.value() != Value.SHOWN;
         if (column.value() == Value.LEFT_OUT) {
             return false;

@@ -40,7 +40,7 @@ public final class TableRules {
     private final Map<String, Column> byName = new HashMap<>();
     private final Column[][] byLength;
 
-    /** Stands for all columns that no rule names. */
+    /** Stands for all columns that no rule names. Its name is empty. */
     private final Column other;
 
     private final int slots;
@@ -122,6 +122,16 @@ public final class TableRules {
         List<String> names = new ArrayList<>(byName.keySet());
         names.removeIf(name -> column(name).newName().length == 0);
         return names;
+    }
+
+    /** Returns the number of columns that some rule names. */
+    int named() {
+        return byName.size();
+    }
+
+    /** Returns whether the columns that no rule names are shown. */
+    boolean showsOthers() {
+        return other.value() == Value.SHOWN;
     }
 
     int slots() {

@@ -62,6 +62,7 @@ class ColumnRewriterTest {
             {'exclude':{'a.t':['x']}} | {};;;;['y'],'changes_omitted':['x']           | {};;;;['y']
             {'exclude':{'a.t':['x']}} | {};;;;[],'changes_omitted':['x']              | {};;;
             {'include':{'a.t':['k']}} | {'k':1,'new':2};{'new':1};['big'];{'k':1}     | {'k':1};{};;{'k':1}
+            {'include':{'a.*':[]}}    | {'k':1,'x':2};;['y'];{'k':1}                  | {};;;
             {'mask':{'a.t':['x','y']}}| {'x':null,'k':1};{'x':[1]};['y'];{'k':1};['x']| {'x':'***','k':1};{'x':'***'};['y'];{'k':1}
             {'rename':{'a.t':{'k':'x','x':'k'}}} | {'k':1,'x':2};{'x':3};;{'k':1};['k'] | {'x':1,'k':2};{'k':3};;{'x':1};['x']
             {'rename':{'a.t':{'x':'y'}}}         | {'y':1};;;                           | {'y':1};;;
@@ -79,6 +80,7 @@ class ColumnRewriterTest {
     void shouldSayWhetherTheKeyStillIdentifiesItsRow() {
         String stored = "{'k':1,'x':2};;;{'k':1}";
 
+        assertThat(rewrite(rewriter("{'include':{'a.t':['k']}}"), "{};;;{'k':1,'x':2}").hidesKey()).isTrue();
         assertThat(rewrite(rewriter("{'mask':{'a.t':['k']}}"), stored).hidesKey())
                 .isTrue();
         assertThat(rewrite(rewriter("{'include':{'a.t':['x']}}"), stored).hidesKey())
