@@ -58,6 +58,17 @@ class TailCommandTest extends OnFakeApi {
     }
 
     @Test
+    void shouldPrintEventsAsTheTransformLeavesThem() throws IOException {
+        try (TestNode node = nodeWithTwoTables()) {
+            String first = "--from earliest --table public.orders --limit 1 ";
+
+            assertThat(tail(node, first + "--mask *.*=amount").out()).endsWith("{\"amount\":\"***\"}\n");
+            assertThat(tail(node, first + "--format row").out()).isEqualTo("{\"amount\":50}\n");
+            assertThat(tail(node, first + "--body 1/(record.amount-50)").out()).contains("error", "division by zero");
+        }
+    }
+
+    @Test
     void shouldRefuseAFilterThatCannotBeRead() throws IOException {
         try (TestNode node = nodeWithTwoTables()) {
             assertThat(tail(node, "--where record.amount>").exitCode()).isEqualTo(ExitCode.USAGE);

@@ -80,7 +80,9 @@ class ColumnRewriterTest {
     void shouldSayWhetherTheKeyStillIdentifiesItsRow() {
         String stored = "{'k':1,'x':2};;;{'k':1}";
 
-        assertThat(rewrite(rewriter("{'include':{'a.t':['k']}}"), "{};;;{'k':1,'x':2}").hidesKey()).isTrue();
+        assertThat(rewrite(rewriter("{'include':{'a.t':['k']}}"), "{};;;{'k':1,'x':2}")
+                        .hidesKey())
+                .isTrue();
         assertThat(rewrite(rewriter("{'mask':{'a.t':['k']}}"), stored).hidesKey())
                 .isTrue();
         assertThat(rewrite(rewriter("{'include':{'a.t':['x']}}"), stored).hidesKey())

@@ -1,6 +1,9 @@
 package dev.penstock.broker.http.api;
 
+import dev.penstock.broker.groups.GroupDelivery;
+import dev.penstock.broker.groups.GroupDescription;
 import dev.penstock.broker.groups.GroupService;
+import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.JsonMembers;
 import dev.penstock.broker.http.groups.ReaderPool;
 import dev.penstock.broker.http.route.RouteHandler;
@@ -56,7 +59,7 @@ record FreshPublication(FilterCheck check, String defaultStream) {
             if (transform.isNone() || !isNew(transform, groups.state(name))) {
                 return handler.handle(exchange);
             }
-            return readers.read(() -> groups.describe(name))
+            return readers.read(() -> takingTransforms(groups, groups.describe(name)))
                     .thenCompose(found -> check.refresh(found.stream()).thenApply(refreshed -> found))
                     .thenComposeAsync(
                             found -> {
@@ -68,6 +71,14 @@ record FreshPublication(FilterCheck check, String defaultStream) {
                             },
                             exchange.executor());
         };
+    }
+
+    private static GroupDescription takingTransforms(GroupService groups, GroupDescription found) {
+        if (groups.deliveryOf(found.group()) == GroupDelivery.PULSE) {
+            throw HttpFailure.invalid("expected no 'transform': the group only holds the position of a client of Prisma"
+                    + " Pulse, which reads the stream as it is stored");
+        }
+        return found;
     }
 
     private static boolean isNew(Transform transform, Optional<GroupState> group) {

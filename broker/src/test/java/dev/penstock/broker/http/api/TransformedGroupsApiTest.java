@@ -5,14 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.penstock.broker.events.RowChanges;
+import dev.penstock.broker.groups.PulseMark;
 import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.OnTestNode;
 import dev.penstock.broker.http.RawClient;
 import dev.penstock.broker.http.TestNode;
 import dev.penstock.broker.leader.LeaderSteps;
 import dev.penstock.replicator.pgoutput.Relation;
+import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.GroupParts;
+import dev.penstock.storage.model.StartPosition;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -234,6 +240,23 @@ class TransformedGroupsApiTest extends OnTestNode {
         ok(call("POST", "/v1/groups/g/redrive", "{}"));
 
         assertThat(receiveBySqs("g").at("/0/Body").asText()).isEqualTo("{\"id\":1}");
+    }
+
+    @Test
+    void shouldRefuseATransformThatPrismaPulseWouldIgnore() throws IOException {
+        node.groups
+                .service
+                .create(
+                        "cursor",
+                        "main",
+                        new StartPosition.Latest(),
+                        GroupConfig.defaults(),
+                        new TreeMap<>(Map.of(PulseMark.TAG, PulseMark.VALUE)),
+                        GroupParts.NONE)
+                .join();
+
+        assertThat(call("PATCH", "/v1/groups/cursor", "{" + HIDING + "}").text())
+                .contains("Prisma Pulse");
     }
 
     @Test
