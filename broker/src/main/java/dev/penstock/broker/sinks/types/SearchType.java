@@ -102,13 +102,17 @@ record SearchType(String name, String product, SearchEngine engine) implements S
     public Destination destination(SinkConfig config, SinkPorts ports) {
         GroupConfig group = config.group();
         if (group.ordering() != GroupConfig.Ordering.KEY || !group.keyColumns().isEmpty()) {
-            throw new IllegalArgumentException(
-                    "a search sink needs the ordering key and no key_columns, because an older"
-                            + " state of a row could otherwise replace a newer one");
+            throw new IllegalArgumentException("a search sink needs the ordering key and no key_columns,"
+                    + " because an older state of a row could otherwise replace a newer one");
         }
         URI endpoint = config.get(ENDPOINT);
         String origin = EndpointAddress.of(endpoint).origin();
         config.find(INDEX).ifPresent(this::checkConstant);
+        // The expression id is the id of the event, which would make a new document of each change.
+        require(
+                !config.find(ID).orElse("").strip().equals("id"),
+                "record.id, which is the column, or string(id), which is the id of the event,",
+                ID.name());
         Mapping mapping = new Mapping(
                 config.find(INDEX).map(index -> onEvents(INDEX, index)),
                 config.find(ID).map(id -> onEvents(ID, id)),

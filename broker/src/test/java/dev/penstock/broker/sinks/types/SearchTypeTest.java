@@ -97,7 +97,7 @@ class SearchTypeTest {
         GroupConfig group = withTransform(Map.of("format", "row"));
         SinkEvent insert = event(Action.INSERT, "posts", 1, ",\"name\":\"a\"", "{}", "[]");
 
-        Outcome failed = send(group, "record.tenant", "record.id", insert).get(0);
+        Outcome failed = send(group, "record.tenant", "string(id)", insert).get(0);
         send(group, "record.name", "record.id", insert);
 
         assertThat(failed.fault()).isEqualTo(Outcome.Fault.INVALID_EVENT);
@@ -112,6 +112,7 @@ class SearchTypeTest {
             value = {
                 "index | 'Products' | in lower case",
                 "index | 'shop_' + table | unknown name 'table'",
+                "id | id | expected record.id",
                 "user | elastic | 'user' with 'password'",
                 "password | secret | 'user' with 'password'",
                 "api_key | secr\u00e9t | printable characters",
