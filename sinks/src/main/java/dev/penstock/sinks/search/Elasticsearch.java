@@ -33,6 +33,10 @@ final class Elasticsearch implements SearchServer {
     /** The member of an index's {@code _meta} that says whose offsets its versions are. */
     private static final String STREAM = "penstock_stream";
 
+    private static final Outcome OTHER_STREAM = Outcome.misconfigured(
+            "the index was filled from another stream or cluster, whose offsets would make the server"
+                    + " ignore these events; delete the index, or change the setting index");
+
     private static final int MAX_KNOWN_INDEXES = 10_000;
     private static final int PAGE_DOCUMENTS = 1_000;
 
@@ -119,15 +123,12 @@ final class Elasticsearch implements SearchServer {
             return;
         }
         String path = "/" + Api.encode(index);
-        Response mapping = api.call("GET", path + "/_mapping?filter_path=**." + STREAM);
+        Response mapping = api.call("GET", path + "/_mapping?filter_path=**._meta." + STREAM);
         if (mapping.status() == 404) {
             create(path);
         } else if (mapping.status() != 403
                 && !success(mapping).findValuesAsText(STREAM).stream().allMatch(stream::equals)) {
-            throw new RequestFailed(
-                    Outcome.misconfigured(
-                            "the index was filled from another stream or cluster, whose"
-                                    + " offsets would make the server ignore these events; delete the index, or change the setting index"));
+            throw new RequestFailed(OTHER_STREAM);
         }
         if (knownIndexes.size() == MAX_KNOWN_INDEXES) {
             knownIndexes.clear();
@@ -147,8 +148,8 @@ final class Elasticsearch implements SearchServer {
     private List<Outcome> bulk(List<Change> changes) {
         List<JsonNode> lines = new ArrayList<>();
         for (Change change : changes) {
-            // An equal version is written again, so that a replay repairs a document, unless it would lose a large
-            // value.
+            // An equal version is written again, so that a replay repairs a document.
+            // A write that lacks large values must not replace one that had them.
             boolean lacksValues = change instanceof Change.Write write && !write.isWhole();
             ObjectNode action = target(change.address())
                     .put("version", change.offset())

@@ -197,7 +197,7 @@ class OpenSearchSinkTest extends SearchSinkContract {
 
     @Test
     void shouldStopAtAnIndexWithTheOffsetsOfAnotherStream() throws Exception {
-        List<SinkEvent> events = List.of(rows.insert("{'id':'a'}"));
+        List<SinkEvent> events = List.of(rows.insert("{'id':'a','penstock_stream':'a column'}"));
         List<Fault> faults = new ArrayList<>();
 
         for (String stream : List.of("first", "first", "second")) {

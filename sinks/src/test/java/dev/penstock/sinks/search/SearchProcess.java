@@ -98,6 +98,7 @@ public final class SearchProcess implements AutoCloseable {
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start();
+        Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
         try {
             await().atMost(Duration.ofMinutes(10)).until(() -> !process.isAlive() || isReady());
         } catch (RuntimeException e) {
