@@ -40,7 +40,7 @@ export interface Group extends Omit<GroupSettings, 'backfill'> {
     visibility_timeout: string;
     created_at: string;
     /** Who gets its events: consumers that receive them, the endpoint of a webhook, or a client of Prisma Pulse. */
-    delivery?: 'pull' | 'webhook' | 'pulse';
+    delivery?: 'pull' | 'webhook' | 'sink' | 'pulse';
     /** Reasons why its filter may select less than expected, such as a misspelt column. */
     warnings?: string[];
 }

@@ -150,7 +150,7 @@ final class NodeServices {
                 groups::filterFailures,
                 webhooks.sinks()::attempts,
                 webhooks.service()::isUnreadable,
-                sinks.stored()::status);
+                sinks.stored()::seen);
         StateSurveyor surveyor = new StateSurveyor(ports, leader, Clock.systemUTC(), OwnStatus::nowMillis);
         return new OwnStatus(
                 config,

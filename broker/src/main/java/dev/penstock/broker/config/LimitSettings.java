@@ -81,7 +81,8 @@ public record LimitSettings(
 
         @Setting(
                 key = "webhooks",
-                doc = "Webhooks of the cluster. Existing ones keep working above it.",
+                doc =
+                        "Webhooks of the cluster. It can have as many sinks beside them. Existing ones keep working above it.",
                 fallback = "500",
                 atLeast = "0",
                 atMost = "100000")
@@ -89,7 +90,7 @@ public record LimitSettings(
 
         @Setting(
                 key = "webhook_connections",
-                doc = "Requests in flight of all webhooks together, each on a connection of its own.",
+                doc = "Requests in flight of all webhooks and sinks together, each on a connection of its own.",
                 fallback = "2000",
                 atLeast = "1",
                 atMost = "100000")

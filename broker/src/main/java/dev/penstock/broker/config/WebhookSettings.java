@@ -8,8 +8,9 @@ import java.util.Optional;
 public record WebhookSettings(
         @Setting(
                 key = "allowed_networks",
-                doc = "Private networks to which webhooks may be sent, such as `10.1.2.0/24`. Without it these, and the"
-                        + " node itself, are refused.")
+                doc =
+                        "Private networks to which webhooks and sinks may connect, such as `10.1.2.0/24`. Without it these, and the"
+                                + " node itself, are refused.")
         List<String> allowedNetworks,
 
         @Setting(key = "ca_file", doc = "Further authorities for endpoints, PEM, besides those of Java.")
@@ -25,7 +26,7 @@ public record WebhookSettings(
 
         @Setting(
                 key = "disable_after",
-                doc = "Disables a webhook whose endpoint has failed for this long without a success.",
+                doc = "Disables a webhook or sink whose destination has failed for this long without a success.",
                 fallback = "5d",
                 atLeast = "1m",
                 atMost = "365d")

@@ -36,6 +36,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -172,6 +173,11 @@ public final class GroupService implements AutoCloseable {
     public CompletableFuture<GroupWriter.Updated> update(
             String name, GroupChange change, Function<GroupState, GroupParts> parts) {
         return writer.update(name, change, parts);
+    }
+
+    /** Registers a check that throws {@link Refused} for a change, unless that is given as a function of the group. */
+    public void beforeChange(BiConsumer<GroupState, GroupChange> check) {
+        writer.checks.add(check);
     }
 
     /** Applies a change that depends on the group. It is made again if another change has overtaken it. */

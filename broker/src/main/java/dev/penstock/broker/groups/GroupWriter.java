@@ -23,9 +23,12 @@ import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.model.TaggedFields;
 import dev.penstock.storage.model.WebhookPart;
 import dev.penstock.storage.model.WebhookState;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -50,6 +53,7 @@ public final class GroupWriter {
     private final GroupLimits.Count webhookCount;
     private final GroupLimits.Count sinkCount;
     private final RetryService retries;
+    final List<BiConsumer<GroupState, GroupChange>> checks = new CopyOnWriteArrayList<>();
 
     GroupWriter(
             GroupCommandExecutor commands,
@@ -126,7 +130,10 @@ public final class GroupWriter {
         } catch (Refused e) {
             return CompletableFuture.failedFuture(e);
         }
-        CompletableFuture<Updated> updated = submit(name, group -> command(group, change, parts));
+        CompletableFuture<Updated> updated = submit(name, group -> {
+            checks.forEach(check -> check.accept(group, change));
+            return command(group, change, parts);
+        });
         return updated.thenCompose(done -> resumes(change)
                         && (done.group().config().isSink()
                                 || webhookOf(done.group()).isPresent())

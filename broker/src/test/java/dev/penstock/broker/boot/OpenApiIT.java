@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -60,6 +61,10 @@ class OpenApiIT {
     private static final String HOOK_URL = "https://example.com/hook";
     private static final String HOOK =
             "{\"name\":\"orders-hook\",\"url\":\"" + HOOK_URL + "\",\"headers\":{\"authorization\":\"Bearer token\"}}";
+
+    private static final String BROKER = "kafka.example.com:9092";
+    private static final String SINK = "{\"name\":\"orders-topic\",\"type\":\"kafka\",\"brokers\":[\"" + BROKER
+            + "\"],\"sasl\":\"plain\",\"user\":\"app\",\"password\":\"secret\"}";
 
     private static final String GROUP = "{\"name\":\"orders-worker\",\"stream\":\"main\",\"start\":\"earliest\","
             + "\"max_deliveries\":1,\"filter\":{\"tables\":[\"public.orders\"]}}";
@@ -220,10 +225,16 @@ class OpenApiIT {
             live.put(HOOK_URL, endpoint.url());
             expect(201, send("POST", "/v1/webhooks", ADMIN, living(HOOK)));
         }
+        send("DELETE", "/v1/sinks/new-topic", ADMIN, "");
+        send("DELETE", "/v1/sinks/orders-topic", ADMIN, "");
+        if (path.startsWith("/v1/sinks")) {
+            live.put(BROKER, URI.create(endpoint.url()).getAuthority());
+            expect(201, send("POST", "/v1/sinks", ADMIN, living(SINK)));
+        }
         if (path.contains("/backfills")) {
             backfill(example);
         }
-        boolean loses = path.endsWith("/accept-gap") || path.endsWith("/resync");
+        boolean loses = path.endsWith("{source}/accept-gap") || path.endsWith("/resync");
         if (loses && example.status() == 200) {
             loseTheSlot();
         }

@@ -103,7 +103,8 @@ class ManualCommandsTest {
     private static Optional<CommandLine.ParameterException> refusal(String command) {
         PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
         try {
-            PenstockCommand.commandLine(new CliEnvironment(Map.of(), Path.of("")), nowhere, nowhere)
+            PenstockCommand.commandLine(
+                            new CliEnvironment(Map.of(), Path.of("")), nowhere, nowhere, command.split(" ", 2)[0])
                     .parseArgs(WORD.matcher(command)
                             .results()
                             .map(word -> word.group().replaceAll("^['\"]|['\"]$", ""))

@@ -7,6 +7,7 @@ import dev.penstock.broker.alerts.StateSurvey;
 import dev.penstock.broker.events.Events;
 import dev.penstock.broker.groups.GroupNeeds;
 import dev.penstock.broker.groups.LossService;
+import dev.penstock.broker.settings.SinkFields;
 import dev.penstock.broker.sinks.stored.SinkStatus;
 import dev.penstock.broker.webhooks.Attempt;
 import dev.penstock.broker.webhooks.ServedWebhooks;
@@ -14,9 +15,11 @@ import dev.penstock.broker.webhooks.WebhookChange;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.Retention;
 import dev.penstock.storage.model.StartPosition;
+import dev.penstock.storage.model.TaggedFields;
 import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
@@ -201,5 +204,30 @@ class StateSurveyorTest {
         assertThat(survey(Clock.offset(then, Duration.ofMinutes(61))).groups())
                 .extracting(StateSurvey.Group::name)
                 .containsExactly("a", "b");
+    }
+
+    @Test
+    void shouldReportWhatIsStoredOfASinkAndWhatTheLeaderSees() {
+        TaggedFields sink = SinkFields.storing("memory", TaggedFields.NONE);
+        TaggedFields afterGap = sink.changedBy(SinkFields.recording(new SinkFields.Gap(3, 7)));
+        Map.of("disabled", sink, "failing", afterGap, "paused", sink)
+                .forEach((name, fields) -> served.groups
+                        .create(
+                                name,
+                                "main",
+                                new StartPosition.Latest(),
+                                GroupConfig.defaults().withSettings(fields))
+                        .join());
+        GroupChange pause = new GroupChange.Builder().paused(true).build();
+        served.groups.update("paused", pause).join();
+        served.groups
+                .update("disabled", pause.withSettings(SinkFields.disabling("wrong password")))
+                .join();
+
+        List<StateSurvey.Group> groups = survey(Clock.systemUTC()).groups();
+
+        assertThat(groups).map(StateSurvey.Group::name).containsExactly("disabled", "failing");
+        assertThat(groups.get(0).sink()).map(StateSurvey.Sink::disabled).hasValue("wrong password");
+        assertThat(groups.get(1).sink()).hasValue(new StateSurvey.Sink("", "it is down", 0, false, OptionalLong.of(7)));
     }
 }

@@ -11,6 +11,7 @@ import dev.penstock.broker.http.api.ClusterKeyUses;
 import dev.penstock.broker.http.api.KeyRoutes;
 import dev.penstock.broker.http.api.LeaderWarnings;
 import dev.penstock.broker.http.api.MemberRoutes;
+import dev.penstock.broker.http.api.SinkRoutes;
 import dev.penstock.broker.http.api.SourceRoutes;
 import dev.penstock.broker.http.api.StatsApi;
 import dev.penstock.broker.http.api.WebhookRoutes;
@@ -58,6 +59,7 @@ import dev.penstock.broker.ports.CommandExecutor;
 import dev.penstock.broker.ports.LocalLog;
 import dev.penstock.broker.ports.SourceView;
 import dev.penstock.broker.settings.SettingCodec;
+import dev.penstock.broker.sinks.stored.ServedSinks;
 import dev.penstock.broker.sources.BackfillService;
 import dev.penstock.broker.sources.ClusterSources;
 import dev.penstock.broker.sources.FakeDatabases;
@@ -300,6 +302,8 @@ public final class TestNode implements AutoCloseable {
         routes.addAll(KeyRoutes.of(
                 keys, KEYS, new ClusterKeyUses(ring.uses(), keyLog, () -> peers, peerClient, peerHandlers), readers));
         routes.addAll(WebhookRoutes.of(webhooks.groups, backfills, webhooks.service, webhooks.sinks, readers, "main"));
+        ServedSinks sinks = new ServedSinks(service, stored, masterKey);
+        routes.addAll(SinkRoutes.of(service, backfills, sinks.service, sinks.stored, readers, "main"));
         routes.addAll(
                 SqsRoutes.of(service, groupCache, readers, responses, groups.sending::send, SqsDefaults.defaults()));
         routes.addAll(SequinRoutes.of(service, responses, stream -> Optional.of("db.internal")));

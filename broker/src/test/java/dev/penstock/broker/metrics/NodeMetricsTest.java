@@ -15,6 +15,7 @@ import dev.penstock.storage.command.CommandCodec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -87,6 +88,17 @@ class NodeMetricsTest {
     }
 
     @Test
+    void shouldCountTheEventsOfSinksAndForgetDeletedOnes() {
+        metrics.sinks().sent("kept", 3, 2, 1, 20);
+        metrics.sinks().sent("deleted", 3, 0, 0, 20);
+        metrics.sinks().existing(Set.of("kept"), Set.of());
+
+        assertThat(lines())
+                .anyMatch(line -> line.matches("penstock_sink_events_total.*outcome=\"rejected\",sink=\"kept\"} 2.0"))
+                .noneMatch(line -> line.contains("sink=\"deleted\""));
+    }
+
+    @Test
     void shouldShowEveryMetricOfThePageUnderItsName() {
         // given
         sources.add(new Samples.Source("main", true, false, 10, 0.5, 4096, true, 2.5, 3, 1, 2, 500, 60, 7, 9000, 1.5));
@@ -94,6 +106,8 @@ class NodeMetricsTest {
         groups.add(new Samples.Group("workers", 12, 3, 1, 2, 4.5, 6, 5, 8, 7, 9));
         metrics.countWith(
                 () -> Activities.Counts.NONE, () -> Map.of(new TableEvents.Table("main", "public.orders"), 1L));
+        metrics.sinks().sent("copy", 1, 0, 0, 20);
+        metrics.sinks().existing(Set.of("copy"), Set.of("copy"));
         metrics.committed(Lane.APPEND, 1);
         metrics.undecided(Lane.APPEND, "unknown");
         metrics.answered("receive", 200, 1);

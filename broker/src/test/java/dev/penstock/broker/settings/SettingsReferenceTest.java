@@ -3,12 +3,16 @@ package dev.penstock.broker.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.penstock.broker.sinks.types.SinkType;
+import dev.penstock.broker.sinks.types.SinkTypes;
 import dev.penstock.broker.webhooks.RouteSettings;
 import dev.penstock.storage.command.CommandCodec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -27,7 +31,7 @@ class SettingsReferenceTest {
 
     @Test
     void shouldBeInTheOpenApiDocumentAndTheManual() throws IOException {
-        for (Path file : List.of(DOCUMENT, PAGE)) {
+        for (Path file : files()) {
             String generated = PART.matcher(Files.readString(file))
                     .replaceAll(part -> Matcher.quoteReplacement(part.group(1)
                             + lines(part.group(3))
@@ -62,7 +66,21 @@ class SettingsReferenceTest {
         assertThat(GroupSettings.FURTHER).allMatch(setting -> setting.isTagged() && setting.level() >= 5);
     }
 
+    private static List<Path> files() throws IOException {
+        List<Path> files = new ArrayList<>(List.of(DOCUMENT, PAGE));
+        try (Stream<Path> pages = Files.list(PAGE.getParent())) {
+            pages.filter(page -> page.getFileName().toString().startsWith("sink"))
+                    .forEach(files::add);
+        }
+        return files;
+    }
+
     private static Stream<String> lines(String part) {
+        for (SinkType type : SinkTypes.ALL) {
+            if (part.equals("sink " + type.name())) {
+                return table(type.settings());
+            }
+        }
         return switch (part) {
             case "new group" -> GroupSettings.ALL.stream().map(setting -> request(setting, true));
             case "change of a group" -> GroupSettings.ALL.stream().map(setting -> request(setting, false));
@@ -70,6 +88,21 @@ class SettingsReferenceTest {
             case "routes of a webhook" -> RouteSettings.ALL.stream().map(setting -> request(setting, false));
             case "webhook" -> RouteSettings.ALL.stream().map(SettingsReferenceTest::response);
             case "webhooks" -> table(RouteSettings.ALL);
+            case "new sink" ->
+                Stream.concat(SinkSettings.SHARED.stream(), SinkSettings.OF_GROUP.stream())
+                        .map(setting -> request(setting, true));
+            case "change of a sink" ->
+                Stream.concat(SinkSettings.SHARED.stream(), SinkSettings.OF_GROUP.stream())
+                        .map(setting -> request(setting, false));
+            case "types of sinks" ->
+                Stream.concat(
+                        Stream.concat(
+                                Stream.of("NewSink:", "  oneOf:"),
+                                SinkTypes.ALL.stream()
+                                        .map(type ->
+                                                "    - { $ref: '#/components/schemas/" + schemaName(type) + "' }")),
+                        SinkTypes.ALL.stream().flatMap(SettingsReferenceTest::schema));
+            case "sinks" -> table(SinkSettings.SHARED);
             case "new source" -> AddedSourceSettings.ALL.stream().map(setting -> request(setting, true));
             case "group" -> GroupSettings.ALL.stream().map(SettingsReferenceTest::response);
             case "source" -> AddedSourceSettings.ALL.stream().map(SettingsReferenceTest::response);
@@ -77,6 +110,29 @@ class SettingsReferenceTest {
             case "sources" -> table(AddedSourceSettings.ALL);
             default -> throw new IllegalArgumentException("expected a known part, but got " + part);
         };
+    }
+
+    private static String schemaName(SinkType type) {
+        return "New" + type.name().substring(0, 1).toUpperCase(Locale.ROOT)
+                + type.name().substring(1) + "Sink";
+    }
+
+    private static Stream<String> schema(SinkType type) {
+        Stream<String> required =
+                type.settings().stream().filter(Setting::isRequired).map(Setting::name);
+        return Stream.concat(
+                Stream.of(
+                        schemaName(type) + ":",
+                        "  description: " + TextNode.valueOf(type.description()),
+                        "  allOf:",
+                        "    - { $ref: '#/components/schemas/NewSinkMembers' }",
+                        "    - type: object",
+                        "      additionalProperties: true",
+                        "      required: ["
+                                + Stream.concat(Stream.of("type"), required).collect(Collectors.joining(", ")) + "]",
+                        "      properties:",
+                        "        type: { enum: [" + type.name() + "] }"),
+                type.settings().stream().map(setting -> "        " + request(setting, true)));
     }
 
     private static String request(Setting<?> setting, boolean isNew) {
@@ -113,7 +169,7 @@ class SettingsReferenceTest {
                                 .formatted(
                                         setting.name(),
                                         setting.option(),
-                                        setting.isSecret()
+                                        setting.isReadFromFile()
                                                 ? "FILE"
                                                 : setting.type().label().replace("|", "\\|"),
                                         setting.defaultInWords(),

@@ -102,6 +102,7 @@ final class ViewFilter {
         return unless(ViewFilter::isAdministrator, handler, (exchange, body) -> {
             for (ObjectNode sink : items(body, "sinks")) {
                 withhold(sink, "settings");
+                withhold(sink, "transform");
                 withhold(sink, "warnings");
             }
         });

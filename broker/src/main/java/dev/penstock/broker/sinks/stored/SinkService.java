@@ -57,6 +57,7 @@ public final class SinkService {
         this.groups = groups;
         this.state = state;
         this.destinations = destinations;
+        groups.beforeChange(this::checkChangeOfGroup);
     }
 
     public SinkDestinations destinations() {
@@ -149,11 +150,11 @@ public final class SinkService {
                 .thenCompose(index -> groups.retries().afterRepair(name).thenApply(retried -> index));
     }
 
-    /** Pauses or resumes a sink. One that is resumed is not disabled any more. */
+    /** Pauses or resumes a sink. Either way it is not disabled any more, so an operator can end that alert by a pause. */
     public CompletableFuture<Long> pause(String name, boolean paused) {
         return groups.update(
                         named(name).name(),
-                        new GroupChange.Builder().paused(paused).build())
+                        new GroupChange.Builder().paused(paused).build().withSettings(SinkFields.RESUMED))
                 .thenApply(updated -> changed(updated.logIndex()));
     }
 
@@ -190,6 +191,21 @@ public final class SinkService {
     /** @param change is called again if another change has overtaken this one */
     CompletableFuture<Long> write(String name, Function<GroupState, GroupChange> change) {
         return groups.update(name, change).thenApply(updated -> changed(updated.logIndex()));
+    }
+
+    /** The routes of groups can change a sink's mode, filter or transform to one that its type cannot write. */
+    private void checkChangeOfGroup(GroupState group, GroupChange change) {
+        if (!group.config().isSink() || change.applyTo(group.config()).equals(group.config())) {
+            return;
+        }
+        try {
+            Destination unused = destination(group, new Change(group.id(), change, SettingValues.NONE));
+        } catch (Refused refused) {
+            // A secret that cannot be opened has nothing to do with this change.
+            if (refused.code() != ErrorCode.MASTER_KEY) {
+                throw refused;
+            }
+        }
     }
 
     private Destination destination(Wanted sink) {

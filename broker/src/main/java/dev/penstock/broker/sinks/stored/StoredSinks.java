@@ -91,8 +91,17 @@ public final class StoredSinks implements SinkCatalog {
         return stored.get();
     }
 
+    /** Returns the status on the leader, and opens the settings of the sink if the runner has not. */
     public SinkStatus status(GroupState sink) {
-        Opened now = opened(sink);
+        return status(sink, opened(sink));
+    }
+
+    /** Returns what the runner of this node has seen, which is nothing unless it leads. */
+    public SinkStatus seen(GroupState sink) {
+        return status(sink, opened.getOrDefault(sink.name(), new Opened(sink, Optional.empty(), "", "")));
+    }
+
+    private SinkStatus status(GroupState sink, Opened now) {
         long pausedUntil = pauses.getOrDefault(sink.name(), 0L);
         // A sink without messages does not fail, whatever became of its last batch.
         boolean waits = !sink.paused() && sink.unsettledRows() > 0;

@@ -26,6 +26,7 @@ tags:
   - { name: messages, description: Receive and acknowledge messages. }
   - { name: dead letters, description: Messages that failed in all deliveries. }
   - { name: webhooks, description: Groups whose messages are sent to HTTP endpoints. }
+  - { name: sinks, description: 'Groups whose messages are written to Kafka, Postgres or a search engine.' }
   - { name: streams, description: 'The log, as this node has it.' }
   - { name: sources, description: 'The databases that are read, and their existing rows.' }
   - { name: keys, description: API keys and their scopes. }
@@ -120,7 +121,7 @@ paths:
         - { name: skip, in: query, description: The member `next` of the previous page., schema: { type: integer, minimum: 0, default: 0 } }
         - { name: search, in: query, description: 'Part of the name, in any case.', schema: { type: string }, examples: { page: { value: orders } } }
         - { name: stream, in: query, schema: { $ref: '#/components/schemas/Name' }, examples: { unknown_stream: { value: no-such-stream } } }
-        - { name: delivery, in: query, schema: { enum: [pull, webhook, pulse] } }
+        - { name: delivery, in: query, schema: { enum: [pull, webhook, sink, pulse] } }
         - name: sort
           in: query
           description: '`backlog` puts the largest first. With thousands of groups, that order is some seconds old.'
@@ -1381,6 +1382,271 @@ paths:
         '403': { $ref: '#/components/responses/Forbidden' }
         '404': { $ref: '#/components/responses/UnknownGroup' }
         '409': { $ref: '#/components/responses/Changed' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+
+  /v1/sink-types:
+    get:
+      operationId: listSinkTypes
+      tags: [sinks]
+      summary: Describe the types of sinks and their settings, for example to build a form.
+      security: [{ bearer: [admin] }, { bearer: [view] }]
+      responses:
+        '200':
+          description: The types, and the settings that all of them have.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [types, settings]
+                properties:
+                  types:
+                    type: array
+                    items:
+                      type: object
+                      required: [name, description, settings]
+                      properties:
+                        name: { type: string }
+                        description: { type: string }
+                        settings: { type: array, items: { $ref: '#/components/schemas/SinkSetting' } }
+                  settings: { type: array, items: { $ref: '#/components/schemas/SinkSetting' } }
+              examples:
+                all:
+                  value: { types: [], settings: [{ name: timeout, description: Time that the destination may take for a batch., kind: duration,
+                      label: DURATION, default: 30s, required: false, secret: false }] }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+
+  /v1/sinks:
+    get:
+      operationId: listSinks
+      tags: [sinks]
+      summary: List all sinks, sorted by name.
+      security: [{ bearer: [admin] }, { bearer: [view] }]
+      responses:
+        '200':
+          description: All sinks.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [sinks]
+                properties:
+                  sinks: { type: array, items: { $ref: '#/components/schemas/Sink' } }
+              examples:
+                all:
+                  value: { sinks: [] }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+    post:
+      operationId: createSink
+      tags: [sinks]
+      summary: Create a sink, a group whose messages are written to another system. It does not test the destination.
+      security: [{ bearer: [admin] }]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: '#/components/schemas/NewSink' }
+            examples:
+              created:
+                value: { name: new-topic, type: kafka, brokers: ['kafka.example.com:9092'], sasl: plain, user: app, password: secret,
+                    filter: { tables: [public.orders] } }
+              again:
+                value: { name: orders-topic, type: kafka, brokers: ['kafka.example.com:9092'], sasl: plain, user: app, password: secret }
+              taken:
+                value: { name: orders-topic, type: kafka, brokers: ['kafka.example.com:9092'] }
+              unknown_stream:
+                value: { name: new-topic, type: kafka, brokers: ['kafka.example.com:9092'], stream: no-such-stream }
+      responses:
+        '201':
+          description: The new sink.
+          headers: { penstock-log-index: { $ref: '#/components/headers/LogIndex' } }
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/Sink' }
+              examples:
+                created:
+                  value: { name: new-topic, type: kafka, destination: 'kafka.example.com:9092',
+                      settings: { user: app, password: true, timeout: 30s, batch_size: 1000 }, state: active, reason: null, failure: null, failing_since: null,
+                      paused_until: null, gap: null, stream: main, ordering: key, backlog: 0, in_flight: 0, delayed: 0, dead_letters: 0 }
+        '200':
+          description: A sink with the same settings exists.
+          headers: { penstock-log-index: { $ref: '#/components/headers/LogIndex' } }
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/Sink' }
+              examples:
+                again:
+                  value: { name: orders-topic, type: kafka, destination: 'kafka.example.com:9092',
+                      settings: { user: app, password: true, timeout: 30s, batch_size: 1000 }, state: active, reason: null, failure: null, failing_since: null,
+                      paused_until: null, gap: null, stream: main, ordering: key, backlog: 0, in_flight: 0, delayed: 0, dead_letters: 0 }
+        '400': { $ref: '#/components/responses/Invalid' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '404': { $ref: '#/components/responses/UnknownStream' }
+        '409':
+          description: The name is taken, a limit is reached, the leader has no master key, or an upgrade of the cluster is not finished.
+          content:
+            application/problem+json:
+              schema: { $ref: '#/components/schemas/Problem' }
+              examples:
+                taken:
+                  value: { type: 'urn:penstock:problem:group-exists', title: A different group has this name, status: 409, code: GROUP_EXISTS,
+                      detail: "sink 'orders-topic' exists with other settings; update it, or choose another name", request_id: 9f0c }
+        '503': { $ref: '#/components/responses/Unavailable' }
+
+  /v1/sinks/test:
+    post:
+      operationId: testDestination
+      tags: [sinks]
+      summary: Test the destination of a sink that is not saved. It takes a minute at most.
+      security: [{ bearer: [admin] }]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: '#/components/schemas/NewSink' }
+            examples:
+              tested:
+                value: { name: new-topic, type: kafka, brokers: ['kafka.example.com:9092'], timeout: 1s }
+      responses:
+        '200': { $ref: '#/components/responses/SinkTested' }
+        '400': { $ref: '#/components/responses/Invalid' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+
+  /v1/sinks/{sink}:
+    parameters: [{ $ref: '#/components/parameters/Sink' }]
+    get:
+      operationId: showSink
+      tags: [sinks]
+      summary: Get a sink. Secrets are never returned.
+      security: [{ bearer: [admin] }, { bearer: [view] }]
+      responses:
+        '200': { $ref: '#/components/responses/Sink' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '404': { $ref: '#/components/responses/UnknownGroup' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+    patch:
+      operationId: updateSink
+      tags: [sinks]
+      summary: Change settings of a sink or of its group. A disabled sink stays disabled until it is resumed.
+      security: [{ bearer: [admin] }]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: '#/components/schemas/SinkChange' }
+            examples:
+              changed:
+                value: { password: other, timeout: 1m }
+      responses:
+        '200':
+          description: The sink.
+          headers: { penstock-log-index: { $ref: '#/components/headers/LogIndex' } }
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/Sink' }
+              examples:
+                changed:
+                  value: { name: orders-topic, type: kafka, destination: 'kafka.example.com:9092',
+                      settings: { user: app, password: true, timeout: 1m, batch_size: 1000 }, state: active, reason: null, failure: null, failing_since: null,
+                      paused_until: null, gap: null, stream: main, ordering: key, backlog: 0, in_flight: 0, delayed: 0, dead_letters: 0 }
+        '400': { $ref: '#/components/responses/Invalid' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '404': { $ref: '#/components/responses/UnknownGroup' }
+        '409': { $ref: '#/components/responses/Changed' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+    delete:
+      operationId: deleteSink
+      tags: [sinks]
+      summary: Delete a sink with its group. The destination keeps what it has.
+      security: [{ bearer: [admin] }]
+      responses:
+        '204':
+          description: The sink was deleted.
+          headers: { penstock-log-index: { $ref: '#/components/headers/LogIndex' } }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '404': { $ref: '#/components/responses/UnknownGroup' }
+        '409': { $ref: '#/components/responses/Changed' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+
+  /v1/sinks/{sink}/pause:
+    parameters: [{ $ref: '#/components/parameters/Sink' }]
+    post:
+      operationId: pauseSink
+      tags: [sinks]
+      summary: Pause a sink. Nothing is written until it is resumed.
+      security: [{ bearer: [admin] }]
+      requestBody: { $ref: '#/components/requestBodies/Nothing' }
+      responses:
+        '200': { $ref: '#/components/responses/Sink' }
+        '400': { $ref: '#/components/responses/Invalid' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '404': { $ref: '#/components/responses/UnknownGroup' }
+        '409': { $ref: '#/components/responses/Changed' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+
+  /v1/sinks/{sink}/resume:
+    parameters: [{ $ref: '#/components/parameters/Sink' }]
+    post:
+      operationId: resumeSink
+      tags: [sinks]
+      summary: Resume a paused or disabled sink, and send the events that wait for a retry at once.
+      security: [{ bearer: [admin] }]
+      requestBody: { $ref: '#/components/requestBodies/Nothing' }
+      responses:
+        '200': { $ref: '#/components/responses/Sink' }
+        '400': { $ref: '#/components/responses/Invalid' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '404': { $ref: '#/components/responses/UnknownGroup' }
+        '409': { $ref: '#/components/responses/Changed' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+
+  /v1/sinks/{sink}/accept-gap:
+    parameters: [{ $ref: '#/components/parameters/Sink' }]
+    post:
+      operationId: acceptSinkGap
+      tags: [sinks]
+      summary: End the alert `sink_gap` of a sink, until another gap reaches it.
+      security: [{ bearer: [admin] }]
+      requestBody: { $ref: '#/components/requestBodies/Nothing' }
+      responses:
+        '200': { $ref: '#/components/responses/Sink' }
+        '400': { $ref: '#/components/responses/Invalid' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '404': { $ref: '#/components/responses/UnknownGroup' }
+        '409': { $ref: '#/components/responses/Changed' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+
+  /v1/sinks/{sink}/test:
+    parameters: [{ $ref: '#/components/parameters/Sink' }]
+    post:
+      operationId: testSink
+      tags: [sinks]
+      summary: Test the destination of a sink. The changes in the body are tried, and not saved.
+      security: [{ bearer: [admin] }]
+      requestBody:
+        content:
+          application/json:
+            schema: { $ref: '#/components/schemas/SinkChange' }
+            examples:
+              tested:
+                value: { password: other, timeout: 1s }
+      responses:
+        '200': { $ref: '#/components/responses/SinkTested' }
+        '400': { $ref: '#/components/responses/Invalid' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '404': { $ref: '#/components/responses/UnknownGroup' }
         '503': { $ref: '#/components/responses/Unavailable' }
 
   /v1/streams:
@@ -3793,6 +4059,12 @@ components:
       required: true
       schema: { $ref: '#/components/schemas/GroupName' }
       examples: { usual: { value: orders-hook }, unknown_group: { value: no-such-group } }
+    Sink:
+      name: sink
+      in: path
+      required: true
+      schema: { $ref: '#/components/schemas/GroupName' }
+      examples: { usual: { value: orders-topic }, unknown_group: { value: no-such-group } }
     SequinMaxBatchSize:
       name: max_batch_size
       in: query
@@ -3944,6 +4216,32 @@ components:
             usual:
               value: { publication: penstock, publication_exists: true, truncated: false, tables: [{ name: public.orders, published: true, partitioned: false,
                   partition_of: null, key: [id], replica_identity: default, estimated_rows: 1200, problem: null, columns: [{ name: id, type: bigint, nullable: false }] }] }
+    Sink:
+      description: The sink.
+      headers: { penstock-log-index: { $ref: '#/components/headers/LogIndex' } }
+      content:
+        application/json:
+          schema: { $ref: '#/components/schemas/Sink' }
+          examples:
+            nothing:
+              value: { name: orders-topic, type: kafka, destination: 'kafka.example.com:9092',
+                  settings: { user: app, password: true, timeout: 30s, batch_size: 1000 }, state: active, reason: null, failure: null, failing_since: null,
+                  paused_until: null, gap: null, stream: main, ordering: key, backlog: 0, in_flight: 0, delayed: 0, dead_letters: 0 }
+    SinkTested:
+      description: The result of the test.
+      content:
+        application/json:
+          schema:
+            type: object
+            required: [ok, failure, took, destination]
+            properties:
+              ok: { type: boolean }
+              failure: { type: [string, 'null'], description: Why the destination cannot be used. }
+              took: { $ref: '#/components/schemas/Duration' }
+              destination: { type: string }
+          examples:
+            tested:
+              value: { ok: true, failure: null, took: 12ms, destination: 'kafka.example.com:9092' }
     Tested:
       description: The response of the endpoint, if there was one.
       content:
@@ -4626,8 +4924,8 @@ components:
         name: { $ref: '#/components/schemas/GroupName' }
         stream: { $ref: '#/components/schemas/Name' }
         sqs_queue: { type: string, description: Name of the group as an SQS queue. }
-        delivery: { enum: [pull, webhook, pulse],
-            description: 'How its messages are delivered. The messages and dead letters of a webhook need the scope `admin`.' }
+        delivery: { enum: [pull, webhook, sink, pulse],
+            description: 'How its messages are delivered. The messages and dead letters of a webhook or a sink need the scope `admin`.' }
         start: { $ref: '#/components/schemas/Start' }
         start_offset: { $ref: '#/components/schemas/Offset' }
         # settings: group
@@ -4756,6 +5054,204 @@ components:
         delayed: { type: integer, minimum: 0, description: Events that wait for their next attempt. }
         dead_letters: { type: integer, minimum: 0 }
         secret: { type: string, description: 'Signing secret, if this request has created it.' }
+        withheld: { $ref: '#/components/schemas/Withheld' }
+    NewSinkMembers:
+      type: object
+      description: The members that a new sink of any type can have.
+      additionalProperties: true
+      properties:
+        name: { $ref: '#/components/schemas/GroupName', description: Name of the sink and of its group. Only a test can be without it. }
+        stream: { $ref: '#/components/schemas/Name', description: 'Default: the stream of the default source.' }
+        start: { $ref: '#/components/schemas/Start', default: latest }
+        # settings: new sink
+        timeout: { $ref: '#/components/schemas/DurationInput', default: "30s", description: "Time that the destination may take for a batch, from 1s to 1h." }
+        batch_size: { type: integer, minimum: 1, maximum: 1000, default: 1000, description: "Maximum number of events in a batch." }
+        delay: { $ref: '#/components/schemas/DurationInput', default: "0s", description: "Time for which each event is hidden before its first delivery, at most 12h." }
+        max_deliveries: { type: integer, minimum: 0, maximum: 2147483647, default: 10, description: "Failed deliveries after which a message becomes a dead letter." }
+        dead_letter_group: { type: string, default: "", description: "Group of the same stream and ordering that receives the dead letters as messages. Default of a new one: '', dead letters are kept." }
+        mode: { enum: [changes, rows], default: "changes", description: "rows: deliver only the newest version of a row, and no deletes." }
+        retention: { enum: [trim, hold], default: "trim", description: "hold: retention keeps the events that this group has not acknowledged." }
+        transform: { $ref: '#/components/schemas/Transform', default: {}, description: "Columns to include, exclude, mask or rename, and the format or body of each message. Default of a new one: {}, events as they are." }
+        # end of settings
+        ordering: { enum: [none, key], default: key, description: '`key`: a change of a row is written after the earlier ones.' }
+        key_columns: { type: object, maxProperties: 1000, additionalProperties: { type: array, minItems: 1, maxItems: 16, items: { type: string } } }
+        filter: { $ref: '#/components/schemas/Filter' }
+        backfill: { type: boolean, default: false, description: 'Also write the existing rows of its tables, as `backfill` of a group does.' }
+        exclusive_backfill: { type: boolean, default: false, description: 'Like `backfill`, but no other group or live stream gets the rows.' }
+    # settings: types of sinks
+    NewSink:
+      oneOf:
+        - { $ref: '#/components/schemas/NewKafkaSink' }
+        - { $ref: '#/components/schemas/NewPostgresSink' }
+        - { $ref: '#/components/schemas/NewElasticsearchSink' }
+        - { $ref: '#/components/schemas/NewOpensearchSink' }
+        - { $ref: '#/components/schemas/NewMeilisearchSink' }
+        - { $ref: '#/components/schemas/NewTypesenseSink' }
+    NewKafkaSink:
+      description: "Writes each change as a record to Kafka."
+      allOf:
+        - { $ref: '#/components/schemas/NewSinkMembers' }
+        - type: object
+          additionalProperties: true
+          required: [type, brokers]
+          properties:
+            type: { enum: [kafka] }
+            brokers: { type: array, items: { type: string }, minItems: 1, maxItems: 100, description: "Some brokers of the cluster, each as host:port." }
+            topic_prefix: { type: string, description: "Each table has the topic PREFIX.SCHEMA.TABLE. Without this, the prefix is the name of the sink." }
+            topic: { type: string, description: "An expression that gives the topic of each event. A constant needs quotes, as in 'orders'." }
+            key: { type: string, description: "An expression that gives the key of each record, in place of the row's key." }
+            tombstones: { type: boolean, default: true, description: "Whether a deleted or changed key gets a record without a value." }
+            truncate: { type: boolean, default: false, description: "Whether a truncate is written, to each partition of its topic." }
+            create_topics: { type: boolean, default: false, description: "Whether the sink creates missing topics. Without this, only the broker may create them." }
+            partitions: { type: integer, minimum: 0, maximum: 10000, default: 0, description: "The partitions of a topic that the sink creates. Default of a new one: 0, the broker's default." }
+            replication_factor: { type: integer, minimum: 0, maximum: 100, default: 0, description: "The replicas of a topic that the sink creates. Default of a new one: 0, the broker's default." }
+            compact: { type: boolean, default: false, description: "Whether a topic that the sink creates is compacted, if its first record has a key." }
+            compression: { enum: [none, gzip, lz4, zstd], default: "none", description: "How records are compressed." }
+            transactional_id: { type: string, description: "No other producer may use this id. Without this, it is penstock-CLUSTER-SINK." }
+            tls: { type: boolean, default: false, description: "Whether connections use TLS. They also do if tls_ca or tls_certificate is given." }
+            tls_ca: { type: string, description: "The authorities of the brokers' certificates, in place of those that Java trusts." }
+            tls_certificate: { type: string, description: "The client's certificate, followed by its intermediates." }
+            tls_key: { type: string, description: "The key of the client's certificate, in PKCS #8 and not encrypted." }
+            sasl: { enum: [plain, scram-sha-256, scram-sha-512], description: "The mechanism of the login." }
+            user: { type: string, description: "The user of the login." }
+            password: { type: string, description: "The password of the login." }
+    NewPostgresSink:
+      description: "Keeps copies of tables in a Postgres, or appends events to an audit table, exactly once."
+      allOf:
+        - { $ref: '#/components/schemas/NewSinkMembers' }
+        - type: object
+          additionalProperties: true
+          required: [type, database]
+          properties:
+            type: { enum: [postgres] }
+            database: { type: string, description: "The connection string, as the provider shows it. A password in it is moved to `password`." }
+            password: { type: string, description: "The password of the connection string's role." }
+            tls_ca: { type: string, description: "The authorities with which the server's certificate is verified." }
+            write_mode: { enum: [copy, audit], default: "copy", description: "Whether the sink keeps a copy of each table, or appends each event to an audit table." }
+            target_schema: { type: string, description: "The schema of all tables that the sink writes. Without it, a copy has the schema of its source, and all other tables are in `public`." }
+            target_table: { type: string, description: "An expression for the name of an event's table, such as `'shop_' + metadata.table`. Without it, a copy has the name of its source, and the audit table is `penstock_audit`." }
+            create_tables: { type: boolean, default: false, description: "Whether the sink creates missing schemas, tables and columns. Otherwise it stops." }
+            truncate: { type: boolean, default: false, description: "Whether a truncate at the source empties the copy. Otherwise the copy keeps its rows." }
+            skip_triggers: { type: boolean, default: false, description: "Whether the sink writes without triggers and without checks of foreign keys, as a subscription does." }
+    NewElasticsearchSink:
+      description: "Keeps indexes of Elasticsearch equal to tables."
+      allOf:
+        - { $ref: '#/components/schemas/NewSinkMembers' }
+        - type: object
+          additionalProperties: true
+          required: [type, endpoint]
+          properties:
+            type: { enum: [elasticsearch] }
+            endpoint: { type: string, description: "The URL of the server." }
+            user: { type: string, description: "The user for basic authentication." }
+            password: { type: string, description: "The password of the user." }
+            api_key: { type: string, description: "The API key." }
+            index: { type: string, description: "The name of the index, or an expression for it. Without it each table has its own index." }
+            id: { type: string, description: "An expression for the id of the document. Without it the row's key is the id." }
+            truncate: { type: boolean, default: false, description: "Whether a truncate deletes all documents of its table's index, also those of other tables." }
+    NewOpensearchSink:
+      description: "Keeps indexes of OpenSearch equal to tables."
+      allOf:
+        - { $ref: '#/components/schemas/NewSinkMembers' }
+        - type: object
+          additionalProperties: true
+          required: [type, endpoint]
+          properties:
+            type: { enum: [opensearch] }
+            endpoint: { type: string, description: "The URL of the server." }
+            user: { type: string, description: "The user for basic authentication." }
+            password: { type: string, description: "The password of the user." }
+            api_key: { type: string, description: "The API key." }
+            index: { type: string, description: "The name of the index, or an expression for it. Without it each table has its own index." }
+            id: { type: string, description: "An expression for the id of the document. Without it the row's key is the id." }
+            truncate: { type: boolean, default: false, description: "Whether a truncate deletes all documents of its table's index, also those of other tables." }
+    NewMeilisearchSink:
+      description: "Keeps indexes of Meilisearch equal to tables."
+      allOf:
+        - { $ref: '#/components/schemas/NewSinkMembers' }
+        - type: object
+          additionalProperties: true
+          required: [type, endpoint]
+          properties:
+            type: { enum: [meilisearch] }
+            endpoint: { type: string, description: "The URL of the server." }
+            api_key: { type: string, description: "The API key." }
+            index: { type: string, description: "The name of the index, or an expression for it. Without it each table has its own index." }
+            id: { type: string, description: "An expression for the id of the document. Without it the row's key is the id." }
+            truncate: { type: boolean, default: false, description: "Whether a truncate deletes all documents of its table's index, also those of other tables." }
+    NewTypesenseSink:
+      description: "Keeps indexes of Typesense equal to tables."
+      allOf:
+        - { $ref: '#/components/schemas/NewSinkMembers' }
+        - type: object
+          additionalProperties: true
+          required: [type, endpoint, api_key]
+          properties:
+            type: { enum: [typesense] }
+            endpoint: { type: string, description: "The URL of the server." }
+            api_key: { type: string, description: "The API key." }
+            index: { type: string, description: "The name of the index, or an expression for it. Without it each table has its own index." }
+            id: { type: string, description: "An expression for the id of the document. Without it the row's key is the id." }
+            truncate: { type: boolean, default: false, description: "Whether a truncate deletes all documents of its table's index, also those of other tables." }
+    # end of settings
+    SinkChange:
+      type: object
+      description: It can also have the settings of the sink's type, as a new sink has them. For these too, null restores the default.
+      additionalProperties: true
+      properties:
+        # settings: change of a sink
+        timeout: { anyOf: [{ $ref: '#/components/schemas/DurationInput' }, { type: 'null' }], description: "Time that the destination may take for a batch, from 1s to 1h. Null restores the default." }
+        batch_size: { anyOf: [{ type: integer, minimum: 1, maximum: 1000 }, { type: 'null' }], description: "Maximum number of events in a batch. Null restores the default." }
+        delay: { $ref: '#/components/schemas/DurationInput', description: "Time for which each event is hidden before its first delivery, at most 12h." }
+        max_deliveries: { type: integer, minimum: 0, maximum: 2147483647, description: "Failed deliveries after which a message becomes a dead letter." }
+        dead_letter_group: { type: string, description: "Group of the same stream and ordering that receives the dead letters as messages. Default of a new one: '', dead letters are kept." }
+        mode: { enum: [changes, rows], description: "rows: deliver only the newest version of a row, and no deletes." }
+        retention: { enum: [trim, hold], description: "hold: retention keeps the events that this group has not acknowledged." }
+        transform: { anyOf: [{ $ref: '#/components/schemas/Transform' }, { type: 'null' }], description: "Columns to include, exclude, mask or rename, and the format or body of each message. Null restores the default." }
+        # end of settings
+        filter: { $ref: '#/components/schemas/Filter' }
+    SinkSetting:
+      type: object
+      required: [name, description, kind, label, required, secret]
+      properties:
+        name: { type: string }
+        description: { type: string }
+        kind: { enum: [text, word, integer, duration, flag, list, pem, json], description: 'A `list` is an array of strings, and `pem` is a string.' }
+        label: { type: string, description: 'What the value is, such as `URL`.' }
+        words: { type: array, items: { type: string }, description: The values of a setting of the kind `word`. }
+        default: { description: Missing if there is no default. }
+        default_meaning: { type: string, description: What the default stands for. }
+        required: { type: boolean }
+        secret: { type: boolean, description: True if the value is encrypted and never returned. }
+    Sink:
+      type: object
+      required: [name, type, destination, state, reason, failure, failing_since, paused_until, gap, stream, ordering, backlog, in_flight, delayed,
+          dead_letters]
+      properties:
+        name: { $ref: '#/components/schemas/GroupName' }
+        type: { type: string }
+        destination: { type: string, description: Its address without secrets. Empty if the leader cannot use the settings. }
+        settings: { type: object, additionalProperties: true, description: 'Those of its type, `timeout` and `batch_size`. A secret that is set is `true`.' }
+        transform: { $ref: '#/components/schemas/Transform' }
+        state: { enum: [active, paused, disabled] }
+        reason: { type: [string, 'null'], description: 'Why it is disabled, or why the leader cannot use its settings.' }
+        failure: { type: [string, 'null'], description: Why its messages wait now. }
+        failing_since: { $ref: '#/components/schemas/TimeOrNull', description: 'Time since which all batches have failed, if that is a minute or more.' }
+        paused_until: { $ref: '#/components/schemas/TimeOrNull', description: End of the pause after a failed batch. }
+        gap:
+          type: [object, 'null']
+          description: The last gap in the source that has reached the sink, until it is accepted.
+          required: [offset, at]
+          properties: { offset: { $ref: '#/components/schemas/Offset' }, at: { $ref: '#/components/schemas/Time' } }
+        stream: { $ref: '#/components/schemas/Name' }
+        ordering: { enum: [none, key] }
+        backlog: { type: integer, minimum: 0 }
+        in_flight: { type: integer, minimum: 0 }
+        delayed: { type: integer, minimum: 0, description: Events that wait for their next attempt. }
+        dead_letters: { type: integer, minimum: 0 }
+        warnings: { $ref: '#/components/schemas/FilterWarnings' }
+        backfills: { type: array, items: { type: integer }, description: 'Numbers of the backfills, if `backfill` was requested.' }
+        backfill_recipients: { $ref: '#/components/schemas/BackfillRecipients' }
         withheld: { $ref: '#/components/schemas/Withheld' }
     WebhookAttempt:
       type: object
@@ -4914,7 +5410,7 @@ components:
         code: { type: string, description: 'Stable, for programs. The runbook has a section for each code, and later versions add codes.' }
         severity: { enum: [critical, warning, info] }
         subject: { type: string, description: Name of what the alert is about. }
-        subject_kind: { enum: [cluster, node, source, stream, group, webhook] }
+        subject_kind: { enum: [cluster, node, source, stream, group, webhook, sink] }
         since: { type: string, format: date-time }
         summary: { type: string, description: One sentence with the cause. }
         fix: { type: string, description: What to do. Commands and SQL stand between backticks. }

@@ -11,6 +11,7 @@ import dev.penstock.sinks.Sink;
 import dev.penstock.sinks.SinkBatch;
 import dev.penstock.sinks.SinkEvent;
 import dev.penstock.sinks.search.TypesenseStandIn;
+import dev.penstock.storage.model.GroupConfig;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
@@ -78,6 +79,9 @@ public final class MemorySinkType implements SinkType {
         String password = config.find(SECRET).orElse("");
         if (config.get(TRUNCATE) && password.isEmpty()) {
             throw new IllegalArgumentException("'truncate' needs a 'password'");
+        }
+        if (config.group().mode() == GroupConfig.Mode.ROWS) {
+            throw new IllegalArgumentException("this type needs every change");
         }
         return new Destination(
                 endpoint.toString(), config.limits(1 << 20, 1, true), () -> new ListSink(endpoint.getHost(), password));

@@ -105,7 +105,7 @@ class StoredSinksTest implements SinkObserver {
     }
 
     private SinkStatus status(String name) {
-        return sinks.status(stepped.group(name));
+        return sinks.seen(stepped.group(name));
     }
 
     @Test
@@ -145,6 +145,20 @@ class StoredSinksTest implements SinkObserver {
         assertThat(disabled).isEmpty();
         assertThat(type.offsets("a")).containsExactly(0L, 1L);
         assertThat(type.batches("a").get(0).deliveries()).isOne();
+    }
+
+    @Test
+    void shouldNotCallASinkDisabledThatAnOperatorHasPaused() {
+        events.insert(Events.ORDERS, 1);
+        add("one", "a", "hunter2");
+        add("two", "b", "hunter2");
+        stepped.pass(2_000);
+
+        service.pause("one", true).join();
+        stepped.pass(1_000);
+
+        assertThat(disabled).containsExactly("two");
+        assertThat(stepped.group("one").paused()).isTrue();
     }
 
     @Test
@@ -253,6 +267,10 @@ class StoredSinksTest implements SinkObserver {
 
         assertThat(status("one").fault()).contains("'password' of sink one", "another master key");
         assertThat(type.offsets("a")).isEmpty();
+        stepped.log.lead(false);
+        stepped.run();
+        assertThat(status("one").fault()).as("on a follower").isEmpty();
+        stepped.log.lead(true);
 
         update(service, "one", Map.of("password", PASSWORD));
         stepped.run();
