@@ -20,6 +20,9 @@ import org.apache.kafka.common.errors.UnsupportedVersionException;
 /** One producer with its admin client. It is for one thread, and must be closed after any failure. */
 final class KafkaConnection implements AutoCloseable {
 
+    /** The runner sends such an event again at once, and counts no delivery. */
+    private static final Outcome DEFERRED = new Outcome(Outcome.Fault.EVENT, "the event waits for its topic", false, 0);
+
     private final KafkaSettings settings;
     private final GuardedClients clients;
     private final Admin admin;
@@ -92,6 +95,7 @@ final class KafkaConnection implements AutoCloseable {
     List<List<Outcome>> write(List<List<SinkEvent>> batches) throws ExecutionException, InterruptedException {
         List<ProducerRecord<byte[], byte[]>> all = new ArrayList<>();
         List<List<Outcome>> outcomes = new ArrayList<>();
+        topics.beginTransaction();
         for (List<SinkEvent> batch : batches) {
             outcomes.add(addRecords(batch, all));
         }
@@ -112,6 +116,10 @@ final class KafkaConnection implements AutoCloseable {
         List<Outcome> outcomes = new ArrayList<>();
         boolean refused = false;
         for (SinkEvent event : batch) {
+            if (topics.hasUsedUpLookups()) {
+                outcomes.add(DEFERRED);
+                break;
+            }
             try {
                 List<ProducerRecord<byte[], byte[]>> own = recordsOf(event);
                 if (refused) {

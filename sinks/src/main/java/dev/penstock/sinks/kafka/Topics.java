@@ -1,6 +1,7 @@
 package dev.penstock.sinks.kafka;
 
 import dev.penstock.sinks.kafka.KafkaSettings.NewTopics;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,11 +26,15 @@ final class Topics {
     /** An expression can name any number of topics. */
     private static final int MAX_REMEMBERED = 10_000;
 
+    /** A lookup can take the client 100 ms, so a batch with hundreds of new topics would never end within its timeout. */
+    static final int MAX_LOOKUPS_PER_TRANSACTION = 10;
+
     private final GuardedClients clients;
     private final Admin admin;
     private final Producer<byte[], byte[]> producer;
     private final Optional<NewTopics> newTopics;
     private final Map<String, TopicLimits> known = new HashMap<>();
+    private final List<String> lookedUp = new ArrayList<>();
 
     Topics(GuardedClients clients, Admin admin, Producer<byte[], byte[]> producer, Optional<NewTopics> newTopics) {
         this.clients = clients;
@@ -38,13 +43,27 @@ final class Topics {
         this.newTopics = newTopics;
     }
 
+    void beginTransaction() {
+        lookedUp.clear();
+    }
+
+    /** Returns whether further events must wait for the next transaction. */
+    boolean hasUsedUpLookups() {
+        return lookedUp.size() >= MAX_LOOKUPS_PER_TRANSACTION;
+    }
+
     /** Returns why the record's topic does not take it. If this is empty, the topic exists. */
     Optional<String> refusalOf(ProducerRecord<byte[], byte[]> record) throws ExecutionException, InterruptedException {
         String topic = record.topic();
         TopicLimits limits = known.get(topic);
-        if (limits != null && limits.refusalOf(record).isEmpty()) {
-            return Optional.empty();
+        if (limits != null) {
+            Optional<String> refusal = limits.refusalOf(record);
+            // Before it refuses a record, it reads the limits again, because an operator may have raised them.
+            if (refusal.isEmpty() || lookedUp.contains(topic)) {
+                return refusal;
+            }
         }
+        lookedUp.add(topic);
         if (limits == null) {
             try {
                 ensureExists(topic, record.key() != null);
@@ -56,7 +75,6 @@ final class Topics {
         if (known.size() >= MAX_REMEMBERED) {
             known.clear();
         }
-        // The limits are read again before each refusal, because an operator may have raised them.
         limits = limitsOf(topic);
         known.put(topic, limits);
         return limits.refusalOf(record);

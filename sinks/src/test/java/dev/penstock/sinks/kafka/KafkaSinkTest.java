@@ -192,6 +192,24 @@ class KafkaSinkTest {
     }
 
     @Test
+    void shouldSpreadABatchWithManyNewTopicsOverTransactions() {
+        int most = Topics.MAX_LOOKUPS_PER_TRANSACTION;
+        SinkEvent[] batch = IntStream.rangeClosed(0, most)
+                .mapToObj(i -> events.insert("t" + i, "1"))
+                .toArray(SinkEvent[]::new);
+        KafkaSink sink = openSink();
+
+        List<Outcome> outcomes = send(sink, batch).join();
+
+        assertThat(outcomes.subList(0, most)).containsOnly(ACCEPTED);
+        assertThat(outcomes.get(most))
+                .extracting(Outcome::fault, Outcome::counts)
+                .containsExactly(Fault.EVENT, false);
+        assertThat(send(sink, batch[most]).join()).containsExactly(ACCEPTED);
+        assertThat(kafka.offsets(settings.topicOf("t" + most))).containsExactly((long) most);
+    }
+
+    @Test
     void shouldCompactOnlyTheTopicsOfRowsWithKeys() throws Exception {
         settings.newTopics = new KafkaSettings.NewTopics(1, 1, true);
 
