@@ -97,6 +97,9 @@ final class Failures {
             return Optional.of("another producer has used the transactional id " + settings.transactionalId()
                     + ", or the transaction took too long");
         }
+        if (cause instanceof InterruptedException) {
+            return Optional.of("Kafka did not confirm before the sink's timeout, or before the sink was stopped");
+        }
         if (cause instanceof TimeoutException) {
             return Optional.of("Kafka did not confirm within " + settings.clientTimeoutMillis() + " ms");
         }

@@ -51,6 +51,13 @@ class FailuresTest {
     }
 
     @Test
+    void shouldExplainAnInterrupt() {
+        Exception failure = new KafkaException("awaiting EndTxn(true)", new InterruptedException());
+
+        assertThat(Failures.outcomeOf(failure, settings).reason()).contains("the sink's timeout");
+    }
+
+    @Test
     void shouldWaitForAllElse() {
         assertThat(faultsOf(
                         Errors.REQUEST_TIMED_OUT,
