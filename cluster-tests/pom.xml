@@ -74,6 +74,11 @@
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>kafka-clients</artifactId>
+      <scope>test</scope>
+    </dependency>
 
     <!-- The oracle of the SQS API. Over the HTTP client of the JDK: its other two bring Netty and commons-logging. -->
     <dependency>

@@ -22,6 +22,7 @@ class SinksClusterIT {
     private static Map<String, Callable<SinkDestination>> destinations() {
         Map<String, Callable<SinkDestination>> all = new LinkedHashMap<>();
         all.put("postgres", PostgresDestination::new);
+        all.put("kafka", KafkaDestination::new);
         return all;
     }
 
