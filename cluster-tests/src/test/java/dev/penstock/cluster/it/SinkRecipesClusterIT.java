@@ -3,7 +3,11 @@ package dev.penstock.cluster.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.penstock.client.PenstockClient;
+import dev.penstock.cluster.process.FreePorts;
+import dev.penstock.cluster.process.KafkaProcess;
 import dev.penstock.cluster.rig.ClusterRig;
 import java.net.URI;
 import java.nio.file.Path;
@@ -11,7 +15,14 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -22,6 +33,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("sinks")
 @OnSharedCluster
 class SinkRecipesClusterIT {
+
+    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final TestPostgres postgres;
     private final ClusterRig rig;
@@ -67,6 +80,45 @@ class SinkRecipesClusterIT {
             }
         });
         client.sinks().delete("history");
+    }
+
+    @Test
+    void shouldWriteTheRecordsOfDebezium() throws Exception {
+        List<Integer> ports = FreePorts.several(2);
+        List<String> small = List.of("-Xmx320m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
+        List<ConsumerRecord<String, String>> records = new ArrayList<>();
+        try (KafkaProcess kafka = new KafkaProcess(directory.resolve("kafka"), ports.get(0), ports.get(1), small);
+                KafkaConsumer<String, String> consumer = new KafkaConsumer<>(
+                        Map.of(
+                                "bootstrap.servers",
+                                kafka.address(),
+                                "isolation.level",
+                                "read_committed",
+                                "auto.offset.reset",
+                                "earliest",
+                                "allow.auto.create.topics",
+                                false),
+                        new StringDeserializer(),
+                        new StringDeserializer())) {
+            page.run("From Debezium to Penstock", Map.of("KAFKA_BROKERS", kafka.address()));
+
+            changeAnOrder();
+
+            consumer.assign(List.of(new TopicPartition("shop.recipes.orders", 0)));
+            await().atMost(Operator.PATIENCE).pollInSameThread().until(() -> {
+                consumer.poll(Duration.ofMillis(100)).forEach(records::add);
+                return records.size() >= 4;
+            });
+            client.sinks().delete("shop");
+        }
+
+        List<String> values = new ArrayList<>();
+        for (ConsumerRecord<String, String> record : records) {
+            JsonNode value = JSON.readTree(String.valueOf(record.value()));
+            values.add(value.isNull() ? "tombstone" : value.get("op").asText() + value.at("/after/status"));
+        }
+        assertThat(values).containsExactly("c\"new\"", "u\"paid\"", "d", "tombstone");
+        assertThat(records).extracting(ConsumerRecord::key).containsOnly("{\"id\":1}");
     }
 
     private void changeAnOrder() throws SQLException {
