@@ -107,6 +107,11 @@ final class BenchRun implements AutoCloseable {
         return Peer.start(name, options, mainClass, arguments, scratch, watchdog);
     }
 
+    /** Returns the path for a directory that is deleted after the run. */
+    Path directory(String name) {
+        return scratch.resolve(name);
+    }
+
     /** Writes a file that is deleted after the run. */
     Path file(String name, String text) throws IOException {
         return Files.writeString(scratch.resolve(name), text);

@@ -109,7 +109,7 @@ public final class IngestBench implements Benchmark {
     }
 
     /** Its reader may not have left it yet. */
-    private static void dropSlot(BenchRun run, String slot) throws SQLException {
+    static void dropSlot(BenchRun run, String slot) throws SQLException {
         run.execute("select pg_terminate_backend(active_pid, 10000) from pg_replication_slots where slot_name = '"
                 + slot + "'");
         run.execute("select pg_drop_replication_slot('" + slot + "')");

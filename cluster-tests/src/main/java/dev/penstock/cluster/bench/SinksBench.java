@@ -14,6 +14,7 @@ public final class SinksBench implements Benchmark {
 
     public enum Part {
         POSTGRES,
+        KAFKA,
         EXCLUDE
     }
 
@@ -31,6 +32,9 @@ public final class SinksBench implements Benchmark {
 
     @Override
     public Report run() throws IOException, SQLException, InterruptedException, DemoDatabase.UnusableException {
+        if (options.parts().contains(Part.KAFKA)) {
+            KafkaSinkBench.requirePrograms();
+        }
         Report report = new Report("sinks");
         report.put("rows", options.rows());
         report.put("rows_per_transaction", options.rowsPerTransaction());
@@ -41,6 +45,7 @@ public final class SinksBench implements Benchmark {
             for (Part part : EnumSet.copyOf(options.parts())) {
                 switch (part) {
                     case POSTGRES -> new PostgresSinkBench(run, rig, options).measure(report);
+                    case KAFKA -> new KafkaSinkBench(run, rig, options).measure(report);
                     case EXCLUDE -> new ExcludeBench(run, rig, options).measure(report);
                 }
             }
