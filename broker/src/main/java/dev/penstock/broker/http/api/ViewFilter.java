@@ -157,6 +157,10 @@ final class ViewFilter {
             group.withArrayProperty("withheld").add("where");
             withhold(group, "warnings");
         }
+        if (group.path("transform").has("body")) {
+            withhold(group, "transform");
+            withhold(group, "warnings");
+        }
     }
 
     private static void keepWhatIsAboutMessages(JsonNode node) {

@@ -123,6 +123,17 @@ class ViewScopeTest {
     }
 
     @Test
+    void shouldWithholdATransformThatHasAnExpression() throws IOException {
+        post("/v1/groups", "{'name':'x','transform':{'body':'[777001]'}}");
+        post("/v1/groups", "{'name':'y','transform':{'body':'[777002]'}}");
+
+        assertThat(get(MIXED, "/v1/groups").toString()).contains("777001").doesNotContain("777002");
+        assertThat(get(VIEWER, "/v1/groups/x").toString())
+                .contains("\"withheld\":[\"transform\"")
+                .doesNotContain("777001");
+    }
+
+    @Test
     void shouldWithholdConditions() throws IOException {
         post("/v1/groups", "{'name':'x','filter':{'where':'record.id == 777001'}}");
         post("/v1/groups", "{'name':'y','filter':{'where':'record.id == 777002'}}");
