@@ -19,6 +19,11 @@ interface SinkDestination extends AutoCloseable {
     /** Returns the rows that the destination has of a table, as objects with the members of an event's record. */
     List<JsonNode> rows(String table) throws Exception;
 
+    /** Returns whether the server keeps the last of a double's 17 digits. If not, doubles are compared as floats. */
+    default boolean keepsDoubles() {
+        return true;
+    }
+
     /**
      * Makes further checks at the end.
      *

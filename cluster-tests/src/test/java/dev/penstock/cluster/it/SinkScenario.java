@@ -168,8 +168,8 @@ final class SinkScenario {
             List<JsonNode> original = SinkWorkload.rows(source, table);
             List<String> columns = new ArrayList<>();
             original.get(0).fieldNames().forEachRemaining(columns::add);
-            List<Object> expected = comparable(original, columns);
-            List<Object> actual = comparable(destination.rows(table), columns);
+            List<Object> expected = comparable(original, columns, destination);
+            List<Object> actual = comparable(destination.rows(table), columns, destination);
             String what = table + " at " + destination.sinks().get(0).name();
             assertThat(firstNotIn(expected, actual))
                     .as(
@@ -188,10 +188,13 @@ final class SinkScenario {
         return rows.stream().filter(row -> !known.contains(row)).limit(2).toList();
     }
 
-    private static List<Object> comparable(List<JsonNode> rows, List<String> columns) {
+    private static List<Object> comparable(List<JsonNode> rows, List<String> columns, SinkDestination destination) {
         return rows.stream()
-                .<Object>map(row ->
-                        columns.stream().map(name -> comparable(row.path(name))).toList())
+                .<Object>map(row -> columns.stream()
+                        .map(name -> name.equals("score") && !destination.keepsDoubles()
+                                ? (Object) row.path(name).floatValue()
+                                : comparable(row.path(name)))
+                        .toList())
                 .toList();
     }
 

@@ -23,6 +23,10 @@ class SinksClusterIT {
         Map<String, Callable<SinkDestination>> all = new LinkedHashMap<>();
         all.put("postgres", PostgresDestination::new);
         all.put("kafka", KafkaDestination::new);
+        all.put("opensearch", SearchDestination::openSearch);
+        if (SearchDestination.hasMeilisearch()) {
+            all.put("meilisearch", SearchDestination::meilisearch);
+        }
         return all;
     }
 
