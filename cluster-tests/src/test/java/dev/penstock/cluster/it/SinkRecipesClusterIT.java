@@ -9,7 +9,11 @@ import dev.penstock.client.PenstockClient;
 import dev.penstock.cluster.process.FreePorts;
 import dev.penstock.cluster.process.KafkaProcess;
 import dev.penstock.cluster.rig.ClusterRig;
+import dev.penstock.sinks.search.SearchProcess;
 import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -24,6 +28,7 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -59,6 +64,32 @@ class SinkRecipesClusterIT {
     @AfterEach
     void dropTables() throws Exception {
         page.close();
+    }
+
+    @Test
+    void shouldIndexExistingAndNewRows() throws Exception {
+        Assumptions.assumeTrue(SearchProcess.findMeilisearch().isPresent(), "meilisearch is not on the PATH");
+        long end = rig.logEnd();
+        postgres.execute("insert into recipes.users values (1, 'Ada', 'ada@example.com', 'secret')");
+        rig.awaitLogEnd(end + 1, Operator.PATIENCE);
+        try (SearchProcess search = SearchProcess.meilisearch(directory)) {
+            page.run(
+                    "A search index with the existing rows",
+                    Map.of("SEARCH_URL", search.url().toString(), "SEARCH_KEY", SearchProcess.MEILISEARCH_KEY));
+            postgres.execute("insert into recipes.users values (2, 'Bob', 'bob@example.com', 'secret')");
+
+            HttpClient http =
+                    HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+            HttpRequest request = HttpRequest.newBuilder(search.url().resolve("/indexes/people/documents"))
+                    .header("authorization", "Bearer " + SearchProcess.MEILISEARCH_KEY)
+                    .build();
+            await().atMost(Operator.PATIENCE)
+                    .untilAsserted(() -> assertThat(http.send(request, HttpResponse.BodyHandlers.ofString())
+                                    .body())
+                            .contains("Ada", "Bob")
+                            .doesNotContain("secret", "example.com"));
+            client.sinks().delete("people");
+        }
     }
 
     @Test
