@@ -29,6 +29,11 @@ public record Outcome(Fault fault, String reason, boolean counts, long retryAfte
         return new Outcome(Fault.EVENT, reason, true, 0);
     }
 
+    /** The sink has not tried this event. It is sent again at once, and no delivery is counted. */
+    public static Outcome deferred(String reason) {
+        return new Outcome(Fault.EVENT, reason, false, 0);
+    }
+
     /** Sending this event again cannot help, so it becomes a dead letter at once. */
     public static Outcome invalid(String reason) {
         return new Outcome(Fault.INVALID_EVENT, reason, true, 0);

@@ -20,8 +20,7 @@ import org.apache.kafka.common.errors.UnsupportedVersionException;
 /** One producer with its admin client. It is for one thread, and must be closed after any failure. */
 final class KafkaConnection implements AutoCloseable {
 
-    /** The runner sends such an event again at once, and counts no delivery. */
-    private static final Outcome DEFERRED = new Outcome(Outcome.Fault.EVENT, "the event waits for its topic", false, 0);
+    private static final Outcome DEFERRED = Outcome.deferred("the event waits for its topic");
 
     private final KafkaSettings settings;
     private final GuardedClients clients;

@@ -17,8 +17,7 @@ import java.util.stream.Collectors;
 /** Keeps the indexes of one server equal to their tables. It blocks, and writes one batch at a time. */
 final class SearchSink implements Sink {
 
-    /** The event was not tried. It comes again at once, and no delivery is counted. */
-    static final Outcome DEFERRED = new Outcome(Outcome.Fault.EVENT, "the event waits for an earlier one", false, 0);
+    static final Outcome DEFERRED = Outcome.deferred("the event waits for an earlier one");
 
     private final Api api;
     private final SearchServer server;

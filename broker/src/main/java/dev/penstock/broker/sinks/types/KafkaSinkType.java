@@ -2,7 +2,6 @@ package dev.penstock.broker.sinks.types;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.penstock.broker.plan.filter.ExpressionFailed;
 import dev.penstock.broker.plan.filter.ValueExpression;
 import dev.penstock.broker.plan.format.Format;
 import dev.penstock.broker.plan.format.MessageShape;
@@ -10,7 +9,6 @@ import dev.penstock.broker.settings.GroupSettings;
 import dev.penstock.broker.settings.Setting;
 import dev.penstock.broker.settings.ValueType;
 import dev.penstock.broker.tls.PemFiles;
-import dev.penstock.sinks.InvalidEventException;
 import dev.penstock.sinks.SinkEvent;
 import dev.penstock.sinks.kafka.KafkaAccess;
 import dev.penstock.sinks.kafka.KafkaSettings;
@@ -216,13 +214,7 @@ final class KafkaSinkType implements SinkType {
     }
 
     private static Optional<Function<SinkEvent, String>> expression(SinkConfig config, Setting<String> setting) {
-        return config.find(setting).map(ValueExpression::compileText).map(expression -> event -> {
-            try {
-                return expression.text(event.json());
-            } catch (ExpressionFailed failed) {
-                throw new InvalidEventException(setting.name() + ": " + failed.getMessage());
-            }
-        });
+        return config.find(setting).map(text -> EventTexts.of(setting, text));
     }
 
     private static Optional<KafkaSettings.NewTopics> newTopics(SinkConfig config) {

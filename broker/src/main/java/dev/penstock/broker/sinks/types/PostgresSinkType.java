@@ -2,14 +2,11 @@ package dev.penstock.broker.sinks.types;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.penstock.broker.plan.filter.ExpressionFailed;
 import dev.penstock.broker.plan.filter.ValueExpression;
 import dev.penstock.broker.settings.GroupSettings;
 import dev.penstock.broker.settings.Setting;
 import dev.penstock.broker.settings.ValueType;
 import dev.penstock.broker.transform.Transform;
-import dev.penstock.sinks.InvalidEventException;
-import dev.penstock.sinks.SinkEvent;
 import dev.penstock.sinks.postgres.PostgresSettings;
 import dev.penstock.sinks.postgres.PostgresSettings.Mode;
 import dev.penstock.sinks.postgres.PostgresSettings.Option;
@@ -19,7 +16,6 @@ import dev.penstock.storage.model.GroupConfig;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** The sink that writes copies of tables, or an audit table, to a Postgres. */
@@ -134,7 +130,7 @@ final class PostgresSinkType implements SinkType {
                 server,
                 mode,
                 config.find(TARGET_SCHEMA),
-                config.find(TARGET_TABLE).map(PostgresSinkType::tableOf),
+                config.find(TARGET_TABLE).map(text -> EventTexts.of(TARGET_TABLE, text)),
                 options(config),
                 config.timeoutMillis());
         return new Destination(
@@ -169,16 +165,5 @@ final class PostgresSinkType implements SinkType {
                 .filter(option -> config.get(option.getValue()))
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
-    }
-
-    private static Function<SinkEvent, String> tableOf(String text) {
-        ValueExpression expression = ValueExpression.compileText(text);
-        return event -> {
-            try {
-                return expression.text(event.json());
-            } catch (ExpressionFailed failed) {
-                throw new InvalidEventException("target_table: " + failed.getMessage());
-            }
-        };
     }
 }

@@ -3,7 +3,6 @@ package dev.penstock.broker.sinks.types;
 import static dev.penstock.broker.settings.ValueType.require;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.penstock.broker.plan.filter.ExpressionFailed;
 import dev.penstock.broker.plan.filter.ValueExpression;
 import dev.penstock.broker.plan.format.Format;
 import dev.penstock.broker.settings.GroupSettings;
@@ -114,8 +113,8 @@ record SearchType(String name, String product, SearchEngine engine) implements S
                 "record.id, which is the column, or string(id), which is the id of the event,",
                 ID.name());
         Mapping mapping = new Mapping(
-                config.find(INDEX).map(index -> onEvents(INDEX, index)),
-                config.find(ID).map(id -> onEvents(ID, id)),
+                config.find(INDEX).map(index -> EventTexts.of(INDEX, index)),
+                config.find(ID).map(id -> EventTexts.of(ID, id)),
                 body(GroupSettings.transformOf(group)),
                 config.get(TRUNCATE));
         SearchSettings settings = new SearchSettings(endpoint, credentials(config), mapping, config.timeoutMillis());
@@ -123,17 +122,6 @@ record SearchType(String name, String product, SearchEngine engine) implements S
                 origin + endpoint.getRawPath(),
                 config.limits(BATCH_BYTES, 1, true),
                 () -> engine.sink(settings, ports.searchHttp()));
-    }
-
-    private static Function<SinkEvent, String> onEvents(Setting<?> setting, String text) {
-        ValueExpression expression = ValueExpression.compileText(text);
-        return event -> {
-            try {
-                return expression.text(event.json());
-            } catch (ExpressionFailed failed) {
-                throw new InvalidEventException(setting.name() + ": " + failed.getMessage());
-            }
-        };
     }
 
     /** An illegal name that does not depend on the event would make every event a dead letter. */
