@@ -34,6 +34,7 @@ import org.slf4j.LoggerFactory;
  */
 @Order(1)
 @Tag("slow")
+@Tag("ci")
 class BrokerSimulationTest {
 
     private static final long DEFAULT_SEEDS = 50;

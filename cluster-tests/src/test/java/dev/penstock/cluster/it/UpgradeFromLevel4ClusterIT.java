@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 /** A cluster of the release 38d1fe27 becomes one of this version node by node, while consumers and webhooks work. */
 @Order(1)
 @Tag("slow")
+@Tag("ci")
 class UpgradeFromLevel4ClusterIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final List<String> WEBHOOKS = List.of("first", "second");
