@@ -13,9 +13,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Isolated;
 
-/** Runs the {@link SinkScenario} once, for all destinations side by side. */
+/** Runs the {@link SinkScenario} once, for all destinations side by side. Their servers leave no room for other tests. */
 @Tag("sinks")
+@Isolated
 class SinksClusterIT {
 
     /** {@code -Ddestinations=postgres,kafka} chooses some, and {@code -Dseed} another workload. */
