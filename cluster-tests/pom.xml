@@ -137,19 +137,6 @@
       <artifactId>awaitility</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Only for the class that starts search servers. -->
-    <dependency>
-      <groupId>dev.penstock</groupId>
-      <artifactId>penstock-sinks</artifactId>
-      <type>test-jar</type>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
   </dependencies>
 
   <build>
@@ -204,4 +191,31 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- The quick build makes no test jars. -->
+    <profile>
+      <id>test-kits</id>
+      <activation>
+        <property>
+          <name>!quick</name>
+        </property>
+      </activation>
+      <dependencies>
+        <!-- Only for the class that starts search servers. -->
+        <dependency>
+          <groupId>dev.penstock</groupId>
+          <artifactId>penstock-sinks</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>
