@@ -150,7 +150,7 @@ final class GuardedClients {
                 MetadataRecoveryStrategy.REBOOTSTRAP);
     }
 
-    /** Waits for a result of an admin client, but no longer than until an address is refused. */
+    /** Waits for a result of an admin client. The refusal of an address ends the wait. */
     <T> T await(KafkaFuture<T> result) throws ExecutionException, InterruptedException {
         CompletableFuture<T> future = result.toCompletionStage().toCompletableFuture();
         CompletableFuture.anyOf(future, refusal).get();

@@ -98,7 +98,7 @@ public final class KafkaSink implements Sink {
         return opened;
     }
 
-    /** Closes the connection, because a producer is of no use after most failures, and returns the outcome of this one. */
+    /** Closes the connection, because most failures leave a producer unusable, and returns the outcome of this one. */
     private Outcome disconnect(Exception failure) {
         Outcome outcome = Failures.outcomeOf(connection == null ? failure : connection.causeOf(failure), settings);
         disconnect();
