@@ -107,7 +107,7 @@
     <test.jvm.args>-Xmx2g -XX:+UseParallelGC -XX:TieredStopAtLevel=1 -Dfile.encoding=UTF-8 --enable-native-access=ALL-UNNAMED</test.jvm.args>
     <test.jvm.args.jdk/>
     <!-- Tests that only the profile of their tag runs. -->
-    <test.excluded-tags>benchmarks, browser, faults, peers, sinks, slow</test.excluded-tags>
+    <test.excluded-tags>benchmarks, browser, deploy, faults, peers, sinks, slow</test.excluded-tags>
     <test.parallel>
       junit.jupiter.execution.parallel.enabled = true
       junit.jupiter.execution.parallel.mode.default = same_thread
@@ -852,7 +852,7 @@
     <profile>
       <id>benchmarks</id>
       <properties>
-        <test.excluded-tags>browser, faults, peers, sinks, slow</test.excluded-tags>
+        <test.excluded-tags>browser, deploy, faults, peers, sinks, slow</test.excluded-tags>
       </properties>
     </profile>
     <!-- Only the longest tests, and those that need more than a JDK, Maven and Node.js. -->
@@ -879,6 +879,15 @@
         <groups>browser</groups>
       </properties>
     </profile>
+    <!-- Only the tests of packages, monitoring and backups that need other programs. -->
+    <profile>
+      <id>deploy</id>
+      <properties>
+        <test.excluded-tags/>
+        <groups>deploy</groups>
+      </properties>
+    </profile>
+
     <!-- Only the tests of sinks that need a server of their own. -->
     <profile>
       <id>sinks</id>
