@@ -17,6 +17,8 @@
   <properties>
     <!-- Three nodes and a Postgres each: they wait for elections, but not as long as other tests. -->
     <test.classes-at-once>3</test.classes-at-once>
+    <!-- Nodes that live for seconds do not repay the optimizing compiler. -->
+    <test.node.jvm.args>-XX:TieredStopAtLevel=1</test.node.jvm.args>
   </properties>
 
   <dependencies>
@@ -148,9 +150,8 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <classesDirectory>${project.build.outputDirectory}</classesDirectory>
-          <!-- Nodes that live for seconds do not repay the optimizing compiler. -->
           <environmentVariables>
-            <PENSTOCK_JAVA_OPTS>-XX:TieredStopAtLevel=1</PENSTOCK_JAVA_OPTS>
+            <PENSTOCK_JAVA_OPTS>${test.node.jvm.args}</PENSTOCK_JAVA_OPTS>
           </environmentVariables>
         </configuration>
       </plugin>
@@ -193,6 +194,20 @@
   </build>
 
   <profiles>
+    <!-- The nodes of the run under full load live for long, so they have the options of production. -->
+    <profile>
+      <id>full-load</id>
+      <activation>
+        <property>
+          <name>faults</name>
+          <value>none</value>
+        </property>
+      </activation>
+      <properties>
+        <test.node.jvm.args/>
+      </properties>
+    </profile>
+
     <!-- The quick build makes no test jars. -->
     <profile>
       <id>test-kits</id>
