@@ -103,6 +103,8 @@ class LauncherTest {
 
     /** A checkout, and a Maven that makes the two jars. */
     private void checkout() throws IOException {
+        Files.createDirectories(home.resolve(".mvn"));
+        Files.copy(LAUNCHER.resolveSibling(".mvn/checkout.sh"), home.resolve(".mvn/checkout.sh"));
         Files.writeString(home.resolve("pom.xml"), "<project/>");
         for (String module : List.of("broker", "cluster-tests")) {
             source(module);
@@ -375,9 +377,9 @@ class LauncherTest {
         assertThat(status.exitCode()).isEqualTo(1);
         assertThat(status.err())
                 .contains("penstock.jar is missing")
-                .contains("copy it")
+                .contains("install the archive")
                 .doesNotContain("mvn");
-        assertThat(demo.err()).contains("penstock-demo.jar is missing").contains("run demo in the source tree");
+        assertThat(demo.err()).contains("penstock-demo.jar is missing").contains("install the archive");
     }
 
     @Test

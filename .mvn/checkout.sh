@@ -1,0 +1,72 @@
+# shellcheck shell=sh disable=SC2034 # the launcher reads the variables
+# The part of the launcher that only a checkout has: it builds the program if a source has changed. The launcher reads this file,
+# and provides HOME_DIR, OLDEST_JAVA and the functions that are not defined here.
+
+NODE_JAR=$HOME_DIR/broker/target/penstock.jar
+DEMO_JAR=$HOME_DIR/cluster-tests/target/penstock-demo.jar
+LOCK=$HOME_DIR/target/launcher-lock
+MISSING_JAR_FIX="build it with mvn -Dquick package in $HOME_DIR, or unset PENSTOCK_NO_BUILD"
+STAMP=$HOME_DIR/broker/target/launcher-built
+
+# True if a source is newer than what was built from it.
+is_stale() {
+    for jar in "$NODE_JAR" "$DEMO_JAR"; do
+        [ -f "$jar" ] || return 0
+    done
+    built=$NODE_JAR
+    if [ -n "$(find "$NODE_JAR" -newer "$DEMO_JAR")" ]; then built=$DEMO_JAR; fi
+    # A build leaves a jar in which nothing changed as it is; the stamp says that it took place.
+    if [ -f "$STAMP" ] && [ -n "$(find "$STAMP" -newer "$built")" ]; then built=$STAMP; fi
+    [ -n "$(cd "$HOME_DIR" && find pom.xml ./*/pom.xml ./*/src/main -newer "$built" -type f | head -n 1)" ]
+}
+
+# Shows which module is being built: in one line on a terminal, else in a line each.
+show_progress() {
+    end='\n'
+    if [ -t 2 ]; then end='\033[K\r'; fi
+    while IFS= read -r line; do
+        printf '%s\n' "$line" >>"$BUILD_LOG"
+        case $line in
+            *'] Building '*'['*/*']'*)
+                step=${line##*\[}
+                name=${line#*Building }
+                # shellcheck disable=SC2059 # the end of the line is a format
+                printf "penstock: building %s of %s: %s$end" "${step%%/*}" "$(printf '%s' "${step##*/}" | tr -d ']')" \
+                    "${name%% [0-9]*}" >&2
+                ;;
+        esac
+    done
+    if [ -t 2 ]; then printf '\033[K' >&2; fi
+}
+
+build() {
+    choose_java BUILD javac "$(java_on_path)"
+    if [ -z "$BUILD_HOME" ]; then
+        die "no JDK $OLDEST_JAVA or newer to build with (looked in JAVA_HOME, PATH and /usr/lib/jvm)" \
+            "fix: sudo apt-get install openjdk-17-jdk-headless"
+    fi
+    command -v mvn >/dev/null 2>&1 || die "Maven is needed to build, and is not installed" \
+        "fix: sudo apt-get install maven"
+    lock || die "nothing was built"
+    if is_stale; then
+        if [ -f "$NODE_JAR" ]; then
+            say "building what has changed"
+        else
+            say "building for the first time; Maven fetches libraries, which takes a minute or two"
+        fi
+        begun=$(date +%s)
+        BUILD_LOG=$HOME_DIR/target/launcher-build.log
+        : >"$BUILD_LOG"
+        rm -f "$LOCK/failed"
+        { (cd "$HOME_DIR" && JAVA_HOME=$BUILD_HOME mvn -B -Dquick package 2>&1) || : >"$LOCK/failed"; } | show_progress
+        if [ -f "$LOCK/failed" ]; then
+            grep '^\[ERROR\]' "$BUILD_LOG" | head -n 20 >&2 || :
+            die "the build failed; nothing was started" "log: $BUILD_LOG"
+        fi
+        : >"$STAMP"
+        say "built in $(($(date +%s) - begun)) s"
+    fi
+    unlock
+}
+
+if [ -z "${PENSTOCK_NO_BUILD:-}" ] && is_stale; then build; fi
