@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- The program's own log. To standard error: standard output carries data. log.level and log.file of penstock.yaml come on
+<!-- The program's own log. To standard error: standard output carries data. The section log of penstock.yaml comes on
      top of this (NodeLog). -->
 <configuration>
   <statusListener class="ch.qos.logback.core.status.NopStatusListener"/>

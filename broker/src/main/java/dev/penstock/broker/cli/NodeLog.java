@@ -6,6 +6,8 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.OutputStreamAppender;
+import ch.qos.logback.core.encoder.Encoder;
+import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
 import ch.qos.logback.core.rolling.FixedWindowRollingPolicy;
 import ch.qos.logback.core.rolling.RollingFileAppender;
 import ch.qos.logback.core.rolling.SizeBasedTriggeringPolicy;
@@ -13,6 +15,7 @@ import ch.qos.logback.core.util.FileSize;
 import dev.penstock.broker.config.LogSettings;
 import dev.penstock.broker.raft.disk.StartRefused;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -33,6 +36,10 @@ final class NodeLog {
         LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
         context.getLogger("dev.penstock")
                 .setLevel(Level.toLevel(settings.level().name()));
+        if (context.getLogger(Logger.ROOT_LOGGER_NAME).getAppender("stderr")
+                instanceof OutputStreamAppender<ILoggingEvent> stderr) {
+            stderr.setEncoder(encoder(context, settings.format()));
+        }
         Optional<Path> file = settings.file();
         if (file.isPresent()) {
             addFile(context, file.get(), settings);
@@ -64,16 +71,11 @@ final class NodeLog {
                             + "); make its directory" + " writable or choose another",
                     e);
         }
-        PatternLayoutEncoder encoder = new PatternLayoutEncoder();
-        encoder.setContext(context);
-        encoder.setPattern(PATTERN);
-        encoder.start();
-
         RollingFileAppender<ILoggingEvent> appender = new RollingFileAppender<>();
         appender.setContext(context);
         appender.setName("file");
         appender.setFile(file.toString());
-        appender.setEncoder(encoder);
+        appender.setEncoder(encoder(context, settings.format()));
         appender.setRollingPolicy(window(context, appender, file, settings));
         SizeBasedTriggeringPolicy<ILoggingEvent> trigger = new SizeBasedTriggeringPolicy<>();
         trigger.setContext(context);
@@ -82,6 +84,25 @@ final class NodeLog {
         appender.setTriggeringPolicy(trigger);
         appender.start();
         context.getLogger(Logger.ROOT_LOGGER_NAME).addAppender(appender);
+    }
+
+    private static Encoder<ILoggingEvent> encoder(LoggerContext context, LogSettings.Format format) {
+        Encoder<ILoggingEvent> encoder = switch (format) {
+            case TEXT -> {
+                PatternLayoutEncoder text = new PatternLayoutEncoder();
+                text.setPattern(PATTERN);
+                yield text;
+            }
+            case JSON -> {
+                LayoutWrappingEncoder<ILoggingEvent> json = new LayoutWrappingEncoder<>();
+                json.setLayout(new JsonLogLayout());
+                json.setCharset(StandardCharsets.UTF_8);
+                yield json;
+            }
+        };
+        encoder.setContext(context);
+        encoder.start();
+        return encoder;
     }
 
     private static FixedWindowRollingPolicy window(

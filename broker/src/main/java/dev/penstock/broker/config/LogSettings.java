@@ -12,6 +12,12 @@ public record LogSettings(
         @Setting(key = "level", doc = "Lowest level of Penstock's own messages.", fallback = "info")
         Level level,
 
+        @Setting(
+                key = "format",
+                doc = "With `json` each entry is [one line of JSON](monitoring.md#logs).",
+                fallback = "text")
+        Format format,
+
         @Setting(key = "file", doc = "Writes the log to this file too.")
         Optional<Path> file,
 
@@ -30,6 +36,12 @@ public record LogSettings(
                 atLeast = "1",
                 atMost = "1000")
         int filesKept) {
+
+    /** Formats of the log, for standard error and the file alike. */
+    public enum Format {
+        TEXT,
+        JSON
+    }
 
     /** Levels of the log. */
     public enum Level {

@@ -35,10 +35,23 @@ class NodeLogTest {
     }
 
     @Test
+    void shouldWriteJsonToTheFile() throws StartRefused, IOException {
+        // given
+        Path file = directory.resolve("node.log");
+        NodeLog.begin(new LogSettings(LogSettings.Level.INFO, LogSettings.Format.JSON, Optional.of(file), 1 << 20, 1));
+
+        // when
+        LoggerFactory.getLogger("dev.penstock.test").info("Zürich");
+
+        // then
+        assertThat(Files.readString(file)).startsWith("{\"time\":").contains("\"message\":\"Zürich\"}\n");
+    }
+
+    @Test
     void shouldWriteToTheFileAndKeepAsManyAsAreWanted() throws StartRefused, IOException {
         // given
         Path file = directory.resolve("logs/node.log");
-        NodeLog.begin(new LogSettings(LogSettings.Level.INFO, Optional.of(file), 1 << 20, 25));
+        NodeLog.begin(new LogSettings(LogSettings.Level.INFO, LogSettings.Format.TEXT, Optional.of(file), 1 << 20, 25));
         RollingFileAppender<ILoggingEvent> appender = (RollingFileAppender<ILoggingEvent>) root.getAppender("file");
 
         // when

@@ -103,7 +103,9 @@ class SettingsDefaultsTest {
 
     @Test
     void shouldDefaultLog() {
-        assertThat(config.log()).isEqualTo(new LogSettings(LogSettings.Level.INFO, Optional.empty(), 32 << 20, 8));
+        assertThat(config.log())
+                .isEqualTo(new LogSettings(
+                        LogSettings.Level.INFO, LogSettings.Format.TEXT, Optional.empty(), 32 << 20, 8));
     }
 
     @Test

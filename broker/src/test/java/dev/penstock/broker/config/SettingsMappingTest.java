@@ -111,6 +111,7 @@ class SettingsMappingTest {
               shutdown: 20s
             log:
               level: debug
+              format: json
               file: logs/node.log
               file_size: 1MiB
               files_kept: 3
@@ -195,7 +196,11 @@ class SettingsMappingTest {
                         new StorageSettings(128 << 20, 96 << 20, 1 << 30, 3_600_000, 2L << 30, 10_000_000_000L),
                         new TimeoutSettings(1_000, 2_000, 3_000, 3_000, 20_000),
                         new LogSettings(
-                                LogSettings.Level.DEBUG, Optional.of(directory.resolve("logs/node.log")), 1 << 20, 3),
+                                LogSettings.Level.DEBUG,
+                                LogSettings.Format.JSON,
+                                Optional.of(directory.resolve("logs/node.log")),
+                                1 << 20,
+                                3),
                         true));
     }
 

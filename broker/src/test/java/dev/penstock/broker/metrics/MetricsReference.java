@@ -10,11 +10,11 @@ final class MetricsReference {
                  mvn -pl broker -am package -Dtest=MetricsReferenceTest -Dsurefire.failIfNoSpecifiedTests=false -Dpenstock.docs.write=true -->
 
             `GET /metrics` on every node has them in Prometheus' text format, for a key with the scope `monitor`, or for anybody
-            with `metrics.public: true`. The [runbook](runbook.md#alarms) has the alerts to set.
+            with `metrics.public: true`. [Monitoring](monitoring.md) has alert rules and a dashboard for them.
 
             Names in `_total` are counters, histograms have `_count`, `_sum`, `_bucket` and `_max`, and all others are gauges. Only
-            the leader has metrics of groups, sending, webhooks and members behind: sum or take the maximum over nodes, never the
-            average.
+            the leader has metrics of groups, sending, webhooks and members behind, so take the sum or the maximum over the nodes,
+            and never the average.
 
             """;
 

@@ -30,6 +30,21 @@ class MetricsReferenceTest {
                 .isEqualTo(generated);
     }
 
+    @Test
+    void shouldHaveTheMetricsOfTheRulesAndTheDashboard() throws IOException {
+        Set<String> metrics =
+                Arrays.stream(Metric.values()).map(Metric::prometheusName).collect(Collectors.toSet());
+
+        for (String file : Set.of("penstock-rules.yml", "dashboard.json")) {
+            assertThat(Pattern.compile("\\b(penstock_\\w+?)(?:_bucket|_count)?\\b")
+                            .matcher(Files.readString(Path.of("../deploy/monitoring", file)))
+                            .results()
+                            .map(name -> name.group(1)))
+                    .isNotEmpty()
+                    .isSubsetOf(metrics);
+        }
+    }
+
     /** An alert on a metric that is not there never fires. */
     @Test
     void shouldHaveTheMetricsOfTheAlerts() throws IOException {
