@@ -100,7 +100,7 @@ public final class MasterKey {
     }
 
     /** Empty if it was encrypted with another master key or for another id, or if it was changed. */
-    Optional<String> decrypt(String keyId, byte[] encrypted) {
+    public Optional<String> decrypt(String keyId, byte[] encrypted) {
         if (!fits(encrypted)) {
             return Optional.empty();
         }

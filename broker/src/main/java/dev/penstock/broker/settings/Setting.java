@@ -112,7 +112,7 @@ public record Setting<T>(
     }
 
     /** Checks a value, and returns it as the writer writes it, so that equal values are stored as equal bytes. */
-    JsonNode canonical(JsonNode value) {
+    public JsonNode canonical(JsonNode value) {
         return type.writer().apply(read(value));
     }
 

@@ -72,7 +72,8 @@ public final class SettingCodec {
         return new SettingValues(values);
     }
 
-    private <T> Optional<JsonNode> json(Setting<T> setting, String owner, TaggedFields stored) {
+    /** Returns the stored value or the default, also of a secret. Throws as {@link #reveal} does. */
+    public <T> Optional<JsonNode> json(Setting<T> setting, String owner, TaggedFields stored) {
         Optional<T> value = setting.isSecret() ? reveal(setting, owner, stored) : setting.in(stored);
         return value.map(setting.type().writer());
     }

@@ -20,10 +20,10 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** Checks what an operator says about a new source, and makes its stored form. Thread-safe; throws {@link Refused}. */
-final class SourceSetups {
+public final class SourceSetups {
 
     private static final int MAX_SLOT_LENGTH = 63;
-    private static final String DEFAULT_NAME = "penstock";
+    public static final String DEFAULT_NAME = "penstock";
 
     /** Syntax without a path, so that only files from {@code node.secrets_dir} can be sent to a database. */
     private static final String FILE_NAME = "[A-Za-z0-9_-][A-Za-z0-9._-]{0,99}";
@@ -40,7 +40,7 @@ final class SourceSetups {
     }
 
     AddedSource of(NewSource source) {
-        ConnectionString connection = connection(source);
+        ConnectionString connection = connection(source.url());
         byte[] password = password(source, connection)
                 .map(text -> encrypted(source.name(), text))
                 .orElse(new byte[0]);
@@ -57,16 +57,21 @@ final class SourceSetups {
 
     /** Returns the configuration that the source would have. It needs no master key, because nothing is stored. */
     SourceConfig configOf(NewSource source) {
-        ConnectionString connection = connection(source);
+        ConnectionString connection = connection(source.url());
         SourceConfig config = sources.configOf(setup(source, connection.url(), new byte[0]));
         return password(source, connection)
                 .map(text -> config.withAccount(config.jdbcUrl(), config.user(), () -> text))
                 .orElse(config);
     }
 
-    private static ConnectionString connection(NewSource source) {
+    public static String defaultSlot(String source) {
+        String slot = DEFAULT_NAME + "_" + source.toLowerCase(Locale.ROOT).replace('-', '_');
+        return slot.substring(0, Math.min(slot.length(), MAX_SLOT_LENGTH));
+    }
+
+    public static ConnectionString connection(String url) {
         try {
-            return ConnectionString.parse(source.url());
+            return ConnectionString.parse(url);
         } catch (IllegalArgumentException e) {
             throw invalid("expected postgresql://user:password@host:port/database as 'url', but " + e.getMessage());
         }
@@ -92,9 +97,7 @@ final class SourceSetups {
     }
 
     private AddedSource setup(NewSource source, DatabaseUrl url, byte[] password) {
-        String ownSlot =
-                DEFAULT_NAME + "_" + source.name().toLowerCase(Locale.ROOT).replace('-', '_');
-        String slot = source.slot().orElse(ownSlot.substring(0, Math.min(ownSlot.length(), MAX_SLOT_LENGTH)));
+        String slot = source.slot().orElse(defaultSlot(source.name()));
         String publication = source.publication().orElse(DEFAULT_NAME);
         require(slot, SourceSettings.SLOT, SourceSettings.SLOT_IN_WORDS, "slot");
         require(publication, SourceSettings.PUBLICATION, SourceSettings.PUBLICATION_IN_WORDS, "publication");

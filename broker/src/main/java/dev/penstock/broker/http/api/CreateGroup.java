@@ -37,7 +37,7 @@ import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /** {@code POST /v1/groups}: 201 for a new group, 200 for the same again. */
-final class CreateGroup implements RouteHandler {
+public final class CreateGroup implements RouteHandler {
 
     private static final int MAX_KEY_TABLES = 1_000;
     private static final int MAX_KEY_COLUMNS = 16;
@@ -187,7 +187,7 @@ final class CreateGroup implements RouteHandler {
     }
 
     /** Reads the configuration of a group that must not exist yet. */
-    static GroupConfig config(JsonMembers members, SettingCodec codec, String name) {
+    public static GroupConfig config(JsonMembers members, SettingCodec codec, String name) {
         return config(members, GroupMembers.read(members, codec, name, Optional.empty()), false, Set.of());
     }
 
@@ -212,7 +212,7 @@ final class CreateGroup implements RouteHandler {
                 .isPresent();
     }
 
-    private static SortedMap<String, List<String>> keyColumns(JsonMembers members, Set<String> knownKeys) {
+    public static SortedMap<String, List<String>> keyColumns(JsonMembers members, Set<String> knownKeys) {
         TreeMap<String, List<String>> columns = new TreeMap<>();
         members.object("key_columns").ifPresent(tables -> {
             for (String table : tables.names()) {

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** The member {@code filter} of a body. */
-final class FilterMembers {
+public final class FilterMembers {
 
     private static final int MAX_ENTRIES = 1_000;
 
@@ -23,7 +23,7 @@ final class FilterMembers {
 
     private FilterMembers() {}
 
-    static EventFilter of(JsonMembers body) {
+    public static EventFilter of(JsonMembers body) {
         JsonMembers filter = body.object("filter").orElse(null);
         if (filter == null) {
             return EventFilter.ALL;

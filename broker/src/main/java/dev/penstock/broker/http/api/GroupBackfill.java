@@ -20,15 +20,16 @@ import java.util.concurrent.CompletableFuture;
  *
  * @param exclusive true if no other group gets the rows
  */
-record GroupBackfill(BackfillService backfills, String name, String stream, List<String> tables, boolean exclusive) {
+public record GroupBackfill(
+        BackfillService backfills, String name, String stream, List<String> tables, boolean exclusive) {
 
     /** What the members {@code backfill} and {@code exclusive_backfill} ask for. */
-    enum Wanted {
+    public enum Wanted {
         NONE,
         SHARED,
         EXCLUSIVE;
 
-        static Wanted read(JsonMembers members) {
+        public static Wanted read(JsonMembers members) {
             boolean shared = members.flag("backfill", false);
             if (members.flag("exclusive_backfill", false)) {
                 return EXCLUSIVE;
@@ -47,7 +48,7 @@ record GroupBackfill(BackfillService backfills, String name, String stream, List
     }
 
     /** @param sinceWallMillis as for {@link BackfillService#startAll} */
-    CompletableFuture<List<Long>> start(long sinceWallMillis) {
+    public CompletableFuture<List<Long>> start(long sinceWallMillis) {
         return exclusive
                 ? backfills.exclusive().startOnce(name, tables)
                 : backfills.startAll(stream, tables, sinceWallMillis);
@@ -58,7 +59,7 @@ record GroupBackfill(BackfillService backfills, String name, String stream, List
      *
      * @param kind "group" or "webhook", for the error message
      */
-    static List<String> tables(BackfillService backfills, String stream, EventFilter filter, String kind) {
+    public static List<String> tables(BackfillService backfills, String stream, EventFilter filter, String kind) {
         if (!filter.actions().isEmpty() && !filter.actions().contains(Action.READ.word())) {
             throw HttpFailure.invalid("expected \"read\" in 'filter.actions', by which existing rows come: without it"
                     + " 'backfill' gives the " + kind + " nothing");

@@ -6,13 +6,13 @@ import dev.penstock.storage.model.GroupName;
 import java.util.regex.Pattern;
 
 /** Names of groups and streams. Stateless. */
-final class GroupNames {
+public final class GroupNames {
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_-]{1,75}");
 
     private GroupNames() {}
 
-    static String checked(String name, String what) {
+    public static String checked(String name, String what) {
         return checked(name, what, NAME.matcher(name).matches());
     }
 
@@ -25,7 +25,7 @@ final class GroupNames {
     }
 
     /** The log checks the length: names of queues can be longer. */
-    static String checkedGroup(String name) {
+    public static String checkedGroup(String name) {
         return checked(name, "group", GroupName.isValid(name));
     }
 

@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** API keys. A secret is returned once, by the request that creates it. Thread-safe. */
-final class KeyApi {
+public final class KeyApi {
 
     private static final Pattern ID = Pattern.compile("[A-Za-z0-9_-]{1,64}");
 
@@ -133,7 +133,7 @@ final class KeyApi {
         out.writeEndObject();
     }
 
-    private static String checked(String id) {
+    public static String checked(String id) {
         if (!ID.matcher(id).matches()) {
             throw HttpFailure.invalid("expected 1 to 64 letters, digits, '-' and '_' as the id of a key, but got '"
                     + HttpFailure.shown(id) + "'");
@@ -141,7 +141,7 @@ final class KeyApi {
         return id;
     }
 
-    private static String scope(String text) {
+    public static String scope(String text) {
         try {
             return Permission.parse(text).toString();
         } catch (IllegalArgumentException e) {

@@ -19,13 +19,13 @@ import java.util.List;
 import java.util.Optional;
 
 /** Reads the bodies of the requests that create and change sinks. Thread-safe. */
-record SinkMembers(SinkDestinations destinations, String defaultStream) {
+public record SinkMembers(SinkDestinations destinations, String defaultStream) {
 
     /** The request for a new sink. */
-    record Creation(SinkService.Wanted sink, StartPosition start, GroupBackfill.Wanted backfill) {}
+    public record Creation(SinkService.Wanted sink, StartPosition start, GroupBackfill.Wanted backfill) {}
 
     /** @param defaultName empty if the body must have a name */
-    Creation creation(ObjectNode request, Optional<String> defaultName) {
+    public Creation creation(ObjectNode request, Optional<String> defaultName) {
         ObjectNode body = request.deepCopy();
         JsonMembers members = new JsonMembers(body, "");
         String name = GroupNames.checkedGroup(
@@ -50,7 +50,7 @@ record SinkMembers(SinkDestinations destinations, String defaultStream) {
         return new Creation(new SinkService.Wanted(name, stream, type, group, values), start, backfill);
     }
 
-    SinkService.Change change(ObjectNode request, GroupState sink) {
+    public SinkService.Change change(ObjectNode request, GroupState sink) {
         ObjectNode body = request.deepCopy();
         SinkType type = destinations.type(SinkFields.of(sink.config()).type());
         prepare(type, body);

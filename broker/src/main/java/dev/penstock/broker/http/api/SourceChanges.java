@@ -15,9 +15,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Adds, pauses and removes sources. A response has the source as it is afterwards, without its password. Thread-safe. */
-final class SourceChanges {
+public final class SourceChanges {
 
-    static final int MAX_TABLES = 1_000;
+    public static final int MAX_TABLES = 1_000;
 
     private final SourceService service;
     private final SourceApi sources;
@@ -38,7 +38,7 @@ final class SourceChanges {
                         .thenApply(response -> response.withLogIndex(added.logIndex())));
     }
 
-    static NewSource described(String name, JsonMembers members) {
+    public static NewSource described(String name, JsonMembers members) {
         return new NewSource(
                 GroupNames.checked(name, "source"),
                 members.requiredText("url"),

@@ -21,11 +21,11 @@ import java.util.OptionalLong;
  * Start positions and seek targets of groups: {@code "earliest"}, {@code "latest"}, {@code {"offset":"…"}}, {@code
  * {"time":"…"}} or {@code {"lsn":"…"}}. Stateless.
  */
-final class StartPositions {
+public final class StartPositions {
 
     private StartPositions() {}
 
-    static StartPosition parse(JsonNode node, String name) {
+    public static StartPosition parse(JsonNode node, String name) {
         if (node instanceof ObjectNode object) {
             return named(new JsonMembers(object, name), name);
         } else if (node.isTextual() && node.textValue().equals("earliest")) {

@@ -27,12 +27,12 @@ import java.util.concurrent.CompletableFuture;
  * or {@code live} for {@link FollowStream}; {@code PATCH
  * /v1/streams/{stream}}: how long events stay; {@code DELETE}: 204.
  */
-final class StreamApi {
+public final class StreamApi {
 
     /** A hundred years; the machine allows little more. */
     private static final long MAX_AGE_MILLIS = 100L * 365 * 24 * 3_600_000;
 
-    private record Wanted(Retention limits, int diskShare) {
+    public record Wanted(Retention limits, int diskShare) {
         static final Wanted EVERYTHING = new Wanted(Retention.UNLIMITED, DiskShare.NONE);
     }
 
@@ -126,7 +126,7 @@ final class StreamApi {
     }
 
     /** The request replaces the whole retention: a member that is missing means no limit. */
-    private static Wanted wanted(JsonMembers members) {
+    public static Wanted wanted(JsonMembers members) {
         long age = members.durationMillis("time", MAX_AGE_MILLIS).orElse(0);
         long bytes = members.sizeBytes("bytes").orElse(0);
         long hold = members.sizeBytes("hold_bytes").orElse(0);

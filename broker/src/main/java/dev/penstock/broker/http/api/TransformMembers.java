@@ -22,7 +22,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
 /** The member {@code transform} of a body, and the query parameter of that name. Stateless. */
-final class TransformMembers {
+public final class TransformMembers {
 
     static final String NAME = "transform";
 
@@ -59,7 +59,7 @@ final class TransformMembers {
     }
 
     /** Refuses a transform that names a table or a column wrongly. The publication should have been read just before. */
-    static void requireNames(FilterCheck check, Transform transform, EventFilter filter, String stream) {
+    public static void requireNames(FilterCheck check, Transform transform, EventFilter filter, String stream) {
         check.names(transform, filter, FilterMembers.compiled(filter), stream)
                 .refusal(TransformNames.Doubt.UNKNOWN)
                 .ifPresent(refusal -> {

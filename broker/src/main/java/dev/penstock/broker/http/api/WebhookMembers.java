@@ -26,14 +26,14 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /** Reads the settings of a webhook's endpoint from a body. Stateless. */
-final class WebhookMembers {
+public final class WebhookMembers {
 
     private static final Pattern HEADER_VALUE =
             Pattern.compile("[\\x20-\\x7e]{0," + HeaderNames.MAX_VALUE_CHARACTERS + "}");
 
     private WebhookMembers() {}
 
-    static WebhookChange change(JsonMembers members) {
+    public static WebhookChange change(JsonMembers members) {
         return new WebhookChange(
                 members.text("url").map(WebhookMembers::url),
                 members.word("method", "POST", "PUT").map(Webhook.Method::valueOf),
@@ -47,7 +47,7 @@ final class WebhookMembers {
     }
 
     /** Returns the change of the group's tagged settings that gives the webhook its path and event headers. */
-    static TaggedFields routes(JsonMembers members, SettingCodec codec, String name) {
+    public static TaggedFields routes(JsonMembers members, SettingCodec codec, String name) {
         return codec.change(
                 SettingValues.read(RouteSettings.ALL, members), GroupSettings.owner(name), TaggedFields.NONE);
     }

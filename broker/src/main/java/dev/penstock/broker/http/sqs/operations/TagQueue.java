@@ -16,7 +16,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 
 /** TagQueue: up to fifty tags a queue; a tag that is there gets the new value. */
-final class TagQueue implements RouteHandler {
+public final class TagQueue implements RouteHandler {
 
     /** Selects the stream of a new queue. A tag, because some tools know AWS' own attributes only. */
     static final String STREAM = "penstock:stream";
@@ -74,7 +74,7 @@ final class TagQueue implements RouteHandler {
         }
     }
 
-    static void check(String queue, Map<String, String> tags, Set<String> present) {
+    public static void check(String queue, Map<String, String> tags, Set<String> present) {
         tags.forEach((key, value) -> {
             if (key.isEmpty() || key.length() > MAX_KEY_CHARACTERS) {
                 throw new SqsFailure(
