@@ -74,6 +74,7 @@ class LayersTest {
                 .that()
                 .resideInAnyPackage(
                         "dev.penstock.broker.plan..",
+                        "dev.penstock.broker.resources..",
                         "dev.penstock.broker.settings..",
                         "dev.penstock.broker.transform..",
                         "dev.penstock.broker.alerts..",
@@ -157,6 +158,7 @@ class LayersTest {
         confine(
                 "com.fasterxml.jackson..",
                 "dev.penstock.broker.plan.filter..",
+                "dev.penstock.broker.resources..",
                 "dev.penstock.broker.settings..",
                 "dev.penstock.broker.sinks.*",
                 "dev.penstock.broker.transform..",

@@ -397,6 +397,10 @@ public final class PenstockClient {
         return new Alerts(requests);
     }
 
+    public Resources resources() {
+        return new Resources(requests);
+    }
+
     public Transforms transforms() {
         return new Transforms(requests);
     }

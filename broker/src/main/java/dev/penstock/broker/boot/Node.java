@@ -13,6 +13,7 @@ import dev.penstock.broker.cluster.SkipPeers;
 import dev.penstock.broker.config.NodeConfig;
 import dev.penstock.broker.config.TlsSettings;
 import dev.penstock.broker.http.HttpCounters;
+import dev.penstock.broker.http.route.OwnRequests;
 import dev.penstock.broker.http.server.ServerTls;
 import dev.penstock.broker.keys.KeyRing;
 import dev.penstock.broker.leader.DiskShareInputs;
@@ -46,6 +47,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -77,6 +79,7 @@ public final class Node implements AutoCloseable {
     private final Function<Path, DiskGuard.Probe> freeSpace;
     private final CompletableFuture<StartRefused> removal = new CompletableFuture<>();
     private @Nullable RaftNode raft;
+    private @Nullable NodeHttp http;
 
     private Node(
             NodeConfig config,
@@ -95,13 +98,13 @@ public final class Node implements AutoCloseable {
      *
      * @param join an empty data directory joins the cluster that the peers already form
      */
-    public static void run(NodeConfig config, boolean join, Runnable whenOpen) throws StartRefused {
+    public static void run(NodeConfig config, boolean join, Consumer<OwnRequests> whenOpen) throws StartRefused {
         ThreadRoom.require(task -> new Thread(task, "penstock-room"));
         HeapGrowth.install();
         Node node = new Node(config, FailStop.process(), UnaryOperator.identity(), DiskGuard::probe);
         Runtime.getRuntime().addShutdownHook(new Thread(node::stop, "penstock-shutdown"));
         node.openOrClose(join);
-        whenOpen.run();
+        whenOpen.accept(Objects.requireNonNull(node.http).own);
         StartRefused removed = node.removal.join();
         LOG.warn("{} It stops.", removed.getMessage());
         node.close();
@@ -314,7 +317,7 @@ public final class Node implements AutoCloseable {
     private void openHttp(NodeNetwork network, NodeServices services) throws StartRefused {
         Optional<ServerTls> tls = openTls(network.counters());
         try {
-            open.add("HTTP", NodeHttp.start(config, network, services, tls));
+            http = open.add("HTTP", NodeHttp.start(config, network, services, tls));
         } catch (IOException e) {
             throw new StartRefused(
                     Reason.IN_USE,

@@ -26,9 +26,12 @@ import dev.penstock.broker.http.groups.ReceiveResponses;
 import dev.penstock.broker.http.peer.PeerServer;
 import dev.penstock.broker.http.pulse.Cursors;
 import dev.penstock.broker.http.pulse.PulseRoutes;
+import dev.penstock.broker.http.resources.ResourcePorts;
+import dev.penstock.broker.http.resources.ResourceRoutes;
 import dev.penstock.broker.http.route.CorsRules;
 import dev.penstock.broker.http.route.LeaderCall;
 import dev.penstock.broker.http.route.LeaderForward;
+import dev.penstock.broker.http.route.OwnRequests;
 import dev.penstock.broker.http.route.ProblemForm;
 import dev.penstock.broker.http.route.Route;
 import dev.penstock.broker.http.route.Router;
@@ -65,8 +68,10 @@ final class NodeHttp implements AutoCloseable {
 
     private final ReaderPool readers;
     private final HttpServer server;
+    final OwnRequests own;
 
-    private NodeHttp(ReaderPool readers, HttpServer server) {
+    private NodeHttp(ReaderPool readers, OwnRequests own, HttpServer server) {
+        this.own = own;
         this.readers = readers;
         this.server = server;
     }
@@ -112,6 +117,7 @@ final class NodeHttp implements AutoCloseable {
         try {
             return new NodeHttp(
                     readers,
+                    new OwnRequests(router, network.loops()),
                     HttpServer.start(
                             network.loops(),
                             bind,
@@ -183,6 +189,7 @@ final class NodeHttp implements AutoCloseable {
                 groups, services.backfills, services.webhooks.service(), services.webhooks.sinks(), readers, stream));
         routes.addAll(SinkRoutes.of(
                 groups, services.backfills, services.sinks.service(), services.sinks.stored(), readers, stream));
+        routes.addAll(ResourceRoutes.of(resourcePorts(config, services, stream), services.audit));
         SqsDefaults sqs = new SqsDefaults(
                 config.sqs().account(), config.sqs().region(), config.limits().purgeIntervalMillis(), stream);
         routes.addAll(SqsRoutes.of(groups, groupCache, readers, responses, services.sending::send, sqs));
@@ -192,6 +199,20 @@ final class NodeHttp implements AutoCloseable {
         network.handlers().add(Cursors.PATH, cursors::respond);
         routes.addAll(PulseRoutes.of(services.events::read, services.ports, readers, cursors, stream));
         return routes;
+    }
+
+    private static ResourcePorts resourcePorts(NodeConfig config, NodeServices services, String stream) {
+        return new ResourcePorts(
+                services.ports,
+                services.sourceAdministration,
+                services.retention,
+                services.groups,
+                services.backfills,
+                services.webhooks.service(),
+                services.sinks.service(),
+                services.keys,
+                NodeSettings.masterKey(config),
+                stream);
     }
 
     /** A leader that others have replaced steps down within the longest election timeout. */

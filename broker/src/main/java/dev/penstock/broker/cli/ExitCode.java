@@ -14,6 +14,8 @@ final class ExitCode {
     static final int AUTHENTICATION = 5;
     /** No node can be reached, there is no leader, or no response in time. */
     static final int UNAVAILABLE = 6;
+    /** The file differs from the cluster. Only with {@code plan --detailed-exitcode}. */
+    static final int CHANGES = 7;
 
     /** The backfill failed, or was canceled. Only with {@code backfill start --wait}. */
     static final int BACKFILL_FAILED = 8;

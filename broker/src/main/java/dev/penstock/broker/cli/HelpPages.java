@@ -32,6 +32,7 @@ final class HelpPages {
                             "sinks",
                             "dead-letters",
                             "types")),
+            new Section("Keep in a file", List.of("export", "plan", "apply", "import", "schema")),
             new Section("Administer", List.of("sources", "backfill", "keys", "audit")));
 
     private static final String LINE = "  %-12s  %s%n";

@@ -21,8 +21,8 @@ import picocli.CommandLine.TypeConversionException;
         footer = {
             "",
             "For the options of a command: penstock COMMAND --help. The manual is in docs/, beside this program.",
-            "Exit codes: 0 ok, 1 failure, 2 usage or configuration, 3 not found, 4 conflict, 5 key, 6 unavailable, 8"
-                    + " backfill failed."
+            "Exit codes: 0 ok, 1 failure, 2 usage or configuration, 3 not found, 4 conflict, 5 key, 6 unavailable, 7"
+                    + " plan has changes, 8 backfill failed."
         })
 public final class PenstockCommand extends ParentCommand {
 
@@ -107,6 +107,11 @@ public final class PenstockCommand extends ParentCommand {
         commands.put("replay", ReplayCommand::new);
         commands.put("trace", TraceCommand::new);
         commands.put("receive", ReceiveCommand::new);
+        commands.put("export", ResourceCommands.Export::new);
+        commands.put("plan", ResourceCommands.ShowPlan::new);
+        commands.put("apply", ResourceCommands.Apply::new);
+        commands.put("import", ImportCommand::new);
+        commands.put("schema", ResourceCommands.Schema::new);
         commands.put("sources", SourcesCommand::new);
         commands.put("backfill", BackfillCommand::new);
         commands.put("keys", KeysCommand::new);

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -41,6 +42,12 @@ final class StartCommand implements Callable<Integer> {
                             + " replace a lost one.")
     private boolean join;
 
+    @Option(
+            names = "--apply",
+            paramLabel = "FILE",
+            description = "Apply this resource file once the cluster has a leader. Nothing is deleted or replaced.")
+    private @Nullable Path resources;
+
     @Spec
     private @Nullable CommandSpec spec;
 
@@ -65,10 +72,16 @@ final class StartCommand implements Callable<Integer> {
             return ExitCode.USAGE;
         }
         loaded.warnings().forEach(warning -> err.println("penstock: warning: " + warning));
+        Optional<ResourceFile> file =
+                Optional.ofNullable(resources).map(path -> ResourceFile.read(path, cli.environment()));
+        file.ifPresent(ResourceFile::requireValid);
         try {
             NodeLog.begin(loaded.config().log());
             NodeLog.limitWaits();
-            Node.run(loaded.config(), join, () -> announce(ConsoleLink.of(loaded.config())));
+            Node.run(loaded.config(), join, own -> {
+                announce(ConsoleLink.of(loaded.config()));
+                file.ifPresent(valid -> new ApplyAtStart(valid, own::post).inBackground());
+            });
             return ExitCode.OK;
         } catch (StartRefused e) {
             Failures.print(err, String.valueOf(e.getMessage()), "");

@@ -40,7 +40,12 @@ public final class ConfigLoader {
     }
 
     private static @Nullable NodeConfig read(Path file, Map<String, String> environment, ConfigProblems problems) {
-        @Nullable String text = text(file, problems);
+        @Nullable
+        String text = text(
+                file,
+                problems,
+                "; name the penstock.yaml in it",
+                "; 'penstock init --nodes …' writes one for each node");
         if (text == null) {
             return null;
         }
@@ -67,11 +72,12 @@ public final class ConfigLoader {
         return config == null ? null : withSelfAmongPeers(config);
     }
 
-    private static @Nullable String text(Path file, ConfigProblems problems) {
+    /** The last two parameters are appended to the message of their problem. */
+    static @Nullable String text(Path file, ConfigProblems problems, String ifDirectory, String ifMissing) {
         Place place = Place.of(file.toString());
         try {
             if (Files.isDirectory(file)) {
-                problems.add(place, "", "expected a file, but it is a directory; name the penstock.yaml in it");
+                problems.add(place, "", "expected a file, but it is a directory" + ifDirectory);
                 return null;
             }
             if (Files.size(file) > MAX_FILE_BYTES) {
@@ -81,7 +87,7 @@ public final class ConfigLoader {
             }
             return TextBytes.decode(Files.readAllBytes(file));
         } catch (NoSuchFileException e) {
-            problems.add(place, "", "no such file; 'penstock init --nodes …' writes one for each node");
+            problems.add(place, "", "no such file" + ifMissing);
         } catch (TextBytes.NotText e) {
             problems.add(new Place(file.toString(), e.line), "", String.valueOf(e.getMessage()));
         } catch (IOException e) {

@@ -8,7 +8,12 @@ sealed interface YamlNode {
 
     Place place();
 
-    record Scalar(Place place, String text) implements YamlNode {}
+    /** @param isText false if YAML takes it for a number or a boolean */
+    record Scalar(Place place, String text, boolean isText) implements YamlNode {
+        Scalar(Place place, String text) {
+            this(place, text, true);
+        }
+    }
 
     /** Missing value of a key. */
     record Empty(Place place) implements YamlNode {}

@@ -12,6 +12,7 @@ import dev.penstock.broker.config.YamlNode.Scalar;
 import dev.penstock.broker.config.YamlNode.Sequence;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,19 +21,35 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Parses YAML into {@link YamlNode}s with their lines. Stops at a syntax error, after which nothing is reliable;
- * reports duplicate keys and aliases, and continues. One use.
+ * reports duplicate keys and aliases that are not allowed, and continues. One use.
  */
 final class YamlReader {
 
     /** More than any key needs. Keeps an invalid file from exhausting the stack. */
     private static final int MAX_DEPTH = 16;
 
+    /** Each merge copies its keys, so a small file could exhaust the heap. */
+    private static final int MAX_MERGED_KEYS = 500_000;
+
     private final String origin;
     private final ConfigProblems problems;
+    private final boolean allowsAliases;
+    private final Map<String, YamlNode> anchors = new HashMap<>();
+    private int mergedKeys;
 
     YamlReader(String origin, ConfigProblems problems) {
+        this(origin, problems, false);
+    }
+
+    private YamlReader(String origin, ConfigProblems problems, boolean allowsAliases) {
+        this.allowsAliases = allowsAliases;
         this.origin = origin;
         this.problems = problems;
+    }
+
+    /** Returns a reader that resolves aliases of sections and lists, and the merge key {@code <<}. */
+    static YamlReader withAliases(String origin, ConfigProblems problems) {
+        return new YamlReader(origin, problems, true);
     }
 
     /** Returns the root; empty, with a problem, if the file is invalid. */
@@ -50,7 +67,11 @@ final class YamlReader {
                 return mapping;
             }
             if (!(top instanceof Empty)) {
-                problems.add(top.place(), "", "expected sections such as 'cluster:', but got " + top.kind());
+                problems.add(
+                        top.place(),
+                        "",
+                        "expected sections such as '" + (allowsAliases ? "sinks" : "cluster") + ":', but got "
+                                + top.kind());
             }
         } catch (JsonProcessingException e) {
             JsonLocation location = e.getLocation();
@@ -63,6 +84,19 @@ final class YamlReader {
     }
 
     private YamlNode node(YAMLParser parser, String path, int depth) throws IOException {
+        YamlNode aliased = parser.isCurrentAlias() ? anchors.get(parser.getText()) : null;
+        if (aliased != null) {
+            return aliased;
+        }
+        String anchor = allowsAliases && parser.currentToken().isStructStart() ? parser.getObjectId() : null;
+        YamlNode node = written(parser, path, depth);
+        if (anchor != null) {
+            anchors.put(anchor, node);
+        }
+        return node;
+    }
+
+    private YamlNode written(YAMLParser parser, String path, int depth) throws IOException {
         Place place = here(parser);
         if (depth > MAX_DEPTH) {
             throw new IOException("sections are nested deeper than " + MAX_DEPTH + " levels at line " + place.line());
@@ -82,7 +116,9 @@ final class YamlReader {
             problems.add(place, path, "expected a value, but got a YAML alias (*name); write the value itself");
             return new Empty(place);
         }
-        return token == JsonToken.VALUE_NULL ? new Empty(place) : new Scalar(place, parser.getText());
+        return token == JsonToken.VALUE_NULL
+                ? new Empty(place)
+                : new Scalar(place, parser.getText(), token == JsonToken.VALUE_STRING);
     }
 
     private Mapping mapping(YAMLParser parser, Place place, String path, int depth) throws IOException {
@@ -101,7 +137,28 @@ final class YamlReader {
                         "written twice, first in line " + earlier.place().line() + "; remove one of the two");
             }
         }
+        Entry merged = entries.get("<<");
+        // Before a single value it is an ordinary key, such as that of a tag.
+        if (allowsAliases && merged != null && !(merged.value() instanceof Scalar)) {
+            entries.remove("<<");
+            merge(merged, entries, path);
+        }
         return new Mapping(place, entries);
+    }
+
+    private void merge(Entry merged, Map<String, Entry> entries, String path) throws IOException {
+        for (YamlNode base : merged.value() instanceof Sequence list ? list.items() : List.of(merged.value())) {
+            if (base instanceof Mapping mapping) {
+                mapping.entries().forEach(entries::putIfAbsent);
+                mergedKeys += mapping.entries().size();
+            } else {
+                problems.add(merged.place(), path, "expected a section after '<<', but got " + base.kind());
+                break;
+            }
+            if (mergedKeys > MAX_MERGED_KEYS) {
+                throw new IOException("it merges more than " + MAX_MERGED_KEYS + " keys");
+            }
+        }
     }
 
     private Place here(YAMLParser parser) {

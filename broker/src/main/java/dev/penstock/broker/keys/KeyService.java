@@ -94,6 +94,26 @@ public final class KeyService {
         }
     }
 
+    /** Creates or changes a key with a supplied secret. The present one stays valid for {@code overlapMillis}. */
+    public CompletableFuture<Issued> put(String id, String secret, List<String> scopes, long overlapMillis) {
+        try {
+            refuseConfigured(id);
+            long revision = list().stream()
+                    .map(Listed::key)
+                    .filter(key -> key.id().equals(id))
+                    .mapToLong(ApiKeyState::revision)
+                    .findFirst()
+                    .orElse(KeyCommand.PutKey.NEW);
+            return store(id, revision, secret, scopes, overlapMillis);
+        } catch (Refused refused) {
+            return CompletableFuture.failedFuture(refused);
+        }
+    }
+
+    public boolean isConfigured(String id) {
+        return configured.contains(id);
+    }
+
     /** Creates a new secret for the key. The old one stays valid for {@code overlapMillis} of log time. */
     public CompletableFuture<Issued> rotate(String id, long overlapMillis) {
         try {
@@ -138,11 +158,15 @@ public final class KeyService {
     }
 
     private CompletableFuture<Issued> issue(String id, long revision, List<String> scopes, long overlapMillis) {
-        MasterKey master = usableMasterKey();
         byte[] drawn = new byte[SECRET_BYTES];
         random.nextBytes(drawn);
         String secret = Base64.getUrlEncoder().withoutPadding().encodeToString(drawn);
-        byte[] encrypted = master.encrypt(id, secret, random);
+        return store(id, revision, secret, scopes, overlapMillis);
+    }
+
+    private CompletableFuture<Issued> store(
+            String id, long revision, String secret, List<String> scopes, long overlapMillis) {
+        byte[] encrypted = usableMasterKey().encrypt(id, secret, random);
         return commands.execute(
                 new KeyCommand.PutKey(id, revision, encrypted, scopes, overlapMillis), (index, reply) -> {
                     CommandExecutor.expect(Reply.KeyChanged.class, reply);

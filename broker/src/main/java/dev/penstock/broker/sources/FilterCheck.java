@@ -61,6 +61,10 @@ public final class FilterCheck {
                 .toList();
     }
 
+    public boolean knowsTables(String source) {
+        return sources.published(source).known();
+    }
+
     public TransformNames names(Transform transform, EventFilter written, GroupFilter filter, String source) {
         return new TransformNames(transform, written, filter, sources.published(source));
     }

@@ -123,6 +123,14 @@ public final class SourceService implements AutoCloseable {
                 .thenCompose(this::followed);
     }
 
+    /** Makes the checks of {@link #add} and completes with its warnings, but changes nothing. */
+    public CompletableFuture<List<String>> preview(NewSource source) {
+        return threads.run(() -> {
+            refuseConfigured(source.name(), "changed");
+            return check(source, setups.of(source)).warnings();
+        });
+    }
+
     private Checked check(NewSource source, AddedSource wanted) {
         SourceSetup setup = wanted.setup();
         boolean ownsSlot = sources.ownsSlot(source.name());

@@ -37,6 +37,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -47,6 +48,9 @@ import org.slf4j.LoggerFactory;
  * GroupService}. Thread-safe; on a ready leader only. Futures complete exceptionally with {@link Refused} only.
  */
 public final class WebhookService {
+
+    /** How long the old secret signs too after a rotation. */
+    public static final long DEFAULT_OVERLAP_MILLIS = TimeUnit.HOURS.toMillis(24);
 
     private static final Logger LOG = LoggerFactory.getLogger(WebhookService.class);
 
@@ -114,8 +118,17 @@ public final class WebhookService {
     /** @param settings with a URL */
     public CompletableFuture<Issued> create(
             String name, String stream, StartPosition start, GroupConfig config, WebhookChange settings) {
+        return create(name, stream, start, config, settings, secrets.create());
+    }
+
+    public CompletableFuture<Issued> create(
+            String name,
+            String stream,
+            StartPosition start,
+            GroupConfig config,
+            WebhookChange settings,
+            SigningSecret secret) {
         try {
-            SigningSecret secret = secrets.create();
             Webhook webhook = settings.applyTo(new Webhook.Builder())
                     .headers(secrets.encrypt(name, settings.applyTo(Map.of())))
                     .secret(secrets.encrypt(name, secret.reveal()))
@@ -145,14 +158,19 @@ public final class WebhookService {
 
     /** A new URL or route gets the messages that wait for a retry at once. */
     public CompletableFuture<Long> update(String name, WebhookChange settings, TaggedFields routes) {
+        return update(name, settings, NO_CHANGE.withSettings(routes));
+    }
+
+    /** Changes the endpoint and its group in one command. */
+    public CompletableFuture<Long> update(String name, WebhookChange settings, GroupChange group) {
         AtomicBoolean moved = new AtomicBoolean();
-        CompletableFuture<Long> updated = submit(name, NO_CHANGE.withSettings(routes), before -> {
+        CompletableFuture<Long> updated = submit(name, group, before -> {
             moved.set(settings.url()
                     .filter(url -> !url.equals(URI.create(before.webhook().url())))
                     .isPresent());
             return WebhookWrites.update(name, before, settings, secrets);
         });
-        return updated.thenCompose(index -> moved.get() || !routes.isEmpty()
+        return updated.thenCompose(index -> moved.get() || !group.settings().isEmpty()
                 ? groups.retries().afterRepair(name).thenApply(retried -> index)
                 : updated);
     }
@@ -227,7 +245,10 @@ public final class WebhookService {
 
     /** @param overlapMillis how long the old secret signs too */
     public CompletableFuture<Issued> rotate(String name, long overlapMillis) {
-        SigningSecret secret = secrets.create();
+        return rotate(name, overlapMillis, secrets.create());
+    }
+
+    public CompletableFuture<Issued> rotate(String name, long overlapMillis, SigningSecret secret) {
         return change(
                         name,
                         NO_CHANGE,
@@ -326,6 +347,16 @@ public final class WebhookService {
         long pausedUntil = pauses.getOrDefault(group.group().name(), 0L);
         long shownPause = pausedUntil > wallClock.millis() ? pausedUntil : 0;
         return new Shown(group, state.effective(), headers, opened.transport(), opened.fault(), shownPause);
+    }
+
+    /** Returns the further header fields with their values, which are secrets. */
+    public Map<String, String> headers(String name, WebhookState webhook) {
+        return secrets.open(name, webhook).headers();
+    }
+
+    /** Returns whether the header fields are within their limit once they are encrypted. */
+    public boolean canStore(String name, WebhookChange settings) {
+        return secrets.encrypt(name, settings.applyTo(Map.of())).length <= Webhook.MAX_HEADER_BYTES;
     }
 
     /** Whether this leader sends nothing to the webhook, because it cannot open its secrets. */

@@ -14,6 +14,8 @@ import dev.penstock.broker.send.LogArrivals;
 import dev.penstock.broker.send.MessageWriter;
 import dev.penstock.broker.send.RepeatedMessages;
 import dev.penstock.broker.send.SendService;
+import dev.penstock.broker.sinks.stored.MemorySinkType;
+import dev.penstock.broker.sinks.types.SinkType;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.CommandCodec;
 import dev.penstock.storage.kv.InMemoryStore;
@@ -58,6 +60,9 @@ public final class InMemoryGroups implements MessageWriter, AutoCloseable {
 
     /** False: sent messages stay in Postgres. */
     public volatile boolean arrives = true;
+
+    /** The types of sinks that a node over these groups knows. */
+    public List<SinkType> sinkTypes = List.of(new MemorySinkType());
 
     private int xid;
 

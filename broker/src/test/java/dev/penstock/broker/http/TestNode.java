@@ -34,6 +34,8 @@ import dev.penstock.broker.http.peer.PeerServer;
 import dev.penstock.broker.http.peer.PeerTls;
 import dev.penstock.broker.http.pulse.Cursors;
 import dev.penstock.broker.http.pulse.PulseRoutes;
+import dev.penstock.broker.http.resources.ResourcePorts;
+import dev.penstock.broker.http.resources.ResourceRoutes;
 import dev.penstock.broker.http.route.CorsRules;
 import dev.penstock.broker.http.route.LeaderCall;
 import dev.penstock.broker.http.route.LeaderForward;
@@ -66,6 +68,7 @@ import dev.penstock.broker.sources.FakeDatabases;
 import dev.penstock.broker.sources.SourceService;
 import dev.penstock.broker.stats.Sampler;
 import dev.penstock.broker.webhooks.ServedWebhooks;
+import dev.penstock.broker.webhooks.WebhookService;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.flow.AcceptedGap;
 import dev.penstock.storage.kv.InMemoryStore;
@@ -302,7 +305,20 @@ public final class TestNode implements AutoCloseable {
         routes.addAll(KeyRoutes.of(
                 keys, KEYS, new ClusterKeyUses(ring.uses(), keyLog, () -> peers, peerClient, peerHandlers), readers));
         routes.addAll(WebhookRoutes.of(webhooks.groups, backfills, webhooks.service, webhooks.sinks, readers, "main"));
-        ServedSinks sinks = new ServedSinks(service, stored, masterKey);
+        ServedSinks sinks = new ServedSinks(service, stored, masterKey, groups.sinkTypes);
+        routes.addAll(ResourceRoutes.of(
+                new ResourcePorts(
+                        stored,
+                        sourceService(masterKey),
+                        ports.retention(),
+                        service,
+                        backfills,
+                        new WebhookService(service, stored, masterKey, clock, "demo"),
+                        sinks.service,
+                        keys,
+                        masterKey,
+                        "main"),
+                trail));
         routes.addAll(SinkRoutes.of(service, backfills, sinks.service, sinks.stored, readers, "main"));
         routes.addAll(
                 SqsRoutes.of(service, groupCache, readers, responses, groups.sending::send, SqsDefaults.defaults()));

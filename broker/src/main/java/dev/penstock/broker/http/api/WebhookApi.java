@@ -29,7 +29,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -37,8 +36,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Webhooks: groups whose messages Penstock sends to an HTTP endpoint. Thread-safe. */
 final class WebhookApi {
-
-    private static final long DEFAULT_OVERLAP_MILLIS = TimeUnit.HOURS.toMillis(24);
 
     private final GroupService groups;
     private final BackfillService backfills;
@@ -237,7 +234,8 @@ final class WebhookApi {
             overlap = members.durationMillis("overlap", ApiKeyState.MAX_OVERLAP_MILLIS);
             members.end();
         }
-        return webhooks.rotate(name, overlap.orElse(DEFAULT_OVERLAP_MILLIS)).thenCompose(issued -> shown(200, issued));
+        return webhooks.rotate(name, overlap.orElse(WebhookService.DEFAULT_OVERLAP_MILLIS))
+                .thenCompose(issued -> shown(200, issued));
     }
 
     /** {@code POST /v1/webhooks/{webhook}/recover}: redrives the dead letters since a time. */

@@ -183,10 +183,16 @@ public final class Authenticator {
         return new Denied(Reason.MALFORMED, EXPECTED);
     }
 
-    /** Whether the secret that let somebody in is good no more, whatever others the key has; cheap. */
+    /** Whether the secret that let somebody in is good no more, or its key has lost a scope since; cheap. */
     public boolean isRevoked(ApiKey used) {
         return keys.find(used.id()) instanceof KeyLookup.Keys found
-                && found.keys().stream().noneMatch(key -> key.secret().equals(used.secret()));
+                && found.keys().stream().noneMatch(key -> key.secret().equals(used.secret()) && allows(key, used));
+    }
+
+    private static boolean allows(ApiKey key, ApiKey used) {
+        return used.permissions().stream()
+                .allMatch(
+                        had -> key.permissions().contains(had) || key.identity().may(had.scope(), had.pattern()));
     }
 
     public boolean isOver(StreamToken token) {

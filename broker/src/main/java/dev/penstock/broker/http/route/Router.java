@@ -181,6 +181,10 @@ public final class Router implements RequestHandler {
         }
     }
 
+    void handleAuthenticated(Exchange exchange) {
+        respond(exchange, match(exchange.request().head()), nativeForm);
+    }
+
     private static boolean takesTokens(Optional<Route.Match> match) {
         return match.filter(found -> found.route().access().letsTokensIn()).isPresent();
     }

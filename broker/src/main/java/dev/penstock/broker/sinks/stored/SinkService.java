@@ -81,6 +81,11 @@ public final class SinkService {
         }
     }
 
+    /** Refuses settings that do not fit together, without contacting the destination. */
+    public void check(Wanted sink) {
+        Destination unused = destination(sink);
+    }
+
     /** Creates a sink, or returns the one that has the same settings. */
     public CompletableFuture<GroupWriter.Created> create(Wanted sink, StartPosition start) {
         if (!state.hasFeatureLevel(SinkSettings.LEVEL)) {

@@ -29,6 +29,7 @@ tags:
   - { name: sinks, description: 'Groups whose messages are written to Kafka, Postgres or a search engine.' }
   - { name: streams, description: 'The log, as this node has it.' }
   - { name: sources, description: 'The databases that are read, and their existing rows.' }
+  - { name: resources, description: 'Sources, retention, groups, queues, webhooks, sinks and keys as one document.' }
   - { name: keys, description: API keys and their scopes. }
   - { name: node, description: 'The cluster, its health, its metrics.' }
   - { name: sequin, description: 'The pull API of Sequin, for its unchanged clients. Unknown members are ignored. Numbers may be strings.' }
@@ -2376,6 +2377,117 @@ paths:
                 own:
                   value: { id: orders-app, scopes: ['consume:orders-*', 'read:main'] }
         '401': { $ref: '#/components/responses/Unauthenticated' }
+
+  /v1/resources:
+    get:
+      operationId: exportResources
+      tags: [resources]
+      summary: Export all resources, without defaults and with `true` in place of each secret.
+      security: [{ bearer: [admin] }]
+      responses:
+        '200':
+          description: The document.
+          headers: { penstock-log-index: { $ref: '#/components/headers/LogIndex' } }
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/Resources' }
+              examples:
+                all:
+                  value: { streams: [{ name: main, retention: {} }] }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+
+  /v1/resources/plan:
+    post:
+      operationId: planResources
+      tags: [resources]
+      summary: Compare a document with the cluster, and change nothing.
+      security: [{ bearer: [admin] }]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [resources]
+              properties:
+                resources: { $ref: '#/components/schemas/Resources' }
+                prune: { type: boolean, default: false, description: Delete the resources that the document does not have. }
+            examples:
+              one_queue:
+                value: { resources: { queues: [{ name: invoices }] } }
+      responses:
+        '200':
+          description: The changes, or else the problems of the document.
+          headers: { penstock-log-index: { $ref: '#/components/headers/LogIndex' } }
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/ResourcePlan' }
+              examples:
+                one_queue:
+                  value: { changes: [{ action: create, kind: queue, name: invoices, key: 'queues[0]', effects: [],
+                      members: [{ name: stream, secret: false, to: main }] }], unlisted: [], problems: [], warnings: [] }
+        '400':
+          description: The request has no document.
+          content:
+            application/problem+json:
+              schema: { $ref: '#/components/schemas/Problem' }
+        '409':
+          description: The upgrade of the cluster is not finished.
+          content:
+            application/problem+json:
+              schema: { $ref: '#/components/schemas/Problem' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+
+  /v1/resources/apply:
+    post:
+      operationId: applyResources
+      tags: [resources]
+      summary: Give the cluster the resources of a document.
+      security: [{ bearer: [admin] }]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [resources]
+              properties:
+                resources: { $ref: '#/components/schemas/Resources' }
+                prune: { type: boolean, default: false, description: Delete the resources that the document does not have. }
+                allow_replace: { type: boolean, default: false, description: Allow changes by which a group loses its position. }
+            examples:
+              one_queue:
+                value: { resources: { queues: [{ name: emails }] } }
+      responses:
+        '200':
+          description: The changes that were made.
+          headers: { penstock-log-index: { $ref: '#/components/headers/LogIndex' } }
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/ResourcePlan' }
+              examples:
+                one_queue:
+                  value: { changes: [{ action: create, kind: queue, name: emails, key: 'queues[0]', effects: [],
+                      members: [{ name: stream, secret: false, to: main }] }], unlisted: [], problems: [], warnings: [] }
+        '400':
+          description: The document has problems.
+          content:
+            application/problem+json:
+              schema: { $ref: '#/components/schemas/Problem' }
+        '409':
+          description: A group would lose its position, or the cluster has refused a change.
+          content:
+            application/problem+json:
+              schema: { $ref: '#/components/schemas/Problem' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '503': { $ref: '#/components/responses/Unavailable' }
 
   /v1/keys:
     get:
@@ -5378,6 +5490,49 @@ components:
         created_at: { $ref: '#/components/schemas/Time' }
         changed_at: { $ref: '#/components/schemas/Time' }
         previous_valid_for: { $ref: '#/components/schemas/Duration' }
+    Resources:
+      type: object
+      description: >-
+        The lists `sources`, `streams`, `groups`, `queues`, `webhooks`, `sinks` and `keys` of a resource file, with values in place of references.
+        A secret that is `true` keeps its stored value.
+      additionalProperties: { type: array, items: { type: object, additionalProperties: true } }
+
+    ResourceProblem:
+      type: object
+      required: [key, message]
+      properties:
+        key: { type: string, description: 'The place in the document, such as `groups[0].filter`.' }
+        message: { type: string }
+
+    ResourcePlan:
+      type: object
+      required: [changes, unlisted, problems, warnings]
+      properties:
+        changes:
+          type: array
+          items:
+            type: object
+            required: [action, kind, name, key, members, effects]
+            properties:
+              action: { enum: [create, update, replace, delete] }
+              kind: { enum: [source, stream, group, queue, webhook, sink, key] }
+              name: { type: string }
+              key: { type: string, description: The place in the document. It is empty for a deletion. }
+              members:
+                type: array
+                items:
+                  type: object
+                  required: [name, secret]
+                  properties:
+                    name: { type: string }
+                    secret: { type: boolean }
+                    from: { description: The present value. }
+                    to: { description: The new value. }
+              effects: { type: array, items: { type: string } }
+        unlisted: { type: array, items: { type: string }, description: The resources that `prune` would delete. }
+        problems: { type: array, items: { $ref: '#/components/schemas/ResourceProblem' } }
+        warnings: { type: array, items: { $ref: '#/components/schemas/ResourceProblem' } }
+
     AuditEntry:
       type: object
       required: [at, node, outcome, status, key, operation, object, address, request_id]
