@@ -28,6 +28,7 @@ record ApplyAtStart(ResourceFile file, BiFunction<String, byte[], Response> post
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     private static final Duration FIRST_PAUSE = Duration.ofMillis(250);
+    private static final Duration QUIET_PAUSE = Duration.ofSeconds(2);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(10);
 
     void inBackground() {
@@ -50,10 +51,11 @@ record ApplyAtStart(ResourceFile file, BiFunction<String, byte[], Response> post
                     LOG.error("The resource file was not applied; run 'penstock apply' when this is fixed: {}", why);
                     return false;
                 }
-                if (!why.equals(logged)) {
+                // A new cluster refuses the first attempts, until it has raised its feature level.
+                if (nanos > QUIET_PAUSE.toNanos() && !why.equals(logged)) {
                     LOG.warn("The resource file is not applied yet: {}", why);
+                    logged = why;
                 }
-                logged = why;
                 pause.accept(nanos);
             }
         }

@@ -131,6 +131,11 @@ final class ResourceFile {
     }
 
     private void resolve(Kind kind, ObjectNode resource, String resourceKey) {
+        if (resource.get("transform") instanceof ObjectNode transform && transform.hasNonNull("allow_unknown")) {
+            // It is the only flag within a setting, and YAML also has True and TRUE.
+            String word = transform.path("allow_unknown").asText();
+            transform.set("allow_unknown", YamlFile.typed(word.toLowerCase(Locale.ROOT)));
+        }
         ObjectNode written = DEFINITIONS.normalized(kind, resource);
         for (Setting<?> setting : DEFINITIONS.of(kind, resource)) {
             String name = setting.name();

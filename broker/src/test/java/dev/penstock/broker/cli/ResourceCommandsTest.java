@@ -217,6 +217,13 @@ class ResourceCommandsTest {
     }
 
     @Test
+    void shouldReadFlagsInAnyCaseAndLeaveTextsAsTheyAre() throws IOException {
+        cluster.apply("groups: [{name: True, backfill: FALSE, transform: {format: row, allow_unknown: True}}]");
+
+        assertThat(cluster.run("export").out()).contains("name: \"True\"", "allow_unknown: true");
+    }
+
+    @Test
     void shouldReadAFileAsWindowsSavesIt() throws IOException {
         String file =
                 "groups:\n  - name: g\n    filter:\n      where: |\n        record.a == 'Zo\u00eb'\n        or record.b == 1\n";
