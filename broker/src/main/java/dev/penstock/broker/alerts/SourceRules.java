@@ -93,7 +93,7 @@ final class SourceRules {
                 AlertCode.SOURCE_RETRYING,
                 subject,
                 "Source " + name + " is not read" + cause(progress),
-                retry(progress)));
+                retry(name, progress)));
     }
 
     private static String cause(SourceProgress progress) {
@@ -113,14 +113,14 @@ final class SourceRules {
                         + " to continue without the missing changes.";
     }
 
-    private static String retry(SourceProgress progress) {
+    private static String retry(String name, SourceProgress progress) {
         return switch (progress.code()) {
             case "disk_full" -> NodeRules.FREE_SPACE + " The source then continues by itself.";
             case "slot_in_use" ->
                 "Stop the other program that reads the slot, because the changes that it takes are"
                         + " missing here: `SELECT slot_name, active_pid FROM pg_replication_slots`.";
             default ->
-                "Fix the cause; the source then continues by itself. `penstock doctor --config penstock.yaml`"
+                "Fix the cause; the source then continues by itself. `penstock sources check " + name + "`"
                         + " checks the database, and prints the SQL that it needs.";
         };
     }

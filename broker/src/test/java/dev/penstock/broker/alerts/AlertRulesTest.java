@@ -49,6 +49,13 @@ class AlertRulesTest {
     }
 
     @Test
+    void shouldOfferACheckOfTheSourceThatNeedsNoConfigurationFile() {
+        assertThat(Scenes.of(AlertCode.SOURCE_RETRYING).findings())
+                .singleElement()
+                .satisfies(finding -> assertThat(finding.fix()).contains("`penstock sources check shop`"));
+    }
+
+    @Test
     void shouldSayHowMuchAFullDiskHasAndHowMuchItNeeds() {
         assertThat(Scenes.of(AlertCode.DISK_FULL).findings())
                 .singleElement()
