@@ -1,0 +1,39 @@
+package dev.penstock.broker.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
+
+class CommandReferenceTest {
+
+    private static final Path PAGE = Path.of("..", "docs", "commands.md");
+
+    @Test
+    void shouldBeThePageInDocs() throws IOException {
+        // given
+        PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
+        CommandLine program = PenstockCommand.commandLine(new CliEnvironment(Map.of(), Path.of("")), nowhere, nowhere);
+
+        // when
+        String generated = CommandReference.markdown(program);
+        if (Boolean.getBoolean("penstock.docs.write")) {
+            Files.writeString(PAGE, generated);
+        }
+
+        // then
+        assertThat(generated)
+                .contains("\n### groups create\n", "| `--max-deliveries N` |")
+                .containsOnlyOnce("| `--token-file FILE` |");
+        assertThat(PAGE)
+                .as("docs/commands.md is generated: see the comment at its top")
+                .usingCharset("UTF-8")
+                .hasContent(generated);
+    }
+}
