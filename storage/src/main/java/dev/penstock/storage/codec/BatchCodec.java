@@ -107,6 +107,11 @@ public final class BatchCodec {
         return new Verified(header, columns(bytes, frame, header));
     }
 
+    /** Checks only the checksum, which is enough for a batch that apply has verified. */
+    public static void checkChecksum(byte[] bytes) {
+        Checksums.check("batch", bytes, CHECKSUM_AT);
+    }
+
     /** Verified batch without its bodies. */
     public record Verified(BatchHeader header, EventBatch.Columns columns) {}
 

@@ -68,7 +68,7 @@ public record BatchMetadata(
         return decode(RowKey.longAt(cursor.key(), 5), cursor.value());
     }
 
-    static BatchMetadata of(KeyReader.Row row) {
+    public static BatchMetadata of(KeyReader.Row row) {
         return decode(RowKey.longAt(row.key(), 5), row.value());
     }
 

@@ -22,6 +22,10 @@ public final class LogTable {
         return key;
     }
 
+    public static long baseOffset(byte[] key) {
+        return RowKey.longAt(key, 4);
+    }
+
     /**
      * Key range of all batches of the streams from the first id on; of the last stream only those below the offset,
      * which must be the start of a batch or the end of the stream.

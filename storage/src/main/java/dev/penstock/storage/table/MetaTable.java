@@ -39,7 +39,10 @@ public final class MetaTable {
     }
 
     public static Progress progress(KeyReader reader) {
-        byte[] value = reader.get(ColumnFamily.STATE, PROGRESS_KEY);
+        return progress(reader.get(ColumnFamily.STATE, PROGRESS_KEY));
+    }
+
+    public static Progress progress(byte @Nullable [] value) {
         if (value == null) {
             return Progress.NONE;
         }

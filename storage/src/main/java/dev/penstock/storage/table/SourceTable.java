@@ -31,12 +31,21 @@ public final class SourceTable {
     /** All rows, by id. */
     public static List<SourceState> all(KeyReader reader) {
         List<SourceState> sources = new ArrayList<>();
-        try (Cursor cursor = reader.cursor(ColumnFamily.STATE, KeyRange.prefix(RowKey.of(RowKey.SOURCE)))) {
+        try (Cursor cursor = reader.cursor(ColumnFamily.STATE, range())) {
             for (; cursor.isValid(); cursor.next()) {
                 sources.add(decode(RowKey.intAt(cursor.key(), 1), cursor.value()));
             }
         }
         return sources;
+    }
+
+    public static KeyRange range() {
+        return KeyRange.prefix(RowKey.of(RowKey.SOURCE));
+    }
+
+    /** Decodes a row of {@link #range}. */
+    public static SourceState of(KeyReader.Row row) {
+        return decode(RowKey.intAt(row.key(), 1), row.value());
     }
 
     public static byte[] encode(SourceState source) {

@@ -29,12 +29,21 @@ public final class StreamTable {
     /** All rows, by id. */
     public static List<StreamState> all(KeyReader reader) {
         List<StreamState> streams = new ArrayList<>();
-        try (Cursor cursor = reader.cursor(ColumnFamily.STATE, KeyRange.prefix(RowKey.of(RowKey.STREAM)))) {
+        try (Cursor cursor = reader.cursor(ColumnFamily.STATE, range())) {
             for (; cursor.isValid(); cursor.next()) {
                 streams.add(decode(RowKey.intAt(cursor.key(), 1), cursor.value()));
             }
         }
         return streams;
+    }
+
+    public static KeyRange range() {
+        return KeyRange.prefix(RowKey.of(RowKey.STREAM));
+    }
+
+    /** Decodes a row of {@link #range}. */
+    public static StreamState of(KeyReader.Row row) {
+        return decode(RowKey.intAt(row.key(), 1), row.value());
     }
 
     public static byte[] encode(StreamState stream) {

@@ -2,8 +2,14 @@ package dev.penstock.storage.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.penstock.storage.backup.BackupSummary;
+import dev.penstock.storage.backup.BackupWriter;
+import dev.penstock.storage.backup.MemoryTarget;
+import dev.penstock.storage.backup.StoreSnapshot;
+import dev.penstock.storage.backup.StoredBackup;
 import dev.penstock.storage.kv.ColumnFamily;
 import dev.penstock.storage.kv.Cursor;
+import dev.penstock.storage.kv.InMemoryStore;
 import dev.penstock.storage.kv.KeyRange;
 import dev.penstock.storage.kv.KeyReader;
 import dev.penstock.storage.kv.Transaction.Checks;
@@ -14,6 +20,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.Set;
@@ -54,6 +61,15 @@ class ReleasedStateTest {
         return tables;
     }
 
+    private static InMemoryStore backedUpAndRestored(KeyReader store) throws IOException {
+        MemoryTarget target = new MemoryTarget();
+        BackupSummary backup = BackupWriter.write(target, () -> new StoreSnapshot(store, "c1"), () -> Instant.EPOCH)
+                .summary();
+        InMemoryStore restored = new InMemoryStore();
+        StoredBackup.open(target, backup.id()).copyTo(restored);
+        return restored;
+    }
+
     @ParameterizedTest
     @CsvSource({"0ae78f2, 1, 24", "38d1fe27, 4, 27"})
     void shouldOpenWhatAReleaseStoredAndGoOnWithItsLog(String release, int level, int tables) throws IOException {
@@ -70,6 +86,7 @@ class ReleasedStateTest {
             assertThat(machine.featureLevel()).isEqualTo(level);
             assertThat(tables(store)).as("a row of each table").hasSize(tables);
             Invariants.checkAll(store);
+            Invariants.checkAll(backedUpAndRestored(store));
 
             while (log.hasNext()) {
                 String[] next = log.next().split(" ", -1);

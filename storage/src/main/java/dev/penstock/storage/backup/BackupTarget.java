@@ -1,0 +1,30 @@
+package dev.penstock.storage.backup;
+
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Where backups are kept. A file has a name such as {@code data/abc}, and appears as a whole or not at all. The text of {@code
+ * toString} names the target and has no secret. Used by one thread at a time.
+ */
+public interface BackupTarget extends AutoCloseable {
+
+    /** Limit of one file. The manifest of a log of 3 TiB fits, and so does a page that ends with the largest batch. */
+    int MAX_FILE_BYTES = 72 << 20;
+
+    /** Creates or replaces the file, which is durable on return. */
+    void write(String name, byte[] content) throws IOException;
+
+    /** Empty if there is no such file. */
+    Optional<byte[]> read(String name) throws IOException;
+
+    /** Returns the sizes of the files in a folder such as {@code data/}, by their whole names. */
+    Map<String, Long> list(String folder) throws IOException;
+
+    /** A missing file is no error. */
+    void delete(String name) throws IOException;
+
+    @Override
+    default void close() {}
+}

@@ -1,0 +1,120 @@
+package dev.penstock.storage.backup;
+
+import dev.penstock.storage.kv.rocks.DirectorySync;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+
+/** Keeps backups in a directory. If it creates the directory, only the owner can read it, because it has rows. */
+public record DirectoryTarget(Path root) implements BackupTarget {
+
+    public DirectoryTarget {
+        root = root.toAbsolutePath().normalize();
+    }
+
+    @Override
+    public void write(String name, byte[] content) throws IOException {
+        Path file = root.resolve(name);
+        Path unfinished = root.resolve(name + "." + UUID.randomUUID() + ".tmp");
+        try {
+            create(parentOf(file));
+            try {
+                Files.write(unfinished, content);
+                DirectorySync.sync(unfinished);
+                Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
+            } finally {
+                Files.deleteIfExists(unfinished);
+            }
+            DirectorySync.sync(parentOf(file));
+        } catch (IOException e) {
+            throw failure("write", file, e);
+        }
+    }
+
+    private void create(Path directory) throws IOException {
+        if (Files.isDirectory(directory)) {
+            return;
+        }
+        create(parentOf(directory));
+        if (directory.equals(root)) {
+            Files.createDirectories(
+                    root, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        } else {
+            Files.createDirectories(directory);
+        }
+        DirectorySync.sync(parentOf(directory));
+    }
+
+    @Override
+    public Optional<byte[]> read(String name) throws IOException {
+        Path file = root.resolve(name);
+        try {
+            if (Files.size(file) > MAX_FILE_BYTES) {
+                throw new IOException("it has more than " + MAX_FILE_BYTES + " bytes");
+            }
+            return Optional.of(Files.readAllBytes(file));
+        } catch (NoSuchFileException e) {
+            return Optional.empty();
+        } catch (IOException e) {
+            throw failure("read", file, e);
+        }
+    }
+
+    @Override
+    public Map<String, Long> list(String folder) throws IOException {
+        Map<String, Long> sizes = new TreeMap<>();
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(root.resolve(folder))) {
+            // Unlike Files.size, this does not fail if another process has just removed the file.
+            files.forEach(
+                    file -> sizes.put(folder + file.getFileName(), file.toFile().length()));
+            return sizes;
+        } catch (NoSuchFileException e) {
+            return sizes;
+        } catch (IOException e) {
+            throw failure("list", root.resolve(folder), e);
+        }
+    }
+
+    @Override
+    public void delete(String name) throws IOException {
+        Path file = root.resolve(name);
+        try {
+            if (Files.deleteIfExists(file)) {
+                DirectorySync.sync(parentOf(file));
+            }
+        } catch (IOException e) {
+            throw failure("delete", file, e);
+        }
+    }
+
+    private static Path parentOf(Path path) {
+        return Objects.requireNonNull(path.getParent());
+    }
+
+    private static IOException failure(String verb, Path path, IOException cause) {
+        String reason = cause.getMessage();
+        if (cause instanceof AccessDeniedException) {
+            reason = "this user has no permission";
+        } else if (cause instanceof FileAlreadyExistsException || cause instanceof NotDirectoryException) {
+            reason += " is not a directory";
+        }
+        return new IOException("cannot " + verb + " " + path + ": " + reason, cause);
+    }
+
+    @Override
+    public String toString() {
+        return root.toString();
+    }
+}

@@ -1,0 +1,55 @@
+package dev.penstock.storage.backup;
+
+import java.io.IOException;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** A target that can stop taking changes, as if the process had ended. */
+public final class MemoryTarget implements BackupTarget {
+
+    public final NavigableMap<String, byte[]> files = new TreeMap<>();
+    public int changesLeft = Integer.MAX_VALUE;
+
+    public MemoryTarget copy() {
+        MemoryTarget copy = new MemoryTarget();
+        copy.files.putAll(files);
+        return copy;
+    }
+
+    private void change() throws IOException {
+        if (changesLeft-- <= 0) {
+            throw new IOException("the target is gone");
+        }
+    }
+
+    @Override
+    public void write(String name, byte[] content) throws IOException {
+        change();
+        files.put(name, content);
+    }
+
+    @Override
+    public Optional<byte[]> read(String name) {
+        return Optional.ofNullable(files.get(name));
+    }
+
+    @Override
+    public Map<String, Long> list(String folder) {
+        Map<String, Long> sizes = new TreeMap<>();
+        files.subMap(folder, folder + "~").forEach((name, content) -> sizes.put(name, (long) content.length));
+        return sizes;
+    }
+
+    @Override
+    public void delete(String name) throws IOException {
+        change();
+        files.remove(name);
+    }
+
+    @Override
+    public String toString() {
+        return "memory";
+    }
+}
