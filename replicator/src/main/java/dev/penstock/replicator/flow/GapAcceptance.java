@@ -72,7 +72,7 @@ final class GapAcceptance {
         if (present.isPresent() && !kept) {
             session.dropSlot();
         }
-        Lsn point = kept ? pointOf(state, present.get()) : session.createSlot();
+        Lsn point = kept ? pointOf(state, present.get()).max(heldUpTo(state, server)) : session.createSlot();
         int epoch = state.epoch() + 1;
         accepted = new AcceptedGap(epoch, point, !kept, session.publishedTables());
         awaited = log.resume(
@@ -113,6 +113,23 @@ final class GapAcceptance {
                 && !slot.temporary()
                 && (!isOfPublication(state) || server.version() >= FORGIVING_VERSION)
                 && !slot.confirmed().equals(Lsn.ZERO);
+    }
+
+    /**
+     * A slot that is held for a backup stands far behind the log. A promoted standby must not send again what it shares with the
+     * log, so this returns the end of that; in all other cases 0/0.
+     */
+    private Lsn heldUpTo(SourceState state, ServerFacts server) throws SourceFault {
+        if (log.backupHold(state).isEmpty()
+                || server.timeline() <= state.timeline()
+                || !SourceIdentity.parse(state.systemId()).systemId().equals(server.systemId())) {
+            return Lsn.ZERO;
+        }
+        return session.timelineHistory(server.timeline()).stream()
+                .filter(ended -> ended.timeline() == state.timeline())
+                .map(ended -> ended.end().isAfter(state.bound()) ? state.bound() : ended.end())
+                .findFirst()
+                .orElse(Lsn.ZERO);
     }
 
     private static boolean isOfPublication(SourceState state) {

@@ -101,7 +101,7 @@ final class GapCheck {
                     "slot_advanced",
                     "replication slot '" + name + "' stands at " + facts.confirmed() + ", beyond " + state.bound()
                             + " to which this source confirmed it: it was advanced by another consumer, or dropped and"
-                            + " created again",
+                            + " created again, or this cluster was restored from a backup",
                     facts.confirmed());
         }
         return facts;

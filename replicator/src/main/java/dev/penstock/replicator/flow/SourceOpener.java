@@ -45,8 +45,9 @@ final class SourceOpener {
      *
      * @param resentCommit commit LSN of the log's last transaction if the server has to send it again; else 0/0
      * @param walEnd end of the server's WAL just before the opening
+     * @param slotConfirmed where the slot stood at the opening
      */
-    record Opened(SourceState state, ChangeFeed feed, Lsn resentCommit, Lsn walEnd) {}
+    record Opened(SourceState state, ChangeFeed feed, Lsn resentCommit, Lsn walEnd, Lsn slotConfirmed) {}
 
     /** Takes the next step; null while the log has not replied. */
     @Nullable
@@ -226,7 +227,8 @@ final class SourceOpener {
             ChangeFeed feed = session.stream(last.max(state.consistentPoint()));
             // Only now nobody else moves the slot: another reader may have done so since the first check.
             SlotFacts begun = check.slot(config.slot(), session.slot());
-            return new Opened(state, feed, begun.confirmed().isAfter(last) ? Lsn.ZERO : last, server.walEnd());
+            return new Opened(
+                    state, feed, begun.confirmed().isAfter(last) ? Lsn.ZERO : last, server.walEnd(), begun.confirmed());
         } catch (SourceFault.SlotBusy busy) {
             takeOver();
             throw busy;

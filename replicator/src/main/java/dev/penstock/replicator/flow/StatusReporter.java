@@ -75,8 +75,9 @@ final class StatusReporter {
                 || since >= intervalNanos
                 || (flushed.moved() && since >= (wanted ? 0 : GATHER_NANOS))
                 || (wanted && since >= RESPONSE_NANOS)) {
-            feed.sendStatus(written, flushed.durable(), ping);
-            flushed.confirmed(flushed.durable());
+            Lsn lsn = flushed.toReport();
+            feed.sendStatus(written, lsn, ping);
+            flushed.confirmed(lsn);
             unansweredPings += ping ? 1 : 0;
             reported = true;
             reportedNanos = nowNanos;

@@ -39,6 +39,8 @@ final class StreamingRun {
     /** Age at which a connection counts as good even if it had nothing to store. */
     private static final long PROVEN_NANOS = TimeUnit.SECONDS.toNanos(30);
 
+    private final ReplicatedLog log;
+    private final Lsn slotAtOpening;
     private final ChangeFeed feed;
     private final FlushTracker flushed;
     private final PendingAppends pendingAppends;
@@ -77,6 +79,8 @@ final class StreamingRun {
         SourceConfig.Limits limits = config.limits();
         this.state = opened.state();
         this.omissions = new AcceptedOmissions(state, opened.walEnd());
+        this.log = log;
+        this.slotAtOpening = opened.slotConfirmed();
         this.feed = opened.feed();
         this.board = board;
         this.wake = wake;
@@ -232,6 +236,7 @@ final class StreamingRun {
         Lsn idle = idleAdvance.takeAccepted();
         accepted |= !idle.equals(Lsn.ZERO);
         flushed.stored(idle);
+        log.backupHold(state).ifPresent(hold -> flushed.holdFor(hold, slotAtOpening));
         if (accepted) {
             watches.silence().reset();
         }

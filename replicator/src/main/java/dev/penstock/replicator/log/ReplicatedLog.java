@@ -91,6 +91,17 @@ public interface ReplicatedLog {
     /** True while consumers wait unusually long for the log: the source should leave them more of the machine. Cheap. */
     boolean delaysConsumers();
 
+    /** Present if Postgres is to keep the changes that no backup has. Cheap. */
+    default Optional<BackupHold> backupHold(SourceState source) {
+        return Optional.empty();
+    }
+
+    /**
+     * @param backedUp the newest backup has the source's changes up to here; 0/0 if that is unknown
+     * @param maxBytes when more WAL than this is unconfirmed, all that a quorum has is confirmed
+     */
+    record BackupHold(Lsn backedUp, long maxBytes) {}
+
     /** Present while the log refuses all events, such as on a full disk. Cheap. */
     Optional<RetryLater> refusal();
 

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.penstock.replicator.SourceConfig;
+import dev.penstock.replicator.log.ReplicatedLog;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.ChangeEvent;
+import dev.penstock.storage.model.Lsn;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -25,6 +27,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -32,6 +35,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -318,5 +322,36 @@ class FailoverIT {
         } finally {
             second.close();
         }
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldStoreNothingTwiceAfterAPromotionWithASlotThatIsHeldForABackup() throws Exception {
+        try (Replicator replicator = startAll(false)) {
+            // given: a held row that the standby has, and one that it lacks
+            log.hold = Optional.of(new ReplicatedLog.BackupHold(Lsn.ZERO, Long.MAX_VALUE));
+            insertAndAwait(primaryPort);
+            await().atMost(Duration.ofSeconds(60))
+                    .until(() -> ask(standbyPort, "select id from t").contains(ids.toString()));
+            close("standby");
+            insertAndAwait(primaryPort);
+
+            // when
+            kill("primary");
+            start("standby", standbyPort, false);
+            sql(standbyPort, "select pg_promote()");
+            insert(standbyPort);
+            SourceHarness.awaitState(replicator, SourceStatus.State.STOPPED);
+            replicator.acceptGap().get(60, TimeUnit.SECONDS);
+            insertAndAwait(standbyPort);
+
+            // then
+            assertThat(stored()).doesNotHaveDuplicates().hasSize(ids.get());
+        }
+    }
+
+    private void insertAndAwait(int port) throws SQLException {
+        insert(port);
+        await().atMost(Duration.ofSeconds(60)).until(() -> stored().contains(ids.toString()));
     }
 }

@@ -25,6 +25,8 @@ class FakeReplicatedLog implements ReplicatedLog {
     /** Set while the disk is full. */
     volatile Optional<RetryLater> refusal = Optional.empty();
 
+    volatile Optional<BackupHold> hold = Optional.empty();
+
     /** Carries commands to the log, and replies back. */
     interface Transport {
         <T> CompletableFuture<T> carry(Supplier<T> command);
@@ -89,6 +91,11 @@ class FakeReplicatedLog implements ReplicatedLog {
     }
 
     volatile boolean leasesAreLate;
+
+    @Override
+    public Optional<BackupHold> backupHold(SourceState of) {
+        return hold;
+    }
 
     @Override
     public Optional<RetryLater> refusal() {

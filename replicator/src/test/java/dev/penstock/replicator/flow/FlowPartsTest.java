@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.backfill.BackfillScheduler;
 import dev.penstock.replicator.log.BatchAssembler;
+import dev.penstock.replicator.log.ReplicatedLog;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.BackfillState;
 import dev.penstock.storage.model.BackfillState.Phase;
@@ -182,5 +183,29 @@ class FlowPartsTest {
         assertThat(turns.waitNanos(List.of(careful), 3 * MILLI)).isEqualTo(497 * MILLI);
         assertThat(turns.next(both, 500 * MILLI)).contains(careful);
         assertThat(turns.next(both, 501 * MILLI)).contains(fast);
+    }
+
+    @Test
+    void shouldConfirmOnlyWhatABackupHasUntilTooMuchIsHeld() {
+        FlushTracker tracker = new FlushTracker(new Lsn(100));
+        Lsn slot = new Lsn(50);
+
+        tracker.holdFor(new ReplicatedLog.BackupHold(new Lsn(40), 1_000), slot);
+        assertThat(tracker.toReport()).as("never back").isEqualTo(Lsn.ZERO);
+        assertThat(tracker.moved()).isFalse();
+
+        tracker.holdFor(new ReplicatedLog.BackupHold(new Lsn(200), 1_000), slot);
+        assertThat(tracker.toReport()).as("never beyond the log").isEqualTo(new Lsn(100));
+        tracker.stored(new Lsn(300));
+        assertThat(tracker.toReport()).isEqualTo(new Lsn(200));
+        tracker.confirmed(new Lsn(200));
+
+        tracker.stored(new Lsn(1_200));
+        assertThat(tracker.toReport()).isEqualTo(Lsn.ZERO);
+        tracker.stored(new Lsn(1_201));
+        assertThat(tracker.toReport()).isEqualTo(new Lsn(1_201));
+        tracker.confirmed(new Lsn(1_201));
+        tracker.stored(new Lsn(1_300));
+        assertThat(tracker.toReport()).as("held again").isEqualTo(Lsn.ZERO);
     }
 }
