@@ -418,6 +418,11 @@ public final class PenstockClient {
         return new Members(requests);
     }
 
+    /** The backups of the cluster. */
+    public Backups backups() {
+        return new Backups(requests);
+    }
+
     /**
      * Finishes an upgrade: the cluster then uses the new features, and no node can return to the old version. Refused
      * until all nodes run the new version; the message names the others.

@@ -58,7 +58,11 @@ public enum AlertCode {
     SINK_DISABLED(CRITICAL, Delay.NONE),
     SINK_FAILING(WARNING, Delay.RETRY),
     SINK_HANGING(CRITICAL, Delay.FAIL_OVER),
-    SINK_GAP(WARNING, Delay.NONE);
+    SINK_GAP(WARNING, Delay.NONE),
+
+    BACKUP_FAILED(WARNING, Delay.FAIL_OVER),
+    BACKUP_OLD(WARNING, Delay.FAIL_OVER),
+    BACKUP_GAP(WARNING, Delay.RETRY);
 
     private enum Delay {
         /** The condition is stored, or has a time of its own. */

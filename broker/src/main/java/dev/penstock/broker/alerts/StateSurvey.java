@@ -1,5 +1,6 @@
 package dev.penstock.broker.alerts;
 
+import dev.penstock.broker.status.BackupStatus;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -11,8 +12,13 @@ import java.util.concurrent.TimeUnit;
  * @param unlimitedStreams names of the streams that keep every event
  * @param failedBackfills each one is the newest backfill of its table
  * @param groups those with something to report, in order of name
+ * @param backups empty unless this node leads and has a schedule of backups
  */
-public record StateSurvey(List<String> unlimitedStreams, List<FailedBackfill> failedBackfills, List<Group> groups) {
+public record StateSurvey(
+        List<String> unlimitedStreams,
+        List<FailedBackfill> failedBackfills,
+        List<Group> groups,
+        Optional<BackupStatus> backups) {
 
     public static final StateSurvey EMPTY = new StateSurvey(List.of(), List.of(), List.of());
 
@@ -23,6 +29,14 @@ public record StateSurvey(List<String> unlimitedStreams, List<FailedBackfill> fa
         unlimitedStreams = List.copyOf(unlimitedStreams);
         failedBackfills = List.copyOf(failedBackfills);
         groups = List.copyOf(groups);
+    }
+
+    public StateSurvey(List<String> unlimitedStreams, List<FailedBackfill> failedBackfills, List<Group> groups) {
+        this(unlimitedStreams, failedBackfills, groups, Optional.empty());
+    }
+
+    public StateSurvey withBackups(Optional<BackupStatus> status) {
+        return new StateSurvey(unlimitedStreams, failedBackfills, groups, status);
     }
 
     public record FailedBackfill(String source, String table, String reason, long failedWallMillis) {}

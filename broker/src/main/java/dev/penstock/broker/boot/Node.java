@@ -32,6 +32,7 @@ import dev.penstock.broker.raft.start.Startup;
 import dev.penstock.broker.raft.state.MachineFactory;
 import dev.penstock.broker.raft.state.MembersFile;
 import dev.penstock.broker.raft.state.Repair;
+import dev.penstock.broker.raft.state.RestoredState;
 import dev.penstock.broker.raft.state.SpareFiles;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.setup.SourcePreflight;
@@ -178,6 +179,7 @@ public final class Node implements AutoCloseable {
         ScratchDirectory.loadLibraries(directory.root());
         NodeIdentity identity = startup.establish(
                 network.introductions().probe(), join || config.node().join(), FORMATION_PATIENCE);
+        RestoredState.install(directory, identity, NodeSettings.peers(config));
         OwnMembership membership = openMembership(identity, directory, network);
         RaftNode started = openRaft(directory, disk, identity, failedEntries, network);
         raft = started;
@@ -236,6 +238,7 @@ public final class Node implements AutoCloseable {
         open.add("leader tasks", services.tasks);
         services.webhooks.task().start();
         open.add("webhooks", services.webhooks.task());
+        open.add("backups", services.backups).start(started);
         HistoryCopy copy = new HistoryCopy(
                 services.sampler.history(),
                 services.ports,
@@ -275,6 +278,7 @@ public final class Node implements AutoCloseable {
     private void checkSourceBeforeFirstStart(boolean join) throws StartRefused {
         if (join
                 || config.node().join()
+                || DataDirectory.hasRestoredState(config.node().dataDir())
                 || DataDirectory.isBelongingToANode(config.node().dataDir())) {
             return;
         }

@@ -8,6 +8,7 @@ import dev.penstock.broker.groups.GroupService;
 import dev.penstock.broker.http.HttpLimits;
 import dev.penstock.broker.http.api.ApiRoutes;
 import dev.penstock.broker.http.api.AuditApi;
+import dev.penstock.broker.http.api.BackupRoutes;
 import dev.penstock.broker.http.api.ClusterKeyUses;
 import dev.penstock.broker.http.api.KeyRoutes;
 import dev.penstock.broker.http.api.LeaderWarnings;
@@ -181,6 +182,7 @@ final class NodeHttp implements AutoCloseable {
         routes.addAll(ConsoleRoutes.of(readers));
         routes.add(AuditApi.route(services.audit, network.peers()::others, network.client(), network.handlers()));
         routes.addAll(MemberRoutes.of(services.members));
+        routes.addAll(BackupRoutes.of(services.backups.exports, services.backups::status, readers));
         routes.add(StatsApi.route(services.sampler.history(), groups, services.ports, readers, Clock.systemUTC()));
         ClusterKeyUses uses = new ClusterKeyUses(
                 services.keyRing.uses(), services.ports, network.peers()::others, network.client(), network.handlers());

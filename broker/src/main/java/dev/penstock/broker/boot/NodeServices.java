@@ -41,7 +41,9 @@ import dev.penstock.broker.sources.SourceService;
 import dev.penstock.broker.stats.DeadLetterCounter;
 import dev.penstock.broker.stats.Sampler;
 import dev.penstock.replicator.SourceConfig;
+import dev.penstock.replicator.flow.SourceStatus;
 import java.time.Clock;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -66,6 +68,7 @@ final class NodeServices {
     final StreamRetention retention;
     final ClusterSources sources;
     final SourceReaders readers;
+    final NodeBackups backups;
     final LeaderTasks tasks;
     final SourceService sourceAdministration;
     final BackfillService backfills;
@@ -101,7 +104,8 @@ final class NodeServices {
 
         sources = new ClusterSources(NodeSettings.sources(config), ports, added -> NodeSettings.source(config, added));
         groups = openGroups(config, submitter, batches, network, open);
-        readers = new SourceReaders(groups.delivery().sourceLog(), ports, sources);
+        backups = new NodeBackups(config, ports, this::sourceStatus, open);
+        readers = new SourceReaders(groups.delivery().sourceLog(), ports, sources, backups::hold);
         backfills = new BackfillService(submitter, ports, ports, readers);
 
         Optional<MasterKey> masterKey = NodeSettings.masterKey(config);
@@ -144,6 +148,10 @@ final class NodeServices {
         report.start();
     }
 
+    private List<SourceStatus> sourceStatus() {
+        return readers.status();
+    }
+
     private OwnStatus openStatus(NodeConfig config, DiskGuard disk, NodeNetwork network) {
         StateSurveyor.LeaderKnowledge leader = new StateSurveyor.LeaderKnowledge(
                 backfills::missing,
@@ -162,7 +170,8 @@ final class NodeServices {
                         disk,
                         network.counters(),
                         keyRing::problem,
-                        surveyor));
+                        surveyor,
+                        backups::status));
     }
 
     private static NodeMetrics openMetrics(NodeConfig config, NodeSamples samples) {

@@ -18,6 +18,7 @@ import dev.penstock.broker.settings.AddedSourceSettings;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.render.NumberForm;
 import dev.penstock.replicator.render.NumberForms;
+import dev.penstock.storage.backup.Origin;
 import dev.penstock.storage.kv.rocks.RocksTuning;
 import dev.penstock.storage.model.AddedSource;
 import dev.penstock.storage.model.SourceSetup;
@@ -162,6 +163,13 @@ public final class NodeSettings {
 
     static Optional<MasterKey> masterKey(NodeConfig config) {
         return config.cluster().masterKey().map(secret -> new MasterKey(secret.reveal()));
+    }
+
+    static Origin origin(NodeConfig config) {
+        return new Origin(
+                config.cluster().id(),
+                masterKey(config).map(MasterKey::fingerprint).orElse(""),
+                new MasterKey(config.cluster().secret().reveal()).fingerprint());
     }
 
     static HttpLimits http(NodeConfig config) {

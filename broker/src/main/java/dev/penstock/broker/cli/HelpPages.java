@@ -33,7 +33,7 @@ final class HelpPages {
                             "dead-letters",
                             "types")),
             new Section("Keep in a file", List.of("export", "plan", "apply", "import", "schema")),
-            new Section("Administer", List.of("sources", "backfill", "keys", "audit")));
+            new Section("Administer", List.of("sources", "backfill", "backup", "keys", "audit")));
 
     private static final String LINE = "  %-12s  %s%n";
 

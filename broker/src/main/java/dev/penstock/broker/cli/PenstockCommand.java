@@ -114,6 +114,7 @@ public final class PenstockCommand extends ParentCommand {
         commands.put("schema", ResourceCommands.Schema::new);
         commands.put("sources", SourcesCommand::new);
         commands.put("backfill", BackfillCommand::new);
+        commands.put("backup", BackupCommand::new);
         commands.put("keys", KeysCommand::new);
         commands.put("audit", AuditCommand::new);
         return commands;

@@ -55,7 +55,7 @@ final class StoppedNode {
         }
     }
 
-    private NodeConfig load() {
+    NodeConfig load() {
         try {
             return ConfigLoader.load(
                             config,

@@ -59,6 +59,9 @@ final class KeyValueLines {
         lines.put("node", report.nodeId());
         lines.put("peer", report.peerUuid().toString());
         lines.put("process", report.process().toString());
+        if (!report.backup().isEmpty()) {
+            lines.put("backup", report.backup());
+        }
         new TreeMap<>(report.members()).forEach((node, uuid) -> lines.put("member." + node, uuid.toString()));
         return encode(lines);
     }
@@ -77,7 +80,8 @@ final class KeyValueLines {
                 required(lines, "node"),
                 UUID.fromString(required(lines, "peer")),
                 members,
-                UUID.fromString(lines.getOrDefault("process", UNKNOWN_PROCESS)));
+                UUID.fromString(lines.getOrDefault("process", UNKNOWN_PROCESS)),
+                lines.getOrDefault("backup", ""));
     }
 
     static byte[] encodeMarks(List<StateMark> marks) {

@@ -16,6 +16,7 @@ import dev.penstock.broker.raft.RaftStatus;
 import dev.penstock.broker.raft.disk.DiskGuard;
 import dev.penstock.broker.raft.members.MemberBook;
 import dev.penstock.broker.sources.ClusterSources;
+import dev.penstock.broker.status.BackupStatus;
 import dev.penstock.broker.status.Details;
 import dev.penstock.broker.status.DiskSpeed;
 import dev.penstock.broker.status.LogSummary;
@@ -60,7 +61,8 @@ public final class OwnStatus implements AutoCloseable {
             DiskGuard disk,
             HttpCounters counters,
             Supplier<Optional<String>> keyProblem,
-            StateSurveyor surveyor) {}
+            StateSurveyor surveyor,
+            Supplier<Optional<BackupStatus>> backups) {}
 
     private record Stored(LogSummary log, boolean keysReadable) {}
 
@@ -86,7 +88,10 @@ public final class OwnStatus implements AutoCloseable {
                 new RaftView(new Progress(Role.FOLLOWER, 0, Optional.empty(), 0, 0), false, List.of(), List.of());
         this.stored = new BoundedRead<>("penstock-status", new Stored(LogSummary.EMPTY, true), this::readStore);
         this.raftView = new BoundedRead<>("penstock-raft-status", starting, this::readRaft);
-        this.survey = new BoundedRead<>("penstock-survey", StateSurvey.EMPTY, parts.surveyor::survey);
+        this.survey = new BoundedRead<>(
+                "penstock-survey",
+                StateSurvey.EMPTY,
+                () -> parts.surveyor.survey().withBackups(parts.backups.get()));
     }
 
     /** The monotonic clock of this package. */

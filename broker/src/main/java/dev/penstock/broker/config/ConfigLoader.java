@@ -119,6 +119,7 @@ public final class ConfigLoader {
                 config.sqs(),
                 config.webhooks(),
                 config.storage(),
+                config.backup(),
                 config.timeouts(),
                 config.log(),
                 config.insecure());

@@ -45,6 +45,7 @@ final class NodeChecks {
         checkNetworks("http.trusted_proxies");
         checkNetworks("webhooks.allowed_networks");
         checkProxy();
+        checkBackupTarget();
         checkOrder("timeouts.election_min", "timeouts.election_max", true);
         checkOrder("limits.connections_per_address", "limits.connections", false);
         checkOrder("limits.body", "limits.batch_body", false);
@@ -58,6 +59,20 @@ final class NodeChecks {
         bound.get(key, Secret.class).ifPresent(secret -> {
             if (!pattern.matcher(secret.reveal()).matches()) {
                 add(key, "expected " + expected + ", but the secret (" + secret + ") is not of that form");
+            }
+        });
+    }
+
+    private void checkBackupTarget() {
+        bound.get("backup.target", String.class).ifPresent(target -> {
+            if (target.startsWith(S3Settings.SCHEME)) {
+                if (bound.get("backup.s3.endpoint", String.class).isEmpty()) {
+                    add("backup.target", "expected backup.s3 with the endpoint and the credentials of this bucket");
+                }
+            } else if (bound.get("node.data_dir", Path.class)
+                    .filter(data -> (target + "/").startsWith(data + "/"))
+                    .isPresent()) {
+                add("backup.target", "expected a directory outside node.data_dir, with which it would be lost");
             }
         });
     }

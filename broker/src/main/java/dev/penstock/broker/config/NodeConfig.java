@@ -53,6 +53,11 @@ public record NodeConfig(
 
         @Setting(key = "storage", doc = "Memory and disk.") StorageSettings storage,
 
+        @Setting(
+                key = "backup",
+                doc = "Scheduled [backups](backup.md); without it there are none. The same on all nodes.")
+        Optional<BackupSettings> backup,
+
         @Setting(key = "timeouts", doc = "How long a node waits.")
         TimeoutSettings timeouts,
 

@@ -122,7 +122,7 @@ public final class MasterKey {
     }
 
     /** Fingerprint with which operators compare nodes. It reveals nothing about the key. */
-    String fingerprint() {
+    public String fingerprint() {
         return HexFormat.of().formatHex(fingerprint);
     }
 

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,10 +36,21 @@ final class RaftReplicatedLog implements ReplicatedLog {
     private final CommandSubmitter submitter;
     private final AppliedState state;
     private final long term;
+    private final Function<SourceState, Optional<BackupHold>> backupHolds;
     private final ReadWhenApplied<List<BackfillState>> backfills;
     private int streamId = UNKNOWN;
 
     RaftReplicatedLog(String source, CommandSubmitter submitter, AppliedState state, long term) {
+        this(source, submitter, state, term, any -> Optional.empty());
+    }
+
+    RaftReplicatedLog(
+            String source,
+            CommandSubmitter submitter,
+            AppliedState state,
+            long term,
+            Function<SourceState, Optional<BackupHold>> backupHolds) {
+        this.backupHolds = backupHolds;
         this.source = source;
         this.submitter = submitter;
         this.state = state;
@@ -177,6 +189,11 @@ final class RaftReplicatedLog implements ReplicatedLog {
     @Override
     public Optional<RetryLater> refusal() {
         return submitter.diskShortage().map(shortage -> new RetryLater(DISK_FULL, shortage));
+    }
+
+    @Override
+    public Optional<BackupHold> backupHold(SourceState of) {
+        return backupHolds.apply(of);
     }
 
     /** A source keeps its stream. */

@@ -8,6 +8,7 @@ import static dev.penstock.broker.status.Statuses.leader;
 
 import dev.penstock.broker.alerts.StateSurvey.Endpoint;
 import dev.penstock.broker.alerts.StateSurvey.Group;
+import dev.penstock.broker.status.BackupStatus;
 import dev.penstock.broker.status.DiskSpeed;
 import dev.penstock.broker.status.HttpReport;
 import dev.penstock.broker.status.SourceMeasures;
@@ -74,6 +75,9 @@ public final class Scenes {
                         List.of(new StateSurvey.FailedBackfill("shop", "public.a", "denied", NOW_MILLIS)),
                         List.of()));
             case NO_SOURCE -> well.with("n1", leader().withoutSources());
+            case BACKUP_FAILED -> backups(well, 0, "cannot write /mnt/backups", true);
+            case BACKUP_OLD -> backups(well, 3 * 3_600_000, "", true);
+            case BACKUP_GAP -> backups(well, 0, "", false);
             case RETENTION_UNLIMITED -> well.state(new StateSurvey(List.of("shop"), List.of(), List.of()));
             case MESSAGES_LOST -> well.groups(List.of(lost("g", NOW_MILLIS)));
             case DEAD_LETTERS -> group(3, List.of(), 0, false, Optional.empty());
@@ -120,5 +124,17 @@ public final class Scenes {
         Optional<StateSurvey.Sink> sink = Optional.of(new StateSurvey.Sink(disabled, failure, 0, hangs, gap));
         return new Scene()
                 .groups(List.of(new Group("g", "shop", 0, 0, 0, List.of(), 0, false, Optional.empty(), sink)));
+    }
+
+    private static Scene backups(Scene well, long ageMillis, String failure, boolean covered) {
+        BackupStatus status = new BackupStatus(
+                "/mnt/backups",
+                3_600_000,
+                true,
+                Optional.of("000001_c1_7"),
+                well.view().wallMillis() - ageMillis,
+                failure,
+                List.of(new BackupStatus.Source("main", covered, 0, 0)));
+        return well.state(StateSurvey.EMPTY.withBackups(Optional.of(status)));
     }
 }

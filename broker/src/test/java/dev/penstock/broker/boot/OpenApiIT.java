@@ -214,6 +214,13 @@ class OpenApiIT {
             live.put("main", streamWithoutASource());
         }
         live.putAll(path.startsWith("/v1/cluster/") ? MemberExamples.prepare(cluster, example.name()) : Map.of());
+        if (path.contains("{snapshot}")) {
+            live.put(
+                    "id-of-a-snapshot",
+                    expect(201, send("POST", "/v1/backup/snapshots", ADMIN, ""))
+                            .get("id")
+                            .asText());
+        }
         if (path.startsWith("/v1/keys")) {
             String id = KEY + "-" + ++keys;
             expect(201, send("POST", "/v1/keys", ADMIN, "{\"id\":\"" + id + "\",\"scopes\":[\"consume:orders-*\"]}"));

@@ -179,4 +179,21 @@ class NodeChecksTest {
                 .asString()
                 .contains("32 to 256 printable");
     }
+
+    @Test
+    void shouldRefuseABackupTargetThatCannotWork() {
+        assertThat(problems("backup: { target: /mnt/backups }\n")).isEmpty();
+        assertThat(problems("backup: { target: backups }\n"))
+                .singleElement()
+                .asString()
+                .contains("absolute path");
+        assertThat(problems("backup: { target: 's3://bucket' }\n"))
+                .singleElement()
+                .asString()
+                .contains("backup.s3");
+        assertThat(problems("backup: { no_gap: true }\n"))
+                .singleElement()
+                .asString()
+                .contains("backup.target");
+    }
 }

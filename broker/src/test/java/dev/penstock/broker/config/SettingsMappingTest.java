@@ -103,6 +103,19 @@ class SettingsMappingTest {
               snapshot_interval: 1h
               preserve_log_bytes: 2GiB
               min_free: 10GB
+            backup:
+              target: s3://vault/shop
+              interval: 10m
+              keep: 5
+              rate: 8MiB
+              no_gap: true
+              max_wal: 1GiB
+              s3:
+                endpoint: https://s3.example
+                region: eu-west-1
+                access_key_id: KEY
+                secret_access_key: { env: DB_PASSWORD }
+                ca_file: /etc/penstock/s3.crt
             timeouts:
               election_min: 1s
               election_max: 2s
@@ -194,6 +207,19 @@ class SettingsMappingTest {
                                 Optional.of(new Secret.Inline("http://proxy:3128")),
                                 7_200_000),
                         new StorageSettings(128 << 20, 96 << 20, 1 << 30, 3_600_000, 2L << 30, 10_000_000_000L),
+                        Optional.of(new BackupSettings(
+                                "s3://vault/shop",
+                                600_000,
+                                5,
+                                8 << 20,
+                                true,
+                                1 << 30,
+                                Optional.of(new S3Settings(
+                                        "https://s3.example",
+                                        "eu-west-1",
+                                        "KEY",
+                                        new Secret.FromEnvironment("DB_PASSWORD", "hunter2"),
+                                        Optional.of(Path.of("/etc/penstock/s3.crt")))))),
                         new TimeoutSettings(1_000, 2_000, 3_000, 3_000, 20_000),
                         new LogSettings(
                                 LogSettings.Level.DEBUG,

@@ -1,5 +1,6 @@
 package dev.penstock.broker.http;
 
+import dev.penstock.broker.backup.SnapshotExports;
 import dev.penstock.broker.events.EventReader;
 import dev.penstock.broker.events.EventSearch;
 import dev.penstock.broker.events.EventSelector;
@@ -7,6 +8,7 @@ import dev.penstock.broker.groups.GroupService;
 import dev.penstock.broker.groups.StreamRetention;
 import dev.penstock.broker.http.api.ApiRoutes;
 import dev.penstock.broker.http.api.AuditApi;
+import dev.penstock.broker.http.api.BackupRoutes;
 import dev.penstock.broker.http.api.ClusterKeyUses;
 import dev.penstock.broker.http.api.KeyRoutes;
 import dev.penstock.broker.http.api.LeaderWarnings;
@@ -71,6 +73,7 @@ import dev.penstock.broker.webhooks.ServedWebhooks;
 import dev.penstock.broker.webhooks.WebhookService;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.flow.AcceptedGap;
+import dev.penstock.storage.backup.StoreSnapshot;
 import dev.penstock.storage.kv.InMemoryStore;
 import dev.penstock.storage.machine.Machine;
 import java.io.File;
@@ -189,6 +192,7 @@ public final class TestNode implements AutoCloseable {
     public final HttpCounters counters;
     public final Map<String, URI> peers = new ConcurrentHashMap<>();
     public final PeerClient peerClient;
+    private final SnapshotExports exports = new SnapshotExports(() -> new StoreSnapshot(new InMemoryStore(), "c1"));
     private final AuditTrail trail;
     private final Path trailDirectory;
     public final PeerHandlers peerHandlers = new PeerHandlers();
@@ -300,6 +304,7 @@ public final class TestNode implements AutoCloseable {
         routes.addAll(ConsoleRoutes.of(readers));
         routes.add(AuditApi.route(trail, () -> peers, peerClient, peerHandlers));
         routes.addAll(MemberRoutes.of(memberControl));
+        routes.addAll(BackupRoutes.of(exports, Optional::empty, readers));
         routes.add(StatsApi.route(sampler.history(), service, stored, readers, groups.clock));
         KeyRing ring = new KeyRing(keyLog, masterKey, System::nanoTime);
         routes.addAll(KeyRoutes.of(
@@ -430,6 +435,7 @@ public final class TestNode implements AutoCloseable {
         groups.close();
         loops.close();
         readers.close();
+        exports.close();
         trail.close();
         webhooks.close();
         if (!Files.exists(trailDirectory)) {

@@ -10,6 +10,7 @@ import dev.penstock.storage.kv.InMemoryStore;
 import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.machine.MachineView;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -59,7 +60,8 @@ class LeaderTasksTest {
         ClusterSources sources = new ClusterSources(List.of(), state, added -> {
             throw new AssertionError("there is no source");
         });
-        LeaderTasks tasks = new LeaderTasks(log, log, state, new SourceReaders(log, state, sources));
+        LeaderTasks tasks =
+                new LeaderTasks(log, log, state, new SourceReaders(log, state, sources, any -> Optional.empty()));
         tasks.start(DiskShareInputs.NONE);
         await().until(() -> reads.get() >= READS_UNTIL_ALL_REST);
 

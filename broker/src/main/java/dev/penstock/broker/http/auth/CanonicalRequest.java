@@ -31,7 +31,7 @@ final class CanonicalRequest {
         return text.append(payloadHash).toString();
     }
 
-    private static String query(String rawQuery, boolean withoutSignature) {
+    static String query(String rawQuery, boolean withoutSignature) {
         if (rawQuery.isEmpty()) {
             return "";
         }

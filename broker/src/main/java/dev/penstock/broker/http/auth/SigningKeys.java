@@ -30,14 +30,19 @@ final class SigningKeys {
         if (known != null) {
             return known;
         }
-        Hmac derived = new Hmac(bytes("AWS4" + key.secret()));
-        for (String part : List.of(date, region, service, "aws4_request")) {
-            derived = new Hmac(derived.of(bytes(part)));
-        }
+        Hmac derived = derive(key.secret(), date, region, service);
         if (kept.size() >= MAX_KEPT) {
             kept.clear();
         }
         kept.put(name, derived);
+        return derived;
+    }
+
+    static Hmac derive(String secret, String date, String region, String service) {
+        Hmac derived = new Hmac(bytes("AWS4" + secret));
+        for (String part : List.of(date, region, service, "aws4_request")) {
+            derived = new Hmac(derived.of(bytes(part)));
+        }
         return derived;
     }
 

@@ -22,6 +22,7 @@ import java.util.Properties;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,6 +35,8 @@ import org.slf4j.LoggerFactory;
  *   identity        cluster, node, peer UUID, founders, their feature level; written once (NodeIdentity)
  *   forming         peer UUID, before the cluster is formed
  *   joining         an operator passed --join, and the cluster has not added it yet
+ *   restored        the backup from which the cluster is formed
+ *   restored-state/ its state, until the cluster is formed (RestoredState)
  *   raft-born       Raft has written its storage once: if that is gone later, it was wiped
  *   repair-needed   the state is damaged: why, and since which index; no start before it is replaced (Repair)
  *   failed-entry    apply failed on it (FailedEntries)
@@ -50,6 +53,8 @@ public final class DataDirectory implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DataDirectory.class);
     private static final String FORMAT = "1";
     private static final String REPAIR = "repair-needed";
+    private static final String RESTORED = "restored";
+    private static final String RESTORED_STATE = "restored-state";
 
     private final Path root;
     private final DurableFiles files;
@@ -66,6 +71,18 @@ public final class DataDirectory implements AutoCloseable {
     /** True if the directory has the identity of a node; changes nothing. */
     public static boolean isBelongingToANode(Path root) {
         return Files.exists(root.resolve("identity"));
+    }
+
+    /** True if a restore into the directory has begun, or has ended and waits for the first start; changes nothing. */
+    public static boolean hasRestoredState(Path root) {
+        return Files.exists(root.resolve(RESTORED_STATE));
+    }
+
+    /** True if a restore would replace something; changes nothing. */
+    public static boolean hasData(Path root) {
+        return Stream.of("identity", "raft", "machine", RESTORED)
+                .map(root::resolve)
+                .anyMatch(Files::exists);
     }
 
     public static DataDirectory open(Path root) throws StartRefused {
@@ -182,7 +199,7 @@ public final class DataDirectory implements AutoCloseable {
 
     /**
      * Feature level of the version that formed the cluster with this directory. The cluster never ran an earlier version. 1 if
-     * the directory joined later, or the first release formed the cluster.
+     * the directory joined later or was restored, or the first release formed the cluster.
      */
     public int formedAtLevel() throws StartRefused {
         return read("identity", p -> Integer.parseInt(p.getProperty("level", "1")))
@@ -194,7 +211,7 @@ public final class DataDirectory implements AutoCloseable {
                 new StringBuilder("cluster=").append(identity.clusterId()).append('\n');
         text.append("node=").append(identity.nodeId()).append('\n');
         text.append("peer=").append(identity.peerUuid()).append('\n');
-        if (!identity.joined()) {
+        if (!identity.joined() && !hasRestoredState(root)) {
             text.append("level=").append(CommandCodec.FEATURE_LEVEL).append('\n');
         }
         identity.foundersInOrder()
@@ -216,6 +233,37 @@ public final class DataDirectory implements AutoCloseable {
         UUID made = UUID.randomUUID();
         write("forming", "peer=" + made + "\n");
         return made;
+    }
+
+    public Path restoredState() {
+        return root.resolve(RESTORED_STATE);
+    }
+
+    /** The name of a backup, and the last Raft entry in it. */
+    public record Restored(String backup, long term, long index) {}
+
+    /** Refuses a directory whose restore was interrupted, which would otherwise start as an empty one. */
+    public Optional<Restored> restored() throws StartRefused {
+        Optional<Restored> restored = read(
+                RESTORED,
+                p -> new Restored(
+                        required(p, "backup"),
+                        Long.parseLong(required(p, "term")),
+                        Long.parseLong(required(p, "index"))));
+        if (restored.isEmpty() && hasRestoredState(root)) {
+            throw new StartRefused(
+                    Reason.DAMAGED,
+                    "The restore into " + root + " did not finish: run 'penstock backup restore' again.");
+        }
+        return restored;
+    }
+
+    /** Forgets the peer UUID of an earlier start, because others may have formed an empty cluster with it. */
+    public void markRestored(Restored restored) throws IOException {
+        files.delete(root.resolve("forming"));
+        write(
+                RESTORED,
+                "backup=" + restored.backup() + "\nterm=" + restored.term() + "\nindex=" + restored.index() + "\n");
     }
 
     /** True until the cluster has added this directory, which was started to join it. */

@@ -34,9 +34,14 @@ final class Formation {
     private final String nodeId;
     private final UUID ownUuid;
     private final Set<String> configured;
+    private final String backup;
 
-    /** @param configured node ids of the whole cluster, this one included */
-    Formation(String clusterId, String nodeId, UUID ownUuid, Set<String> configured) {
+    /**
+     * @param configured node ids of the whole cluster, this one included
+     * @param backup from which this node was restored; empty if it has no state
+     */
+    Formation(String clusterId, String nodeId, UUID ownUuid, Set<String> configured, String backup) {
+        this.backup = backup;
         this.clusterId = clusterId;
         this.nodeId = nodeId;
         this.ownUuid = ownUuid;
@@ -59,6 +64,9 @@ final class Formation {
         for (String peer : configured) {
             PeerReport report = reports.get(peer);
             if (report != null && report.state() == PeerReport.State.FORMING) {
+                if (!report.backup().equals(backup)) {
+                    return otherState(report);
+                }
                 founders.put(peer, report.peerUuid());
             } else if (!peer.equals(nodeId)) {
                 missing.add(peer);
@@ -69,6 +77,18 @@ final class Formation {
                     + ": a cluster is formed only when every configured node answers that it is new");
         }
         return new Decision.Form(founders);
+    }
+
+    /** Raft takes the states of the founders to be equal, and would not make them so. */
+    private Decision otherState(PeerReport other) {
+        return new Decision.Refuse(
+                Reason.FOREIGN_CLUSTER,
+                "Node " + nodeId + " has " + stateOf(backup) + ", but node " + other.nodeId() + " has "
+                        + stateOf(other.backup()) + ": restore the same backup on every node before you start them.");
+    }
+
+    private static String stateOf(String backup) {
+        return backup.isEmpty() ? "an empty data directory" : "the backup " + backup;
     }
 
     private Optional<Decision> firstStranger(Map<String, PeerReport> reports) {
@@ -101,6 +121,13 @@ final class Formation {
             }
             if (ownUuid.equals(report.members().get(nodeId))) {
                 return Optional.of(new Decision.TakePart(report.members()));
+            }
+            if (!backup.isEmpty()) {
+                return Optional.of(
+                        new Decision.Refuse(
+                                Reason.WIPED,
+                                "Node " + nodeId + " was restored from a backup, but node " + peer
+                                        + " says that the cluster is formed already: empty the data directory, and start this node once with --join."));
             }
             return Optional.of(new Decision.Refuse(
                     Reason.WIPED,

@@ -8,11 +8,23 @@ import java.util.UUID;
  *
  * @param members peer UUID of each founding member by node id; empty unless {@code FORMED}
  * @param process new at each start: two that differ are two processes
+ * @param backup from which a node that is {@code FORMING} was restored; empty if it has no state
  */
 public record PeerReport(
-        State state, String clusterId, String nodeId, UUID peerUuid, Map<String, UUID> members, UUID process) {
+        State state,
+        String clusterId,
+        String nodeId,
+        UUID peerUuid,
+        Map<String, UUID> members,
+        UUID process,
+        String backup) {
     public PeerReport {
         members = Map.copyOf(members);
+    }
+
+    public PeerReport(
+            State state, String clusterId, String nodeId, UUID peerUuid, Map<String, UUID> members, UUID process) {
+        this(state, clusterId, nodeId, peerUuid, members, process, "");
     }
 
     public enum State {

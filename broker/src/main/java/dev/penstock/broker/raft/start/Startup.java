@@ -66,6 +66,7 @@ public final class Startup {
             if (known.isPresent()) {
                 identity = checked(known.get());
             } else if (join) {
+                requireNotRestored();
                 identity = new NodeIdentity(clusterId, nodeId, UUID.randomUUID(), Map.of());
                 directory.markJoining();
                 directory.writeIdentity(identity);
@@ -82,6 +83,15 @@ public final class Startup {
                     "The data directory " + directory.root() + " cannot be written (" + e
                             + "): give this process's user write access, or free space on that disk.",
                     e);
+        }
+    }
+
+    private void requireNotRestored() throws StartRefused {
+        if (directory.restored().isPresent()) {
+            throw new StartRefused(
+                    Reason.FOREIGN_CLUSTER,
+                    "The data directory " + directory.root()
+                            + " was restored from a backup, so it can only form a new cluster: start without --join and 'node.join', or empty it.");
         }
     }
 
@@ -122,8 +132,9 @@ public final class Startup {
 
     private NodeIdentity form(PeerProbe probe, Duration patience) throws StartRefused, IOException {
         UUID own = directory.formingUuid();
-        report = report(PeerReport.State.FORMING, own, Map.of());
-        Formation formation = new Formation(clusterId, nodeId, own, configured);
+        String backup = directory.restored().map(DataDirectory.Restored::backup).orElse("");
+        report = new PeerReport(PeerReport.State.FORMING, clusterId, nodeId, own, Map.of(), process, backup);
+        Formation formation = new Formation(clusterId, nodeId, own, configured, backup);
         Set<String> others = new TreeSet<>(configured);
         others.remove(nodeId);
         long deadline = System.nanoTime() + patience.toNanos();

@@ -1,7 +1,10 @@
 package dev.penstock.broker.raft.state;
 
+import dev.penstock.broker.raft.disk.DurableFiles;
 import dev.penstock.broker.raft.state.ReplicatedState.Position;
 import dev.penstock.broker.raft.state.Snapshots.Snapshot;
+import dev.penstock.storage.backup.BackupSnapshot;
+import dev.penstock.storage.backup.Origin;
 import dev.penstock.storage.kv.ColumnFamily;
 import dev.penstock.storage.kv.KeyRange;
 import dev.penstock.storage.kv.KeyValueStore;
@@ -28,7 +31,7 @@ public final class SnapshotRows implements StatePeers.Giver, AutoCloseable {
      */
     private static final Duration HELD = Duration.ofMinutes(10);
 
-    private static final int PAGE_BYTES = 4 << 20;
+    static final int PAGE_BYTES = 4 << 20;
 
     private record Held(Position position, KeyValueStore store, long untilNanos) {}
 
@@ -83,6 +86,24 @@ public final class SnapshotRows implements StatePeers.Giver, AutoCloseable {
         }
         hold(open.position(), open.store());
         return RowPage.read(open.store(), family, range, PAGE_BYTES);
+    }
+
+    /**
+     * Opens the newest snapshot for a backup. If it is before that index, this asks for a new one and returns nothing.
+     *
+     * @param directory does not exist yet, and is on the file system of the snapshots
+     */
+    public Optional<BackupSnapshot> pin(long atLeast, Path directory, Origin origin) throws IOException {
+        try {
+            if (snapshots.copyNewest(atLeast, directory)) {
+                return Optional.of(new PinnedSnapshot(directory, opener.openRows(directory, true), origin));
+            }
+        } catch (IOException | RuntimeException e) {
+            DurableFiles.deleteTree(directory);
+            throw e;
+        }
+        keeper.request();
+        return Optional.empty();
     }
 
     private void hold(Position position, KeyValueStore store) {

@@ -92,6 +92,15 @@ public final class Snapshots implements StateMachineStorage {
         return directory.resolve("snapshot." + position.term() + "_" + position.index());
     }
 
+    /** Returns false if there is no snapshot at that index or later. */
+    synchronized boolean copyNewest(long atLeast, Path to) throws IOException {
+        if (installing || latestIndex() < atLeast) {
+            return false;
+        }
+        StateDirectory.copy(list().get(0).path(), to);
+        return true;
+    }
+
     /** An unused path for a new checkpoint. */
     Path newScratch(String name) throws IOException {
         Path path = scratch.resolve(name);

@@ -3760,6 +3760,113 @@ paths:
         '409': { $ref: '#/components/responses/UpgradeUnfinished' }
         '503': { $ref: '#/components/responses/Unavailable' }
 
+  /v1/backup:
+    get:
+      operationId: backupStatus
+      tags: [node]
+      summary: Show the scheduled backups, and the WAL that waits for one.
+      security: [{ bearer: [monitor] }, { bearer: [view] }]
+      responses:
+        '200':
+          description: What the leader knows.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [target, no_gap, newest, newest_at, failure, sources]
+                properties:
+                  target: { type: [string, 'null'], description: Null if there is no schedule. }
+                  no_gap: { type: boolean }
+                  newest: { type: [string, 'null'], description: Name of the newest backup of this cluster in the target. }
+                  newest_at: { type: [string, 'null'], format: date-time }
+                  failure: { type: [string, 'null'], description: Why the last attempt failed. }
+                  sources:
+                    type: array
+                    description: The sources that are being read.
+                    items:
+                      type: object
+                      required: [name, covered, held_wal_bytes, retained_wal_bytes]
+                      properties:
+                        name: { type: string }
+                        covered: { type: boolean, description: The slot still has every change that the newest backup lacks. }
+                        held_wal_bytes: { type: integer, format: int64, description: WAL that has been read and is not confirmed. }
+                        retained_wal_bytes: { type: [integer, 'null'], format: int64, description: All WAL that the slot retains. }
+              examples:
+                unscheduled:
+                  value: { target: null, no_gap: false, newest: null, newest_at: null, failure: null, sources: [] }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+
+  /v1/backup/snapshots:
+    post:
+      operationId: openSnapshot
+      tags: [node]
+      summary: Take a snapshot for a backup. The leader keeps four, each until it has not been read for ten minutes.
+      security: [{ bearer: [admin] }]
+      responses:
+        '201':
+          description: The snapshot has everything that was committed before the request.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [id, cluster_id, master_key_fingerprint, secret_fingerprint]
+                properties:
+                  id: { type: string }
+                  cluster_id: { type: string }
+                  master_key_fingerprint: { type: string, description: Empty if the cluster has no master key. }
+                  secret_fingerprint: { type: string }
+              examples:
+                taken:
+                  value: { id: id-of-a-snapshot, cluster_id: shop, master_key_fingerprint: 5d41c02abc4b2a76, secret_fingerprint: b9719d911017c592 }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+
+  /v1/backup/snapshots/{snapshot}/rows:
+    get:
+      operationId: readSnapshot
+      tags: [node]
+      summary: Read about 4 MiB of the stored rows of a snapshot.
+      security: [{ bearer: [admin] }]
+      parameters:
+        - { name: snapshot, in: path, required: true, schema: { type: string }, examples: { usual: { value: id-of-a-snapshot } } }
+        - { name: family, in: query, schema: { type: string, enum: [state, log], default: state } }
+        - { name: from, in: query, description: The first key in hexadecimal., schema: { type: string, default: '00' } }
+        - { name: to, in: query, description: The key before which the range ends., schema: { type: string, default: ff } }
+      responses:
+        '200':
+          description: A page of rows, as docs/stored-format.md describes it.
+          content:
+            application/octet-stream:
+              schema: { type: string, format: binary }
+              examples:
+                page:
+                  value: PR
+        '400': { $ref: '#/components/responses/Invalid' }
+        '404':
+          description: The snapshot was closed, or another node has become the leader.
+          content: { application/problem+json: { schema: { $ref: '#/components/schemas/Problem' } } }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+
+  /v1/backup/snapshots/{snapshot}:
+    delete:
+      operationId: closeSnapshot
+      tags: [node]
+      summary: Close a snapshot.
+      security: [{ bearer: [admin] }]
+      parameters:
+        - { name: snapshot, in: path, required: true, schema: { type: string }, examples: { usual: { value: id-of-a-snapshot } } }
+      responses:
+        '204':
+          description: The snapshot is closed. Repeating the request is no error.
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+
   /v1/cluster/finalize-upgrade:
     post:
       operationId: finalizeUpgrade

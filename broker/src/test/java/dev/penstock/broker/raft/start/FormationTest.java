@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.penstock.broker.raft.disk.StartRefused.Reason;
 import dev.penstock.broker.raft.start.Formation.Decision;
 import dev.penstock.broker.raft.start.PeerReport.State;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 class FormationTest {
@@ -17,7 +19,7 @@ class FormationTest {
     private static final UUID PROCESS = new UUID(4, 4);
     private static final Map<String, UUID> ALL = Map.of("n1", ONE, "n2", TWO, "n3", THREE);
 
-    private final Formation formation = new Formation("c1", "n1", ONE, Set.of("n1", "n2", "n3"));
+    private final Formation formation = new Formation("c1", "n1", ONE, Set.of("n1", "n2", "n3"), "");
 
     private static PeerReport forming(String node, UUID uuid) {
         return new PeerReport(State.FORMING, "c1", node, uuid, Map.of(), PROCESS);
@@ -76,5 +78,20 @@ class FormationTest {
                 .isInstanceOfSatisfying(
                         Decision.Refuse.class,
                         refuse -> assertThat(refuse.reason()).isEqualTo(Reason.FOREIGN_NODE));
+    }
+
+    @Test
+    void shouldFormOnlyWithNodesThatHaveTheSameBackup() {
+        Formation restored = new Formation("c1", "n1", ONE, Set.of("n1", "n2"), "b1");
+        Function<String, Map<String, PeerReport>> other =
+                backup -> Map.of("n2", new PeerReport(State.FORMING, "c1", "n2", TWO, Map.of(), PROCESS, backup));
+
+        assertThat(restored.decide(other.apply("b1"))).isInstanceOf(Decision.Form.class);
+        assertThat(List.of(
+                        restored.decide(other.apply("b2")),
+                        restored.decide(other.apply("")),
+                        formation.decide(other.apply("b1")),
+                        restored.decide(Map.of("n2", formed("n2", Map.of("n1", TWO))))))
+                .hasOnlyElementsOfType(Decision.Refuse.class);
     }
 }

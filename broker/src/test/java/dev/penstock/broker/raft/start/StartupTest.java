@@ -197,4 +197,21 @@ class StartupTest {
             assertRefused(directory::identity, Reason.DAMAGED, "identity");
         }
     }
+
+    @Test
+    void shouldStartARestoredDirectoryOnlyWhenItIsWholeAndAsAFounder() throws Exception {
+        try (DataDirectory directory = DataDirectory.open(root)) {
+            Startup startup = new Startup(directory, "c1", "n1", Set.of("n1"));
+            Files.createDirectory(directory.restoredState());
+            assertRefused(() -> startup.establish(nobody(), false, PATIENCE), Reason.DAMAGED, "did not finish");
+
+            directory.markRestored(new DataDirectory.Restored("b1", 2, 9));
+            assertRefused(() -> startup.establish(nobody(), true, PATIENCE), Reason.FOREIGN_CLUSTER, "--join");
+
+            assertThat(startup.establish(nobody(), false, PATIENCE).joined()).isFalse();
+            assertThat(directory.formedAtLevel())
+                    .as("its state may be of any version")
+                    .isEqualTo(1);
+        }
+    }
 }

@@ -1,0 +1,49 @@
+package dev.penstock.broker.alerts;
+
+import dev.penstock.broker.status.BackupStatus;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** Rules for scheduled backups. Pure. */
+final class BackupRules {
+
+    /** Time for a backup to end, however short the interval is. */
+    private static final long GRACE_MILLIS = TimeUnit.MINUTES.toMillis(1);
+
+    private BackupRules() {}
+
+    static List<Finding> evaluate(ClusterView view, BackupStatus backups) {
+        List<Finding> findings = new ArrayList<>();
+        if (!backups.failure().isEmpty()) {
+            findings.add(
+                    new Finding(
+                            AlertCode.BACKUP_FAILED,
+                            view.cluster(),
+                            "The scheduled backup has failed: " + Words.ending(backups.failure()),
+                            "Fix the cause. The leader tries again within a minute, and `penstock backup status` shows the result."));
+        }
+        long ageMillis = view.wallMillis() - backups.sinceMillis();
+        if (ageMillis > 2 * backups.intervalMillis() + GRACE_MILLIS) {
+            findings.add(
+                    new Finding(
+                            AlertCode.BACKUP_OLD,
+                            view.cluster(),
+                            "No backup has the changes of the last " + Words.duration(ageMillis) + ".",
+                            "Look for a failure with `penstock backup status`. If there is none, backups take too long: check the target, or raise backup.rate."));
+        }
+        backups.sources().stream()
+                .filter(source -> backups.noGap() && !source.covered())
+                .forEach(source -> findings.add(gap(source.name())));
+        return findings;
+    }
+
+    private static Finding gap(String source) {
+        return new Finding(
+                AlertCode.BACKUP_GAP,
+                Subject.source(source),
+                "A restore could lose changes of source " + source
+                        + ", because no backup is known to reach the position of its slot.",
+                "The next backup ends this; `penstock backup status` shows whether backups fail. If it happens again, raise backup.max_wal.");
+    }
+}

@@ -1,0 +1,123 @@
+package dev.penstock.broker.boot;
+
+import dev.penstock.broker.backup.BackupSchedule;
+import dev.penstock.broker.backup.LeaderSnapshots;
+import dev.penstock.broker.backup.PacedSnapshot;
+import dev.penstock.broker.backup.SnapshotExports;
+import dev.penstock.broker.config.BackupSettings;
+import dev.penstock.broker.config.NodeConfig;
+import dev.penstock.broker.ports.DaemonThreads;
+import dev.penstock.broker.ports.RepeatedTask;
+import dev.penstock.broker.raft.RaftNode;
+import dev.penstock.broker.raft.disk.StartRefused;
+import dev.penstock.broker.status.BackupStatus;
+import dev.penstock.replicator.flow.SourceStatus;
+import dev.penstock.replicator.log.ReplicatedLog;
+import dev.penstock.storage.backup.BackupSnapshot;
+import dev.penstock.storage.backup.BackupTarget;
+import dev.penstock.storage.backup.Origin;
+import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.SourceState;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Wires the backups. Without a schedule, no thread runs until a client asks for a snapshot. */
+final class NodeBackups implements AutoCloseable {
+
+    final SnapshotExports exports;
+    private final RaftPorts ports;
+    private final Origin origin;
+    private final Path scratch;
+    private final Optional<BackupSchedule> schedule;
+    private final ScheduledExecutorService thread =
+            Executors.newSingleThreadScheduledExecutor(new DaemonThreads("penstock-backup"));
+    private volatile @Nullable RaftNode raft;
+
+    NodeBackups(NodeConfig config, RaftPorts ports, Supplier<List<SourceStatus>> sources, OpenParts open)
+            throws StartRefused {
+        this.ports = ports;
+        this.origin = NodeSettings.origin(config);
+        this.scratch = config.node().dataDir().resolve("tmp");
+        LeaderSnapshots snapshots = new LeaderSnapshots(ports, this::pin);
+        this.exports = new SnapshotExports(snapshots);
+        BackupSettings settings = config.backup().orElse(null);
+        this.schedule = settings == null
+                ? Optional.empty()
+                : Optional.of(new BackupSchedule(
+                        settings,
+                        origin.cluster(),
+                        open.add("backup target", openTarget(settings)),
+                        () -> new PacedSnapshot(snapshots.take(), settings.rateBytes()),
+                        ports::leadership,
+                        () -> slots(sources.get()),
+                        Clock.systemUTC()));
+    }
+
+    private static BackupTarget openTarget(BackupSettings settings) throws StartRefused {
+        try {
+            return BackupTargets.open(settings.target(), settings.s3()::orElseThrow);
+        } catch (IOException e) {
+            throw new StartRefused(
+                    StartRefused.Reason.UNWRITABLE,
+                    "Cannot use the settings under 'backup': " + e.getMessage() + ".",
+                    e);
+        }
+    }
+
+    void start(RaftNode started) {
+        raft = started;
+        schedule.ifPresent(present -> {
+            var unused = thread.scheduleWithFixedDelay(() -> RepeatedTask.run(present::step), 0, 1, TimeUnit.SECONDS);
+        });
+    }
+
+    private Optional<BackupSnapshot> pin(long atLeast) throws IOException {
+        RaftNode node = raft;
+        return node == null
+                ? Optional.empty()
+                : node.snapshotRows().pin(atLeast, scratch.resolve("backup-" + UUID.randomUUID()), origin);
+    }
+
+    private List<BackupSchedule.Slot> slots(List<SourceStatus> sources) {
+        try (MachineView view = ports.openView()) {
+            return sources.stream()
+                    .filter(status -> status.state() == SourceStatus.State.STREAMING)
+                    .flatMap(status -> view
+                            .source(status.source())
+                            .map(source ->
+                                    new BackupSchedule.Slot(source, status.confirmed(), status.retainedWalBytes()))
+                            .stream())
+                    .toList();
+        }
+    }
+
+    Optional<ReplicatedLog.BackupHold> hold(SourceState source) {
+        return schedule.flatMap(present -> present.hold(source));
+    }
+
+    /** Empty unless this node leads and has a schedule. */
+    Optional<BackupStatus> status() {
+        return schedule.filter(any -> ports.leadership().leads()).map(BackupSchedule::status);
+    }
+
+    /** Gives a running backup a moment to remove its lock. */
+    @Override
+    public void close() {
+        thread.shutdownNow();
+        exports.close();
+        try {
+            thread.awaitTermination(1, TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

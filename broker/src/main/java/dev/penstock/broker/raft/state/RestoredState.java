@@ -1,0 +1,105 @@
+package dev.penstock.broker.raft.state;
+
+import dev.penstock.broker.raft.disk.ChecksumLine;
+import dev.penstock.broker.raft.disk.DataDirectory;
+import dev.penstock.broker.raft.disk.DataDirectory.Restored;
+import dev.penstock.broker.raft.disk.DurableFiles;
+import dev.penstock.broker.raft.disk.NodeIdentity;
+import dev.penstock.broker.raft.disk.StartRefused;
+import dev.penstock.broker.raft.members.Member;
+import dev.penstock.broker.raft.members.NodeAddress;
+import dev.penstock.broker.raft.state.ReplicatedState.Position;
+import dev.penstock.storage.backup.BackupSummary;
+import dev.penstock.storage.backup.StoredBackup;
+import dev.penstock.storage.kv.StoreFailedException;
+import dev.penstock.storage.kv.rocks.RocksStore;
+import dev.penstock.storage.kv.rocks.RocksTuning;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.UUID;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+
+/**
+ * Makes a backup the first snapshot of a new cluster. The state waits in the data directory until the nodes have formed the
+ * cluster as empty ones do, so a restored directory can never vote in a cluster that exists. Stateless.
+ */
+public final class RestoredState {
+
+    private RestoredState() {}
+
+    /** Fills a directory that has no data. After a failure it can be called again. */
+    public static void write(DataDirectory directory, StoredBackup backup, RocksTuning tuning) throws IOException {
+        Path state = directory.restoredState();
+        DurableFiles.deleteTree(state);
+        directory.files().createDirectories(state);
+        long freeBytes = Files.getFileStore(state).getUsableSpace();
+        if (freeBytes < backup.bytes()) {
+            throw new IOException("the backup has " + backup.bytes() + " bytes, but the disk of " + directory.root()
+                    + " has only " + freeBytes + " free");
+        }
+        try (RocksStore store = RocksStore.open(state, tuning, failure -> {})) {
+            backup.copyTo(store);
+        } catch (StoreFailedException e) {
+            throw new IOException("cannot write " + state + ": " + e.getMessage(), e);
+        }
+        directory.files().syncTree(state);
+        BackupSummary summary = backup.summary();
+        directory.markRestored(new Restored(
+                summary.id() + " (digest " + Long.toHexString(summary.digest()) + ")",
+                summary.term(),
+                summary.id().index()));
+    }
+
+    /**
+     * Gives Raft the state, its term and the founders. The state moves last, so after a crash all is done again. Does nothing if no
+     * restored state waits.
+     */
+    public static void install(DataDirectory directory, NodeIdentity identity, Map<String, NodeAddress> addresses)
+            throws StartRefused {
+        if (!Files.exists(directory.restoredState())) {
+            return;
+        }
+        Restored restored = directory.restored().orElseThrow();
+        Path group = directory
+                .raft()
+                .resolve(NodeIdentity.groupId(identity.clusterId()).toString());
+        Path current = group.resolve("current");
+        DurableFiles files = directory.files();
+        try {
+            files.createDirectories(current);
+            files.createDirectories(group.resolve("sm"));
+            String vote = ChecksumLine.addTo("term=" + restored.term() + "\nvotedFor=\n");
+            files.replace(current.resolve("raft-meta"), vote.getBytes(StandardCharsets.UTF_8));
+            new MembersFile(directory, current)
+                    .write(MembersFile.entry(restored.term(), restored.index(), founders(identity, addresses)));
+            files.rename(
+                    directory.restoredState(),
+                    Snapshots.path(group.resolve("sm"), new Position(restored.term(), restored.index())));
+        } catch (IOException e) {
+            throw new StartRefused(
+                    StartRefused.Reason.UNWRITABLE,
+                    "Cannot use the restored state in " + directory.root() + " (" + e
+                            + "): give this process's user write access to all of it.",
+                    e);
+        }
+    }
+
+    private static RaftConfigurationProto founders(NodeIdentity identity, Map<String, NodeAddress> addresses)
+            throws StartRefused {
+        RaftConfigurationProto.Builder members = RaftConfigurationProto.newBuilder();
+        for (Map.Entry<String, UUID> founder : identity.foundersInOrder().entrySet()) {
+            NodeAddress address = addresses.get(founder.getKey());
+            if (address == null) {
+                throw new StartRefused(
+                        StartRefused.Reason.FOREIGN_NODE,
+                        "The cluster was formed with node " + founder.getKey() + ": add it to 'peers'.");
+            }
+            String peerId = NodeIdentity.peerId(founder.getKey(), founder.getValue());
+            members.addPeers(new Member(peerId, address).toPeer().getRaftPeerProto());
+        }
+        return members.build();
+    }
+}

@@ -1,0 +1,151 @@
+package dev.penstock.broker.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.penstock.broker.FreePorts;
+import dev.penstock.broker.boot.Node;
+import dev.penstock.broker.config.ConfigLoader;
+import dev.penstock.broker.config.NodeConfig;
+import dev.penstock.storage.backup.DirectoryTarget;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The commands with a real node. {@code BackupClusterIT} has three, and Postgres. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class BackupCommandIT {
+
+    private static final String MASTER_KEY = "m".repeat(32);
+    private static final String TOKEN = "ADMIN." + "s".repeat(16);
+
+    private Path directory;
+    private String target;
+
+    @BeforeAll
+    void backUpANodeTwice(@TempDir Path shared) throws Exception {
+        directory = shared;
+        target = directory.resolve("backups").toString();
+        withNode(configure("old", "old", MASTER_KEY), cli -> {
+            for (String key : List.of("first-key", "second-key")) {
+                succeed(CliRun.of(cli, "keys", "create", key, "--scope", "monitor"));
+                assertThat(succeed(CliRun.of(cli, "backup", "create", target))).startsWith("created 00000");
+            }
+            assertThat(succeed(CliRun.of(cli, "backup", "status"))).startsWith("no backups are scheduled");
+            assertThat(directory.resolve("old/tmp")).isDirectoryNotContaining("glob:**/backup-*");
+        });
+    }
+
+    private String configure(String name, String cluster, String masterKey) throws IOException {
+        String yaml = """
+                cluster: { id: %s, secret: %s, master_key: %s }
+                node: { id: n1, data_dir: %s }
+                http: { bind: '127.0.0.1:%d' }
+                raft: { bind: '127.0.0.1:%d' }
+                keys: [{ id: ADMIN, secret: ssssssssssssssss, scopes: [admin] }]
+                """.formatted(cluster, cluster.repeat(16), masterKey, name, FreePorts.one(), FreePorts.one());
+        return Files.writeString(directory.resolve(name + ".yaml"), yaml).toString();
+    }
+
+    private void withNode(String file, Consumer<CliEnvironment> use) throws Exception {
+        NodeConfig config = ConfigLoader.load(Path.of(file), Map.of()).config();
+        try (Node node = Node.open(config)) {
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> node.raft().leaderView().leadership().leads()
+                            && node.raft().isCaughtUp());
+            use.accept(new CliEnvironment(
+                    Map.of("PENSTOCK_URL", "http://" + config.http().bind(), "PENSTOCK_TOKEN", TOKEN), directory));
+        }
+    }
+
+    private CliRun backup(String... arguments) {
+        return CliRun.of(
+                directory,
+                Stream.concat(Stream.of("backup"), Stream.of(arguments)).toArray(String[]::new));
+    }
+
+    private static String succeed(CliRun run) {
+        assertThat(run.exitCode()).as(run.err()).isZero();
+        return run.out();
+    }
+
+    private static void assertFails(CliRun run, int exitCode, String... words) {
+        assertThat(run.err().replaceAll("\\s+", " ")).contains(words);
+        assertThat(run.exitCode()).isEqualTo(exitCode);
+    }
+
+    private DirectoryTarget copyOfTarget(String name) throws IOException {
+        DirectoryTarget original = new DirectoryTarget(Path.of(target));
+        DirectoryTarget copy = new DirectoryTarget(directory.resolve(name));
+        for (String folder : List.of("backups/", "data/")) {
+            for (String file : original.list(folder).keySet()) {
+                copy.write(file, original.read(file).orElseThrow());
+            }
+        }
+        return copy;
+    }
+
+    @Test
+    void shouldRestoreTheBackupThatIsNamed() throws Exception {
+        String config = configure("new", "new", MASTER_KEY);
+        String first = new ObjectMapper()
+                .readTree(succeed(backup("list", target, "--json")))
+                .at("/backups/0/name")
+                .asText();
+
+        succeed(backup("restore", target, "--config", config, "--backup", first));
+
+        assertFails(backup("restore", target, "--config", config), ExitCode.CONFLICT, "has data");
+        withNode(config, cli -> {
+            succeed(CliRun.of(cli, "keys", "create", "third-key", "--scope", "monitor"));
+            assertThat(succeed(CliRun.of(cli, "keys", "ls")))
+                    .contains("first-key", "third-key")
+                    .doesNotContain("second-key");
+        });
+    }
+
+    @Test
+    void shouldNameAllReasonsAgainstARestoreAtOnce() throws IOException {
+        CliRun run = backup("restore", target, "--config", configure("old", "old", "x".repeat(32)));
+
+        assertFails(run, ExitCode.CONFLICT, "has data", "cluster.master_key", "cluster.id", "cluster.secret");
+    }
+
+    @Test
+    void shouldPruneAndThenNameADamagedFileBeforeAnythingIsChanged() throws IOException {
+        DirectoryTarget copy = copyOfTarget("damaged");
+        assertThat(succeed(backup("prune", copy.toString(), "--keep", "1")))
+                .contains("deleted 000001_old_", "kept 1 backup");
+        assertThat(succeed(backup("verify", copy.toString()))).matches("000002_old_\\d+ is whole\\s");
+        String file = copy.list("data/").keySet().iterator().next();
+
+        copy.write(file, new byte[copy.read(file).orElseThrow().length]);
+
+        assertFails(backup("verify", copy.toString()), ExitCode.FAILURE, file);
+        assertFails(
+                backup("restore", copy.toString(), "--config", configure("unused", "new", MASTER_KEY)),
+                ExitCode.FAILURE,
+                file);
+        assertThat(directory.resolve("unused")).doesNotExist();
+    }
+
+    @Test
+    void shouldRefuseBadArguments() {
+        assertFails(backup("verify", target + "-typo"), ExitCode.NOT_FOUND, "no complete backup");
+        assertFails(backup("verify", target, "--backup", "7"), ExitCode.NOT_FOUND, "no backup 7");
+        assertFails(backup("prune", target, "--keep", "0"), ExitCode.USAGE, "at least 1");
+        assertFails(backup("create", target, "--rate", "fast"), ExitCode.USAGE, "--rate");
+        assertFails(backup("list", "gs://bucket"), ExitCode.USAGE, "s3://BUCKET");
+        assertFails(backup("list", "s3://bucket"), ExitCode.USAGE, "--s3-endpoint");
+    }
+}

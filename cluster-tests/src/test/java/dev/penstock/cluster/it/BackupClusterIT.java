@@ -1,0 +1,294 @@
+package dev.penstock.cluster.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.penstock.client.Backups;
+import dev.penstock.client.ClientOptions;
+import dev.penstock.client.PenstockClient;
+import dev.penstock.cluster.api.BrokerApi;
+import dev.penstock.cluster.check.Delivery;
+import dev.penstock.cluster.check.Settlement;
+import dev.penstock.cluster.load.Consumer;
+import dev.penstock.cluster.load.ConsumerRecord;
+import dev.penstock.cluster.load.Ledger;
+import dev.penstock.cluster.load.LogReader;
+import dev.penstock.cluster.load.Workload;
+import dev.penstock.cluster.process.BrokerProgram;
+import dev.penstock.cluster.process.ClusterPlan;
+import dev.penstock.cluster.process.FreePorts;
+import dev.penstock.cluster.process.ManagedProcess;
+import dev.penstock.cluster.process.NodeSpec;
+import dev.penstock.cluster.rig.ClusterRig;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Loses all nodes under load, and restores a backup on other ports. */
+@Tag("slow")
+class BackupClusterIT {
+
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
+    private static final String GROUP = "workers";
+
+    @TempDir
+    Path directory;
+
+    private final Ledger ledger = new Ledger(true);
+    private final Map<Consumer, Thread> consumers = new HashMap<>();
+    private TestPostgres postgres;
+    private TestCluster cluster;
+    private ClusterRig rig;
+    private Workload workload;
+
+    private void start(String... settings) throws Exception {
+        postgres = TestPostgres.embedded(Map.of());
+        cluster = TestCluster.start(postgres, settings);
+        rig = cluster.rig();
+        workload = new Workload(postgres.server().jdbcUrl(), ledger, 200, 1);
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        stopConsumers();
+        for (AutoCloseable part : Arrays.asList(workload, cluster, postgres)) {
+            if (part != null) {
+                part.close();
+            }
+        }
+    }
+
+    @Test
+    void shouldLoseNoChangeWithNoGapWhenAllNodesAreLost() throws Exception {
+        // given
+        start("backup: { target: '" + target() + "', no_gap: true }");
+        Trial.createGroup(rig, GROUP, "earliest", Trial.VISIBILITY);
+        OracleSlot oracle = OracleSlot.create(postgres, "oracle");
+        workload.start();
+        ConsumerRecord before = consume();
+        await().atMost(TIMEOUT).until(() -> before.settlements().size() > 500 && isCovered());
+        Set<Long> acknowledged = settled(before);
+        String slot = slotPosition();
+        penstock("backup", "create", target());
+        Set<Long> maybeAcknowledged = delivered(before);
+        client().members().transferLeader(rig.followers().get(0));
+        await("the new leader confirms the backup")
+                .atMost(TIMEOUT)
+                .until(() -> !slotPosition().equals(slot));
+        long end = awaitMoreEvents();
+        LogReader.Stretch old = read(rig.nodes().get(0), end);
+
+        // when
+        loseAllAndRestore(3);
+        rig.awaitReady();
+        ConsumerRecord after = consume();
+        workload.stop(TIMEOUT);
+        rig.awaitLogEnd(ledger.committedChanges(), TIMEOUT);
+
+        // then
+        LogReader.Stretch log = read(rig.nodes().get(0), rig.logEnd());
+        TrialCheck check = new TrialCheck(log, ledger.transactions());
+        check.compareWithPostgres(oracle.take());
+        for (BrokerApi node : rig.nodes()) {
+            check.compareWithNode(node.url(), read(node, rig.logEnd()));
+            assertThat(read(node, end).firstDifference(old)).isEmpty();
+        }
+        assertThat(check.violations()).isEmpty();
+        List<Long> due = LongStream.range(0, rig.logEnd())
+                .boxed()
+                .filter(offset -> !maybeAcknowledged.contains(offset))
+                .toList();
+        await().atMost(TIMEOUT).until(() -> settled(after).containsAll(due));
+        assertThat(delivered(after)).doesNotContainAnyElementsOf(acknowledged);
+        replaceTheLeader();
+    }
+
+    /** The Raft log of a restored cluster does not begin at 0, so a new node needs a snapshot. */
+    private void replaceTheLeader() throws Exception {
+        NodeSpec lost = rig.cluster().spec(rig.leader());
+        LogReader.Stretch log = read(rig.node(lost.id()), rig.logEnd());
+        rig.process(lost.id()).kill();
+        Directories.delete(lost.dataDirectory());
+        rig.cluster().start(lost, List.of("--join"));
+        rig.awaitReady();
+        assertThat(read(rig.node(lost.id()), rig.logEnd()).firstDifference(log)).isEmpty();
+    }
+
+    @Test
+    void shouldRecordAGapOnASingleNodeAndResync() throws Exception {
+        // given
+        start();
+        workload.start();
+        long end = awaitMoreEvents();
+        LogReader.Stretch old = read(rig.nodes().get(0), end);
+        penstock("backup", "create", target());
+        awaitMoreEvents();
+
+        // when
+        loseAllAndRestore(1);
+
+        // then
+        awaitAlerts(alerts -> alerts.contains("slot_advanced") && alerts.contains("sources resync main"));
+        assertThat(read(rig.nodes().get(0), end).firstDifference(old)).isEmpty();
+        assertThat(client().json("/v1/streams/main/events?offset=" + (rig.logEnd() - 1)))
+                .contains("\"action\":\"gap\"");
+        penstock("sources", "resync", "main", "--yes");
+        rig.process("n1").kill();
+        rig.start();
+        awaitMoreEvents();
+    }
+
+    @Test
+    void shouldLetPostgresStopAndBoundTheHeldWalWhileBackupsFail() throws Exception {
+        // given
+        start("backup: { target: '" + target() + "', no_gap: true, interval: 5s, max_wal: 16MiB }");
+        await().atMost(TIMEOUT).until(this::isCovered);
+        Path locks = Path.of(target(), "locks");
+        await("no backup runs")
+                .atMost(TIMEOUT)
+                .until(() -> locks.toFile().delete() && locks.toFile().createNewFile());
+        awaitAlerts(alerts -> alerts.contains("backup_failed"));
+        String held = slotPosition();
+        postgres.query("select pg_logical_emit_message(true, 'app', 'held')");
+        rig.awaitLogEnd(1, TIMEOUT);
+        assertThat(slotPosition()).isEqualTo(held);
+
+        // when
+        postgres.embedded().stop();
+        assertThat(postgres.embedded().log())
+                .content()
+                .contains("fast shutdown")
+                .doesNotContain("immediate shutdown", "replication timeout");
+        postgres.embedded().start();
+        postgres.execute("create table unpublished as select repeat('x', 1000) from generate_series(1, 10000)");
+
+        // then
+        awaitAlerts(alerts -> alerts.contains("backup_gap"));
+        assertThat(slotPosition()).isNotEqualTo(held);
+        Files.delete(locks);
+        awaitAlerts(alerts -> !alerts.contains("backup_"));
+        assertThat(penstock("backup", "status")).contains("no gap");
+        assertThat(rig.logEnd()).isEqualTo(1);
+    }
+
+    private void loseAllAndRestore(int nodes) throws Exception {
+        rig.cluster().killAll();
+        for (NodeSpec lost : rig.plan().nodes()) {
+            rig.process(lost.id()).kill();
+            Directories.delete(lost.dataDirectory());
+        }
+        stopConsumers();
+        List<String> program = BrokerProgram.command();
+        rig.configure(IntStream.rangeClosed(1, nodes)
+                .mapToObj(i -> ClusterPlan.node(
+                        "n" + i,
+                        FreePorts.one(),
+                        FreePorts.one(),
+                        cluster.directory().resolve("new" + i),
+                        program))
+                .toList());
+        for (NodeSpec node : rig.plan().nodes()) {
+            Files.writeString(
+                    node.config(),
+                    Files.readString(node.config())
+                            .replace(rig.plan().clusterId(), "restored")
+                            .replace(rig.plan().clusterSecret(), "new-secret-".repeat(4)));
+            penstock("backup", "restore", target(), "--config", node.config().toString());
+        }
+        rig.cluster().startAll();
+        rig.cluster().awaitReady(TIMEOUT);
+    }
+
+    private String target() {
+        return directory.resolve("backups").toString();
+    }
+
+    private PenstockClient client() {
+        return new PenstockClient(
+                rig.plan().nodes().stream().map(node -> URI.create(node.http())).toList(),
+                rig.plan().key().token(),
+                ClientOptions.defaults());
+    }
+
+    private String penstock(String... arguments) throws Exception {
+        List<String> command = new ArrayList<>(List.of(
+                "env",
+                "PENSTOCK_URL=" + rig.nodes().get(0).url(),
+                "PENSTOCK_TOKEN=" + rig.plan().key().token()));
+        command.addAll(BrokerProgram.command());
+        command.addAll(List.of(arguments));
+        ManagedProcess process = ManagedProcess.start(
+                "penstock", command, directory, Files.createTempFile(directory, "command-", ".txt"));
+        if (!process.awaitExit(TIMEOUT)) {
+            process.kill();
+        }
+        assertThat(process.exitCode()).as(process.logTail()).isZero();
+        return process.logTail();
+    }
+
+    private boolean isCovered() {
+        return client().backups().status().sources().stream().anyMatch(Backups.Slot::covered);
+    }
+
+    private void awaitAlerts(Predicate<String> expected) {
+        PenstockClient client = client();
+        await().atMost(TIMEOUT).until(() -> client.json("/v1/alerts"), expected);
+    }
+
+    private String slotPosition() throws SQLException {
+        return postgres.query("select confirmed_flush_lsn from pg_replication_slots where plugin = 'pgoutput'")
+                .get(0);
+    }
+
+    private long awaitMoreEvents() throws InterruptedException {
+        long end = rig.logEnd() + 500;
+        rig.awaitLogEnd(end, TIMEOUT);
+        return end;
+    }
+
+    private LogReader.Stretch read(BrokerApi node, long end) throws Exception {
+        return LogReader.read(node, ClusterRig.STREAM, 0, end, workload::owns);
+    }
+
+    private ConsumerRecord consume() {
+        ConsumerRecord record = new ConsumerRecord(true);
+        for (int node = 0; node < 2; node++) {
+            Consumer consumer =
+                    new Consumer(rig::nodes, node, GROUP, 100, Duration.ofSeconds(1), new Ledger(false), record);
+            consumers.put(consumer, new Thread(consumer, "backup-consumer-" + node));
+            consumers.get(consumer).start();
+        }
+        return record;
+    }
+
+    private void stopConsumers() throws InterruptedException {
+        consumers.keySet().forEach(Consumer::stop);
+        for (Thread thread : consumers.values()) {
+            thread.join(TIMEOUT.toMillis());
+        }
+    }
+
+    private static Set<Long> settled(ConsumerRecord record) {
+        return record.settlements().stream().map(Settlement::offset).collect(Collectors.toSet());
+    }
+
+    private static Set<Long> delivered(ConsumerRecord record) {
+        return record.deliveries().stream().map(Delivery::offset).collect(Collectors.toSet());
+    }
+}
