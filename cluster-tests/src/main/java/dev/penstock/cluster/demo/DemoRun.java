@@ -46,11 +46,7 @@ public final class DemoRun {
             return show(demo, ending);
         } catch (InterruptedException e) {
             return EXIT_OK; // asked to end
-        } catch (Demo.StoppedException
-                | IOException
-                | SQLException
-                | IllegalStateException
-                | BrokerApi.RefusedException e) {
+        } catch (StoppedException | IOException | SQLException | IllegalStateException | BrokerApi.RefusedException e) {
             screen.error("penstock demo: " + e.getMessage());
             return EXIT_FAILURE;
         } finally {

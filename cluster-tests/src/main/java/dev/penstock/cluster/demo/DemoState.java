@@ -28,9 +28,9 @@ record DemoState(
     private static final SecureRandom RANDOM = new SecureRandom();
 
     /** Reads the directory's state, or makes one and writes it. */
-    static DemoState openOrCreate(Path directory, int httpPort, boolean embedded) throws IOException {
+    static DemoState openOrCreate(Path directory, String command, int httpPort, boolean embedded) throws IOException {
         Path file = directory.resolve(FILE);
-        return Files.exists(file) ? read(file) : create(file, httpPort, embedded);
+        return Files.exists(file) ? read(file) : create(file, command, httpPort, embedded);
     }
 
     private static DemoState read(Path file) throws IOException {
@@ -59,12 +59,12 @@ record DemoState(
         return value;
     }
 
-    private static DemoState create(Path file, int httpPort, boolean embedded) throws IOException {
+    private static DemoState create(Path file, String command, int httpPort, boolean embedded) throws IOException {
         // In a database that others use too, the names must be nobody else's.
-        String suffix = embedded ? "" : "_demo_" + random(6).toLowerCase(Locale.ROOT);
+        String suffix = embedded ? "" : "_" + command + "_" + random(6).toLowerCase(Locale.ROOT);
         String name = "penstock" + suffix;
         DemoState state = new DemoState(
-                "demo-" + random(12).toLowerCase(Locale.ROOT),
+                command + "-" + random(12).toLowerCase(Locale.ROOT),
                 random(40),
                 random(40),
                 new ClusterPlan.Key("DEMO" + random(16).toUpperCase(Locale.ROOT), random(40)),

@@ -19,8 +19,8 @@ class DemoFilesTest {
 
     @Test
     void shouldKeepNamesAndSecretsFromOneStartToTheNext() throws IOException {
-        DemoState first = DemoState.openOrCreate(directory, 7801, true);
-        DemoState second = DemoState.openOrCreate(directory, 9999, true);
+        DemoState first = DemoState.openOrCreate(directory, "demo", 7801, true);
+        DemoState second = DemoState.openOrCreate(directory, "demo", 9999, true);
 
         assertThat(second).isEqualTo(first);
         assertThat(second.httpPort()).isEqualTo(7801);
@@ -29,8 +29,8 @@ class DemoFilesTest {
 
     @Test
     void shouldUseNamesOfItsOwnInADatabaseOfOthers() throws IOException {
-        DemoState embedded = DemoState.openOrCreate(Files.createDirectory(directory.resolve("a")), 7801, true);
-        DemoState given = DemoState.openOrCreate(Files.createDirectory(directory.resolve("b")), 7801, false);
+        DemoState embedded = DemoState.openOrCreate(Files.createDirectory(directory.resolve("a")), "demo", 7801, true);
+        DemoState given = DemoState.openOrCreate(Files.createDirectory(directory.resolve("b")), "demo", 7801, false);
 
         assertThat(embedded.names().slot()).isEqualTo("penstock");
         assertThat(given.names().slot()).startsWith("penstock_demo_").hasSizeGreaterThan(15);
@@ -41,7 +41,7 @@ class DemoFilesTest {
     void shouldRefuseAStateFileThatIsNotADemos() throws IOException {
         Files.writeString(directory.resolve("demo.properties"), "colour=blue\n");
 
-        assertThatThrownBy(() -> DemoState.openOrCreate(directory, 7801, true))
+        assertThatThrownBy(() -> DemoState.openOrCreate(directory, "demo", 7801, true))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("is not a demo's");
     }
