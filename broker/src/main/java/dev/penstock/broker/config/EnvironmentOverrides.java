@@ -4,15 +4,18 @@ import dev.penstock.broker.config.YamlNode.Empty;
 import dev.penstock.broker.config.YamlNode.Entry;
 import dev.penstock.broker.config.YamlNode.Mapping;
 import dev.penstock.broker.config.YamlNode.Scalar;
+import dev.penstock.broker.config.YamlNode.Sequence;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Overrides values of the file with environment variables such as {@code PENSTOCK_NODE__DATA_DIR}, where two
- * underscores separate section and key. So several containers can share one file. Lists cannot be overridden.
+ * underscores separate section and key. So several containers can share one file. A list of values has commas
+ * between them; a list of sections cannot be overridden.
  */
 final class EnvironmentOverrides {
 
@@ -21,7 +24,25 @@ final class EnvironmentOverrides {
 
     private static final String TOP_SCALAR = "insecure";
 
+    /** A comma between double quotes is a part of a table's name. */
+    private static final Pattern LIST_ITEM = Pattern.compile("(?:\"[^\"]*\"|[^,])++");
+
     private EnvironmentOverrides() {}
+
+    /** Splits the value of a variable at its commas. A node of the file, which has a line, stays as it is. */
+    static YamlNode asList(YamlNode node) {
+        if (!(node instanceof Scalar scalar) || scalar.place().line() != 0) {
+            return node;
+        }
+        return new Sequence(
+                scalar.place(),
+                LIST_ITEM
+                        .matcher(scalar.text())
+                        .results()
+                        .<YamlNode>map(
+                                item -> new Scalar(scalar.place(), item.group().strip()))
+                        .toList());
+    }
 
     /**
      * Warns of variables that would override a value if they had two underscores.

@@ -111,7 +111,8 @@ final class RecordBinder {
         if (node == null || node instanceof Empty) {
             return List.of();
         }
-        if (!(node instanceof Sequence sequence)) {
+        YamlNode given = KnownKeys.isSection(type) ? node : EnvironmentOverrides.asList(node);
+        if (!(given instanceof Sequence sequence)) {
             problems.add(node.place(), key, "expected a list, but got " + node.kind() + "; begin each entry with '- '");
             return null;
         }

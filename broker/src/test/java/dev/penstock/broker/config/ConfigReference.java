@@ -26,7 +26,8 @@ final class ConfigReference {
               Blank lines around a secret are ignored, but spaces on its own line are a part of it.
             - Relative paths start at the directory of the file.
             - Files are in UTF-8, or in UTF-16 with a byte-order mark, as Windows PowerShell writes it.
-            - `PENSTOCK_NODE__DATA_DIR` in the environment overrides `node.data_dir`, and so on for all values but lists.
+            - `PENSTOCK_NODE__DATA_DIR` in the environment overrides `node.data_dir`, and so on for all values but `peers` and `keys`.
+              A list has commas between its values: `PENSTOCK_SOURCE__TABLES=public.orders,public.customers`.
 
             ## A node of three
 
