@@ -7,8 +7,8 @@ import picocli.CommandLine.Command;
 @Command(
         name = "penstock",
         mixinStandardHelpOptions = true,
-        description = "Demo and benchmark on a Postgres and a three-node cluster of their own.",
-        subcommands = {DemoCommand.class, BenchCommand.class})
+        description = "The commands that start a Postgres and nodes of their own.",
+        subcommands = {DemoCommand.class, DevCommand.class, BenchCommand.class})
 public final class DemoMain {
     private DemoMain() {}
 

@@ -38,8 +38,9 @@ final class CompletionCommand implements Runnable {
         CommandLine line = Objects.requireNonNull(spec).commandLine();
         PrintWriter out = line.getOut();
         CommandLine program = PenstockCommand.commandLine(PenstockCommand.cli(spec), out, line.getErr());
-        // The launcher runs these two from the jar of the demo.
+        // The launcher runs these from the jar of the demo.
         program.addSubcommand("demo", CommandSpec.create());
+        program.addSubcommand("dev", CommandSpec.create());
         program.addSubcommand("bench", CommandSpec.create());
         AutoComplete.bash("penstock", program)
                 .lines()

@@ -96,9 +96,10 @@ final class HelpPages {
 
     private static String commands(Help help) {
         StringBuilder text = new StringBuilder();
-        // The launcher runs these two from the jar of the demo.
+        // The launcher runs these from the jar of the demo.
         text.append(String.format("%nTry it%n"))
                 .append(String.format(LINE, "demo", "Runs Postgres, three nodes and traffic on this machine."))
+                .append(String.format(LINE, "dev", "Runs one node for development, on your Postgres or its own."))
                 .append(String.format(LINE, "bench", "Measures performance on this machine."));
         for (Section section : SECTIONS) {
             text.append(String.format("%n%s%n", section.heading()));

@@ -232,6 +232,19 @@ class LauncherTest {
     }
 
     @Test
+    void shouldRecordClassesAheadOrNotAtAllIfToldSo() throws Exception {
+        installed();
+
+        environment.put("PENSTOCK_NO_RECORDING", "1");
+        assertThat(run("start").javaArguments()).endsWith("start");
+        assertThat(recordings()).isEmpty();
+
+        environment.remove("PENSTOCK_NO_RECORDING");
+        assertThat(run("--record-classes")).extracting(Run::exitCode, Run::out).containsExactly(0, "");
+        assertThat(recordings()).hasSize(1);
+    }
+
+    @Test
     void shouldStartANodeWithoutARecordIfItCannotBeMade() throws Exception {
         // given
         installed();

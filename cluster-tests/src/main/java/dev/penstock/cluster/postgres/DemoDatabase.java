@@ -74,6 +74,16 @@ public final class DemoDatabase {
         }
     }
 
+    /** Creates the publication for all tables, also later ones, unless it exists. */
+    public void publishAllTables() throws SQLException {
+        try (Connection connection = DriverManager.getConnection(server.jdbcUrl());
+                Statement statement = connection.createStatement()) {
+            if (!exists(connection, "select 1 from pg_publication where pubname = ?", names.publication())) {
+                statement.execute("create publication " + names.publication() + " for all tables");
+            }
+        }
+    }
+
     private static void checkServer(Connection connection) throws SQLException, UnusableException {
         String walLevel = text(connection, "show wal_level");
         if (!"logical".equals(walLevel)) {
