@@ -1,7 +1,8 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0"
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
-         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd"
+         child.project.url.inherit.append.path="false">
   <modelVersion>4.0.0</modelVersion>
 
   <groupId>dev.penstock</groupId>
@@ -14,9 +15,20 @@
   <licenses>
     <license>
       <name>Apache-2.0</name>
+      <url>https://www.apache.org/licenses/LICENSE-2.0</url>
       <distribution>repo</distribution>
     </license>
   </licenses>
+  <url>${penstock.url}</url>
+  <scm child.scm.connection.inherit.append.path="false" child.scm.url.inherit.append.path="false">
+    <connection>scm:git:${penstock.url}.git</connection>
+    <url>${penstock.url}</url>
+  </scm>
+  <developers>
+    <developer>
+      <name>Penstock maintainers</name>
+    </developer>
+  </developers>
 
   <modules>
     <module>storage</module>
@@ -33,6 +45,10 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
     <maven.compiler.release>17</maven.compiler.release>
+
+    <!-- Placeholders in the metadata of packages. Whoever publishes them sets both with -D. -->
+    <penstock.url>https://git.example/penstock</penstock.url>
+    <penstock.email>penstock@example.org</penstock.email>
 
     <!-- Versions of libraries. Nowhere else. -->
     <archunit.version>1.5.0</archunit.version>
@@ -90,6 +106,7 @@
     -->
     <rocksdb.classifier/>
     <postgres.platform>linux-amd64</postgres.platform>
+    <debian.architecture>amd64</debian.architecture>
 
     <!-- NullAway refuses JSpecify mode on JDK 17; the profile jdk25 turns it on. -->
     <nullaway.jspecify-mode>false</nullaway.jspecify-mode>
@@ -432,6 +449,21 @@
           <artifactId>buildnumber-maven-plugin</artifactId>
           <version>3.2.1</version>
         </plugin>
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>exec-maven-plugin</artifactId>
+          <version>3.6.4</version>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-assembly-plugin</artifactId>
+          <version>3.7.1</version>
+        </plugin>
+        <plugin>
+          <groupId>org.vafer</groupId>
+          <artifactId>jdeb</artifactId>
+          <version>1.14</version>
+        </plugin>
         <!-- Report only: mvn versions:display-dependency-updates -->
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
@@ -663,6 +695,10 @@
             <outputName>penstock-sbom</outputName>
             <outputFormat>json</outputFormat>
             <includeTestScope>false</includeTestScope>
+            <excludeArtifactId>
+              <module>penstock-testcontainers</module>
+              <module>penstock-deploy</module>
+            </excludeArtifactId>
           </configuration>
         </plugin>
       </plugins>
@@ -704,6 +740,73 @@
   </build>
 
   <profiles>
+    <!-- The modules that the launcher does not need. -->
+    <profile>
+      <id>packages</id>
+      <activation>
+        <property>
+          <name>!quick</name>
+        </property>
+      </activation>
+      <modules>
+        <module>client/testcontainers</module>
+        <module>deploy</module>
+      </modules>
+    </profile>
+    <!-- Adds what a Maven repository wants: sources, Javadoc, and a POM that stands without this parent. -->
+    <profile>
+      <id>release</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-source-plugin</artifactId>
+            <version>3.3.1</version>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>jar-no-fork</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <version>3.12.0</version>
+            <configuration>
+              <!-- A parameter whose name says everything has no comment. -->
+              <doclint>all,-missing</doclint>
+              <detectOfflineLinks>false</detectOfflineLinks>
+            </configuration>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>jar</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>flatten-maven-plugin</artifactId>
+            <version>1.7.3</version>
+            <configuration>
+              <flattenMode>ossrh</flattenMode>
+              <outputDirectory>${project.build.directory}</outputDirectory>
+            </configuration>
+            <executions>
+              <execution>
+                <phase>process-resources</phase>
+                <goals>
+                  <goal>flatten</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!--
       The program alone, as its launcher builds it: with -Dquick nothing is tested or checked, nor fetched for that.
     -->
@@ -947,6 +1050,7 @@
       </activation>
       <properties>
         <postgres.platform>linux-arm64v8</postgres.platform>
+        <debian.architecture>arm64</debian.architecture>
       </properties>
     </profile>
     <profile>
@@ -959,6 +1063,7 @@
       </activation>
       <properties>
         <postgres.platform>darwin-amd64</postgres.platform>
+        <jdeb.skip>true</jdeb.skip>
       </properties>
     </profile>
     <profile>
@@ -971,6 +1076,7 @@
       </activation>
       <properties>
         <postgres.platform>darwin-arm64v8</postgres.platform>
+        <jdeb.skip>true</jdeb.skip>
       </properties>
     </profile>
 

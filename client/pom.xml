@@ -12,7 +12,7 @@
 
   <artifactId>penstock-client</artifactId>
   <name>Penstock client</name>
-  <description>Small Java client on the HTTP client of the JDK</description>
+  <description>Client for Penstock: row changes of Postgres as a stream or through consumer groups</description>
 
   <dependencies>
     <dependency>

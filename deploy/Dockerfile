@@ -1,21 +1,25 @@
-# A Penstock node. Built from what Maven has packaged:
-#   mvn -Dquick package && docker build -f deploy/Dockerfile -t penstock .
-FROM debian:bookworm-slim
+# A Penstock node, built from the archive:
+#   mvn -DskipTests package && docker build -t penstock:0.2.0 deploy
+FROM eclipse-temurin:25-jre-noble
+ARG VERSION=0.2.0
+LABEL org.opencontainers.image.title=Penstock \
+      org.opencontainers.image.version=$VERSION \
+      org.opencontainers.image.licenses=Apache-2.0
 
 # curl is for the health check: starting a JVM every few seconds for it would cost more than the node.
 RUN apt-get update \
- && apt-get install -y --no-install-recommends openjdk-17-jre-headless curl \
+ && apt-get install -y --no-install-recommends curl \
  && rm -rf /var/lib/apt/lists/* \
  && useradd --system --uid 10001 --home-dir /var/lib/penstock --shell /usr/sbin/nologin penstock \
- && mkdir -p /opt/penstock /etc/penstock /var/lib/penstock \
+ && mkdir -p /etc/penstock /var/lib/penstock \
  && chown penstock:penstock /etc/penstock /var/lib/penstock \
  && chmod 700 /etc/penstock /var/lib/penstock
 
-COPY penstock /opt/penstock/penstock
-COPY docs /opt/penstock/docs
-COPY broker/target/lib /opt/penstock/lib
-COPY broker/target/penstock.jar /opt/penstock/penstock.jar
-RUN ln -s /opt/penstock/penstock /usr/local/bin/penstock
+ADD target/penstock-$VERSION.tar.gz /opt/
+RUN ln -s penstock-$VERSION /opt/penstock \
+ && ln -s /opt/penstock/penstock /usr/local/bin/penstock \
+ && cp /opt/penstock/deploy/single-node.yaml /etc/penstock/penstock.yaml \
+ && penstock --record-classes
 
 USER penstock
 WORKDIR /var/lib/penstock

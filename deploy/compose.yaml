@@ -1,6 +1,6 @@
 # Three nodes and a Postgres on one machine, to try a cluster in containers:
 #
-#   mvn -Dquick package
+#   mvn -DskipTests package
 #   export PENSTOCK_DB_PASSWORD=$(openssl rand -hex 16) POSTGRES_PASSWORD=$(openssl rand -hex 16)
 #   docker compose -f deploy/compose.yaml up --build --detach
 #   docker compose -f deploy/compose.yaml exec n1 sh -c 'set -a; . /etc/penstock/client.env; penstock status'
@@ -9,10 +9,8 @@
 name: penstock
 
 x-image: &image
-  image: penstock
-  build:
-    context: ..
-    dockerfile: deploy/Dockerfile
+  image: penstock:0.2.0
+  build: .
 
 x-node: &node
   <<: *image

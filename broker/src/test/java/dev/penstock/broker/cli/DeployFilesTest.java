@@ -133,23 +133,10 @@ class DeployFilesTest {
     }
 
     @Test
-    void shouldCopyWhatTheBuildMakes() throws IOException {
-        // given
-        String pom = Files.readString(ROOT.resolve("broker/pom.xml"));
-        List<String> ignored = Files.readAllLines(DEPLOY.resolve("Dockerfile.dockerignore"));
-
-        // then
-        for (String copy : dockerfile("COPY")) {
-            String from = words(copy).get(0);
-            assertThat(ignored).contains("!" + from);
-            if (from.startsWith("broker/target/")) {
-                // Perhaps not built yet, but this is how it will be called.
-                assertThat(pom).contains(from.endsWith(".jar") ? "<finalName>penstock</finalName>" : "/lib<");
-            } else {
-                assertThat(ROOT.resolve(from)).exists();
-            }
-        }
-        assertThat(Files.isExecutable(ROOT.resolve("penstock"))).isTrue();
+    void shouldBuildTheImageFromTheArchive() throws IOException {
+        assertThat(dockerfile("ADD")).containsExactly("target/penstock-$VERSION.tar.gz /opt/");
+        assertThat(Files.readAllLines(DEPLOY.resolve("Dockerfile.dockerignore")))
+                .contains("!target/penstock-*.tar.gz");
     }
 
     @SuppressWarnings("unchecked")
@@ -174,7 +161,7 @@ class DeployFilesTest {
                 .contains("pg_isready");
         for (String node : List.of("n1", "n2", "n3")) {
             Map<String, Object> service = map(services.getOrDefault(node, Map.of()));
-            assertThat(service).containsEntry("image", "penstock").containsEntry("restart", "on-failure");
+            assertThat(service).containsEntry("build", ".").containsEntry("restart", "on-failure");
             List<String> command = strings(service.getOrDefault("command", List.of()));
             assertThat(started(parsed(command))).isEqualTo("start");
             assertThat(command).contains("/etc/penstock/" + node + "/penstock.yaml");
@@ -226,85 +213,6 @@ class DeployFilesTest {
         assertThat(Files.isExecutable(DEPLOY.resolve("postgres/init.sh"))).isTrue();
     }
 
-    // ---- Kubernetes
-
-    private static Map<String, Object> at(Map<String, Object> from, String... path) {
-        Map<String, Object> found = from;
-        for (String key : path) {
-            found = map(found.getOrDefault(key, Map.of()));
-        }
-        return found;
-    }
-
-    private static List<Map<String, Object>> maps(Map<String, Object> from, String key) {
-        return ((List<?>) from.getOrDefault(key, List.of()))
-                .stream().map(DeployFilesTest::map).toList();
-    }
-
-    private static Map<String, Object> manifest(String kind, String name) throws IOException {
-        Yaml yaml = new Yaml(new SafeConstructor(new LoaderOptions()));
-        for (Object document : yaml.loadAll(Files.readString(DEPLOY.resolve("kubernetes.yaml")))) {
-            Map<String, Object> found = map(document);
-            if (kind.equals(found.get("kind"))
-                    && name.equals(at(found, "metadata").get("name"))) {
-                return found;
-            }
-        }
-        throw new AssertionError("no " + kind + " " + name);
-    }
-
-    private static Map<String, Object> container() throws IOException {
-        return maps(at(manifest("StatefulSet", "penstock"), "spec", "template", "spec"), "containers")
-                .get(0);
-    }
-
-    @Test
-    void shouldGiveEachPodTheFilesThatInitWritesForIt() throws IOException {
-        // given
-        Map<String, Object> set = at(manifest("StatefulSet", "penstock"), "spec");
-        String service = String.valueOf(set.get("serviceName"));
-        List<String> pods = List.of("penstock-1", "penstock-2", "penstock-3");
-        List<String> hosts = pods.stream().map(pod -> pod + "." + service).toList();
-        ClusterPlan plan = ClusterPlan.create(NodeAddresses.of(hosts), "", Optional.empty(), new SecureRandom());
-
-        // then
-        assertThat(set).containsEntry("replicas", 3).containsEntry("podManagementPolicy", "Parallel");
-        assertThat(at(set, "ordinals")).containsEntry("start", 1);
-        assertThat(at(manifest("Service", service), "spec")).containsEntry("publishNotReadyAddresses", true);
-        assertThat(Files.readString(ROOT.resolve("docs/install.md"))).contains("--nodes " + String.join(",", hosts));
-        for (String pod : pods) {
-            String volume = volumeAt("/etc/penstock/" + pod);
-            assertThat(maps(at(set, "template", "spec"), "volumes"))
-                    .filteredOn(one -> volume.equals(one.get("name")))
-                    .allSatisfy(one -> assertThat(at(one, "secret")).containsEntry("secretName", pod))
-                    .hasSize(1);
-            List<String> command = strings(container().getOrDefault("args", List.of())).stream()
-                    .map(word -> word.replace("$(POD)", pod))
-                    .toList();
-            assertThat(started(parsed(command))).isEqualTo("start");
-            assertThat(command).contains("/etc/penstock/" + pod + "/penstock.yaml");
-            assertThat(plan.files()).containsKey(pod + "." + service + "/penstock.yaml");
-        }
-    }
-
-    private static String volumeAt(String path) throws IOException {
-        return maps(container(), "volumeMounts").stream()
-                .filter(mount -> path.equals(mount.get("mountPath")))
-                .map(mount -> String.valueOf(mount.get("name")))
-                .findFirst()
-                .orElseThrow(() -> new AssertionError("nothing is mounted at " + path));
-    }
-
-    @Test
-    void shouldRestartAPodOnlyIfItsNodeHangs() throws IOException {
-        assertThat(at(container(), "livenessProbe", "httpGet")).containsEntry("path", "/health/live");
-        assertThat(at(container(), "readinessProbe", "httpGet")).containsEntry("path", "/health/ready");
-        assertThat(dockerfile("RUN").get(0))
-                .contains("--uid "
-                        + at(manifest("StatefulSet", "penstock"), "spec", "template", "spec", "securityContext")
-                                .get("runAsUser"));
-    }
-
     @Test
     void shouldShowCommandsThatTheProgramKnows() {
         List<String> lines = Stream.of(ROOT.resolve("docs/install.md"), DEPLOY.resolve("compose.yaml"))
@@ -314,6 +222,8 @@ class DeployFilesTest {
                 .map(PROGRAM_COMMAND::matcher)
                 .filter(Matcher::find)
                 .map(matcher -> matcher.group(1))
+                // A program of its own.
+                .filter(command -> !command.equals("demo"))
                 .toList();
         assertThat(commands)
                 .hasSizeGreaterThan(4)

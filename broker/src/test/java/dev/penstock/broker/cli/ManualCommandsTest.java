@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
-/** The program takes each command that the manual shows, and the manual is installed with the program, which names its pages. */
+/** The program takes each command that the manual shows. */
 class ManualCommandsTest {
 
     private static final Path ROOT = Path.of("..");
@@ -62,13 +62,6 @@ class ManualCommandsTest {
                         .isEmpty());
     }
 
-    @Test
-    void shouldBeInstalledWithTheProgram() throws IOException {
-        assertThat(Files.readAllLines(ROOT.resolve("deploy/Dockerfile"))).contains("COPY docs /opt/penstock/docs");
-        assertThat(Files.readString(ROOT.resolve("docs/install.md")))
-                .contains("tar c penstock docs ", "cp -r penstock docs ");
-    }
-
     private static List<Path> pages() throws IOException {
         try (Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
             return Stream.concat(
@@ -96,7 +89,7 @@ class ManualCommandsTest {
         return lines.flatMap(line -> COMMAND.matcher(line).results())
                 .map(match -> match.group(1).strip())
                 // A program of their own.
-                .filter(command -> !command.startsWith("demo") && !command.startsWith("bench"))
+                .filter(command -> !command.matches("(demo|dev|bench)\\b.*"))
                 .toList();
     }
 

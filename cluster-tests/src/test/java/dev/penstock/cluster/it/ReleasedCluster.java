@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.penstock.client.ClientOptions;
 import dev.penstock.client.PenstockClient;
 import dev.penstock.cluster.api.BrokerApi;
+import dev.penstock.cluster.process.ClusterPlan;
 import dev.penstock.cluster.process.NodeSpec;
 import dev.penstock.cluster.rig.ClusterRig;
 import java.net.URI;
@@ -55,8 +56,14 @@ final class ReleasedCluster implements AutoCloseable {
                 ClientOptions.defaults());
     }
 
+    /** Upgrades to the checkout, or to the installed program that the property {@code penstock.launcher} names. */
     void upgrade(String id) throws Exception {
-        restart(rig().cluster().spec(id));
+        NodeSpec node = rig().cluster().spec(id);
+        String installed = System.getProperty("penstock.launcher");
+        restart(
+                installed == null
+                        ? node
+                        : ClusterPlan.node(id, node.httpPort(), node.raftPort(), node.directory(), List.of(installed)));
     }
 
     void downgrade(String id) throws Exception {

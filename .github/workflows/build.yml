@@ -1,0 +1,70 @@
+name: build
+
+on:
+  push:
+    branches: [main]
+    tags: ['v*']
+  pull_request:
+
+permissions:
+  contents: read
+
+jobs:
+  test:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix:
+        java: [17, 25]
+    # .ci/run is written for Debian 12. The tests create namespaces, and leave orphans for an init process to reap.
+    container:
+      image: buildpack-deps:bookworm-scm
+      options: --privileged --init
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: ${{ matrix.java }}
+      - run: git config --global --add safe.directory "$PWD"
+      - run: .ci/run
+
+  packages:
+    if: github.ref_type == 'tag'
+    needs: test
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+      - name: Build the packages of the tag's version
+        env:
+          EMAIL: ${{ vars.MAINTAINER_EMAIL }}
+        run: |
+          version=${GITHUB_REF_NAME#v}
+          url=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY
+          out=$RUNNER_TEMP/packages
+          mkdir "$out"
+          mvn -DskipTests -Dpenstock.url="$url" -Dpenstock.email="${EMAIL:?set the variable MAINTAINER_EMAIL}" package
+          cp "deploy/target/penstock-$version.tar.gz" deploy/target/*.deb target/penstock-sbom.json "$out"
+          mvn -Prelease -pl client,client/testcontainers -Dpenstock.url="$url" -DaltDeploymentRepository="out::file://$out/maven" deploy
+          (cd client/typescript && npm ci && npm pkg set repository.url="git+$url.git" && npm pack --pack-destination "$out")
+          helm package deploy/helm --destination "$out/helm"
+          docker build -t "penstock:$version" deploy
+          docker save "penstock:$version" --output "$out/penstock-$version-image.tar"
+      - name: Test the image and the chart
+        run: mvn verify -Pdeploy -Dpenstock.image="penstock:${GITHUB_REF_NAME#v}"
+      - name: Upgrade a cluster of the last release to the Debian package
+        run: |
+          sudo apt-get update
+          sudo apt-get install -y "$RUNNER_TEMP"/packages/*.deb
+          mvn -Pslow -pl cluster-tests -am verify -Dit.test=UpgradeFromLevel4ClusterIT -Dpenstock.launcher=/usr/bin/penstock \
+            -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false
+      - uses: actions/upload-artifact@v4
+        with:
+          name: packages
+          path: ${{ runner.temp }}/packages
