@@ -3,7 +3,10 @@ package dev.penstock.sinks.search;
 import java.net.URI;
 import java.util.Map;
 
-/** Sends requests to a search server, and follows no redirect. */
+/**
+ * Sends requests to a search server, and follows no redirect. It does not use a connection again after the status 413, because
+ * Meilisearch keeps that connection open without reading from it.
+ */
 public interface SearchHttp {
 
     /**

@@ -10,8 +10,11 @@ import java.time.Duration;
 /** Sends requests with the client of the JDK, because the node's own client is in a module above this one. */
 final class JdkHttp implements SearchHttp {
 
-    private final HttpClient client =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private volatile HttpClient client = newClient();
+
+    private static HttpClient newClient() {
+        return HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    }
 
     @Override
     public Response send(Request request) throws InterruptedException {
@@ -22,6 +25,10 @@ final class JdkHttp implements SearchHttp {
         try {
             HttpResponse<InputStream> response =
                     client.send(builder.build(), HttpResponse.BodyHandlers.ofInputStream());
+            if (response.statusCode() == 413) {
+                // The JDK has no other way to give up a connection.
+                client = newClient();
+            }
             try (InputStream body = response.body()) {
                 byte[] start = body.readNBytes(request.maxResponseBytes());
                 return new Response(response.statusCode(), body.read() < 0 ? "" : "the body is too long", 0, start);

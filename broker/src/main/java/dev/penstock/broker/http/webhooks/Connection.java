@@ -101,7 +101,7 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
 
     private void complete(PendingRequest done, ResponseHead response, boolean whole) {
         request = null;
-        if (whole && written && channel.isActive() && response.keepsConnection()) {
+        if (whole && written && channel.isActive() && response.keepsConnection() && !done.mayBeUnread(response)) {
             reused = true;
             pool.keep(this);
         } else {

@@ -36,6 +36,9 @@ final class PendingRequest {
     /** How long the result waits for a body that cannot change it. */
     private static final long BODY_MILLIS = 1_000;
 
+    /** A server usually reads a body up to this size together with its head. */
+    private static final int BUFFERED_BYTES = 8 * 1024;
+
     private final EndpointRequest request;
     private final String target;
     private final HttpHeaders headers;
@@ -123,6 +126,14 @@ final class PendingRequest {
                 Unpooled.wrappedBuffer(request.body()),
                 headers,
                 EmptyHttpHeaders.INSTANCE);
+    }
+
+    /**
+     * Returns true if the server may have refused this request without reading all of it. Some servers, such as Meilisearch,
+     * then keep the connection open but answer no further request on it.
+     */
+    boolean mayBeUnread(ResponseHead answer) {
+        return answer.status() == 413 || (answer.status() >= 300 && request.body().length > BUFFERED_BYTES);
     }
 
     /** From here on the result has this status, whatever happens to the body. */

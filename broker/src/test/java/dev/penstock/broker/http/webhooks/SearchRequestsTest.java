@@ -11,6 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Every server here is on loopback and started by the test. */
 class SearchRequestsTest {
@@ -56,6 +58,19 @@ class SearchRequestsTest {
 
             assertThat(response.status()).isEqualTo(429);
             assertThat(response.retryAfterMillis()).isEqualTo(7_000);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"413, 10, 2", "401, 20000, 2", "503, 20000, 2", "503, 10, 1", "200, 20000, 1"})
+    void shouldLeaveAConnectionOnWhichARefusedBodyMayBeUnread(int status, int bytes, int connections) throws Exception {
+        HttpEndpointClient client = senders.open(Optional.empty());
+        try (LoopbackServer server = answering(status + " Any", 0)) {
+            new SearchRequests(client)
+                    .send(new SearchHttp.Request("POST", server.url("/"), Map.of(), new byte[bytes], 60_000, 100));
+
+            assertThat(get(client, server.url("/"), 100).status()).isEqualTo(status);
+            assertThat(server.connections()).isEqualTo(connections);
         }
     }
 
