@@ -101,7 +101,6 @@ public final class Node implements AutoCloseable {
      */
     public static void run(NodeConfig config, boolean join, Consumer<OwnRequests> whenOpen) throws StartRefused {
         ThreadRoom.require(task -> new Thread(task, "penstock-room"));
-        HeapGrowth.install();
         Node node = new Node(config, FailStop.process(), UnaryOperator.identity(), DiskGuard::probe);
         Runtime.getRuntime().addShutdownHook(new Thread(node::stop, "penstock-shutdown"));
         node.openOrClose(join);

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(120)
 class LauncherOptionsTest {
 
+    private static final String G1_SETTING = "-XX:G1HeapRegionSize=2097152";
     private static final String JAVA_HOME = System.getProperty("java.home");
 
     @TempDir
@@ -104,7 +105,7 @@ class LauncherOptionsTest {
 
         assertThat(launch("start", "PENSTOCK_JAVA_OPTS", options + " -XX:ActiveProcessorCount=1")
                         .flags())
-                .contains("-XX:+UseG1GC", "-XX:GCTimeRatio=1");
+                .contains("-XX:+UseG1GC", G1_SETTING);
     }
 
     @ParameterizedTest
@@ -117,7 +118,7 @@ class LauncherOptionsTest {
     void shouldGiveWayToTheCollectorOfEachVariable(String command, String variable, String collector) throws Exception {
         Run run = launch(command, variable, '"' + collector + '"');
 
-        assertThat(run.flags()).contains(collector).doesNotContain("-XX:GCTimeRatio=1");
+        assertThat(run.flags()).contains(collector).doesNotContain(G1_SETTING);
         assertThat(run.err()).doesNotContain("leaving out");
     }
 
@@ -128,7 +129,7 @@ class LauncherOptionsTest {
 
         assertThat(launch("start", variable, option).flags())
                 .contains("-XX:+UseParallelGC")
-                .doesNotContain("-XX:GCTimeRatio=1");
+                .doesNotContain(G1_SETTING);
     }
 
     @ParameterizedTest
@@ -152,12 +153,13 @@ class LauncherOptionsTest {
         assertThat(run.err()).contains("Unrecognized VM option 'UseG2GC'").doesNotContain("leaving out");
     }
 
-    /** This Java calls itself 28, and so gets options that it does not know. */
+    /** This Java calls itself 28, and has dropped an option of the launcher. */
     @Test
     void shouldLeaveOutWhatALaterJavaRefuses() throws Exception {
-        assumeTrue(Runtime.version().feature() < 27);
         Path java = Files.createDirectories(home.resolve("jdk/bin")).resolve("java");
-        Files.writeString(java, "#!/bin/sh\nexec '" + JAVA_HOME + "/bin/java' \"$@\"\n");
+        Files.writeString(
+                java,
+                "#!/bin/sh\ncase $* in *UsePerfData*) exit 1 ;; esac\nexec '" + JAVA_HOME + "/bin/java' \"$@\"\n");
         Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwx------"));
         Files.writeString(home.resolve("jdk/release"), "JAVA_VERSION=\"28\"\n");
         Files.createFile(home.resolve("penstock-28.jsa"));
@@ -165,8 +167,8 @@ class LauncherOptionsTest {
 
         Run run = launch("start", "PENSTOCK_JAVA_OPTS", "");
 
-        assertThat(run.flags()).contains("-XX:+UseG1GC", "-XX:GCTimeRatio=1");
-        assertThat(run.err()).contains("leaving out -XX:G1IHOP=60, because Java 28 refuses it");
+        assertThat(run.flags()).contains("-XX:+UseG1GC", G1_SETTING);
+        assertThat(run.err()).contains("leaving out -XX:-UsePerfData, because Java 28 refuses it");
         assertThat(shell("unset PENSTOCK_JAVA_OPTS; sh ./penstock status").out())
                 .isEqualTo("started\n");
     }

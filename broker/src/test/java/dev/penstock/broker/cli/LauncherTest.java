@@ -161,13 +161,9 @@ class LauncherTest {
                         "-Dnetworkaddress.cache.ttl=0",
                         "-XX:+UseG1GC",
                         "-XX:G1HeapRegionSize=2m",
-                        "-XX:-G1UseAdaptiveIHOP",
-                        "-XX:InitiatingHeapOccupancyPercent=60",
-                        "-XX:GCTimeRatio=1",
-                        "-XX:MinHeapFreeRatio=0",
                         "-XX:+ExitOnOutOfMemoryError",
                         "-Dorg.apache.ratis.thirdparty.io.netty.allocator.useCacheForAllThreads=false")
-                .doesNotContain("--sun-misc-unsafe-memory-access=allow", "-XX:TrimNativeHeapInterval=10000")
+                .doesNotContain("--sun-misc-unsafe-memory-access=allow")
                 .endsWith("-jar", home.resolve("penstock.jar").toString(), "start", "--config", "my file.yaml");
     }
 
