@@ -8,7 +8,6 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,9 +26,6 @@ final class PeerServing extends SimpleChannelInboundHandler<Frame> {
     /** More than the long polls that a node keeps open for its clients. */
     static final int MAX_CALLS = 4_096;
 
-    /** Responses that the caller may still call unusable: those of the last moments. Of 1,000 messages each they take 20 MB. */
-    private static final int MAX_REMEMBERED = 1_024;
-
     /** A peer proves itself at once. */
     private static final long HELLO_MILLIS = 5_000;
 
@@ -39,7 +35,7 @@ final class PeerServing extends SimpleChannelInboundHandler<Frame> {
     private final LineLimit deniedPeers;
     private final LargeResponses large;
     private final Map<Long, PeerCall> calls = new HashMap<>();
-    private final LinkedHashMap<Long, Runnable> unusedActions = new LinkedHashMap<>();
+    private final RecentResponses recent = new RecentResponses();
     private @Nullable String caller;
 
     /** @param deniedPeers limits log lines about clients that failed to authenticate as a peer, over all channels */
@@ -150,24 +146,16 @@ final class PeerServing extends SimpleChannelInboundHandler<Frame> {
                         }
                     }));
         }
-        remember(id, call);
+        remember(id, call, bytes.length);
     }
 
-    private void remember(long id, PeerCall call) {
+    private void remember(long id, PeerCall call, int bytes) {
         Runnable unused = call.takeUnused();
         if (unused == null) {
             return;
         }
-        call.onUnused(() -> {
-            Runnable action = unusedActions.remove(id);
-            if (action != null) {
-                action.run();
-            }
-        });
-        unusedActions.put(id, unused);
-        if (unusedActions.size() > MAX_REMEMBERED) {
-            unusedActions.remove(unusedActions.keySet().iterator().next());
-        }
+        call.onUnused(() -> recent.unused(id));
+        recent.add(id, bytes, unused);
     }
 
     private void cancel(long id) {
@@ -176,10 +164,7 @@ final class PeerServing extends SimpleChannelInboundHandler<Frame> {
         if (call != null) {
             call.cancel();
         }
-        Runnable unused = unusedActions.remove(id);
-        if (unused != null) {
-            unused.run();
-        }
+        recent.unused(id);
     }
 
     private static void runUnused(PeerCall call) {
@@ -202,7 +187,7 @@ final class PeerServing extends SimpleChannelInboundHandler<Frame> {
         List<PeerCall> open = List.copyOf(calls.values());
         calls.clear();
         large.close();
-        unusedActions.clear();
+        recent.clear();
         open.forEach(PeerCall::cancel);
         context.fireChannelInactive();
     }
