@@ -28,6 +28,9 @@ final class GroupDescriptions {
     /** Time spent on counting backlogs, for one response. */
     private static final long MAX_COUNTING_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
+    /** Counting more events than this takes all the time of many responses. */
+    private static final long FAR_BEHIND_EVENTS = 1_000_000;
+
     private final AppliedState state;
     private final GroupBacklogs backlogs;
     private final FilterFailures filterFailures;
@@ -75,14 +78,22 @@ final class GroupDescriptions {
         }
     }
 
-    /** Leaves out the groups that the view does not have. */
+    /**
+     * Leaves out the groups that the view does not have. Every open console repeats this call, so it leaves the counting for groups
+     * that are far behind to the periodic {@link #list}.
+     */
     List<GroupDescription> describe(MachineView view, Collection<Integer> ids) {
-        long untilNanos = nanoTime.getAsLong() + MAX_COUNTING_NANOS;
+        long nowNanos = nanoTime.getAsLong();
+        long untilNanos = nowNanos + MAX_COUNTING_NANOS;
         Map<List<Long>, Long> ages = new HashMap<>();
         return ids.stream()
                 .flatMap(id -> view.group(id).stream())
-                .map(group -> described(view, group, untilNanos, ages))
+                .map(group -> described(view, group, isFarBehind(view, group) ? nowNanos : untilNanos, ages))
                 .toList();
+    }
+
+    private static boolean isFarBehind(MachineView view, GroupState group) {
+        return view.stream(group.streamId()).orElseThrow().end() - group.readPosition() > FAR_BEHIND_EVENTS;
     }
 
     /** @param ages by stream and offset, for one response: many groups wait at the same event, and its age takes a read of its batch */
