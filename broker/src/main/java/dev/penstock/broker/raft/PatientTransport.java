@@ -215,6 +215,7 @@ public final class PatientTransport implements RpcType {
             return () -> {
                 Iterator<InstallSnapshotRequestProto> left = chunks.iterator();
                 return new Iterator<>() {
+                    private final SnapshotChunkBuffers buffers = new SnapshotChunkBuffers();
                     private int sent;
 
                     @Override
@@ -229,7 +230,7 @@ public final class PatientTransport implements RpcType {
                         if (sent++ > RatisSettings.SNAPSHOT_PARTS_UNDER_WAY) {
                             progress.tookPart(nowMillis());
                         }
-                        return left.next();
+                        return buffers.moveIn(left.next());
                     }
                 };
             };
