@@ -12,11 +12,14 @@
 
   <artifactId>penstock-peers</artifactId>
   <name>Penstock peers</name>
-  <description>Programs that `penstock bench --peers` measures beside Penstock; never a part of it</description>
+  <description>Programs that `peers/run` and `penstock bench --peers` measure beside Penstock; never a part of it</description>
 
   <properties>
     <elasticmq.version>1.7.1</elasticmq.version>
-    <debezium.version>3.6.0.Final</debezium.version>
+    <debezium.version>3.7.1.Final</debezium.version>
+    <kafka.version>4.4.0</kafka.version>
+    <jnats.version>2.26.4</jnats.version>
+    <amqp-client.version>5.38.0</amqp-client.version>
     <!-- Their libraries are theirs to choose. -->
     <enforcer.skip>true</enforcer.skip>
   </properties>
@@ -43,11 +46,63 @@
       <groupId>io.debezium</groupId>
       <artifactId>debezium-connector-postgres</artifactId>
       <version>${debezium.version}</version>
-      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>kafka_2.13</artifactId>
+      <version>${kafka.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>connect-api</artifactId>
+      <version>${kafka.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>connect-json</artifactId>
+      <version>${kafka.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>connect-runtime</artifactId>
+      <version>${kafka.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.nats</groupId>
+      <artifactId>jnats</artifactId>
+      <version>${jnats.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>com.rabbitmq</groupId>
+      <artifactId>amqp-client</artifactId>
+      <version>${amqp-client.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>sqs</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>netty-nio-client</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>apache5-client</artifactId>
+    </dependency>
+    <!-- After ElasticMQ, which must find its own logback.xml first. -->
+    <dependency>
+      <groupId>dev.penstock</groupId>
+      <artifactId>penstock-cluster-tests</artifactId>
+      <version>${project.version}</version>
     </dependency>
   </dependencies>
 

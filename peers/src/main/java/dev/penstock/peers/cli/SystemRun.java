@@ -1,0 +1,86 @@
+package dev.penstock.peers.cli;
+
+import dev.penstock.peers.measure.Broker;
+import dev.penstock.peers.measure.Changes;
+import dev.penstock.peers.measure.Drain;
+import dev.penstock.peers.measure.Failover;
+import dev.penstock.peers.measure.Restart;
+import dev.penstock.peers.measure.Timing;
+import dev.penstock.peers.process.Testbed;
+import dev.penstock.peers.report.Results;
+import dev.penstock.peers.systems.Contender;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.Objects;
+
+/**
+ * Starts one system, measures it, and ends it. Each system gets a JVM of its own, so that no client inherits the compiled code or
+ * the threads of another. A part that fails does not stop the next one.
+ *
+ * <p>Arguments: the constant of the {@link Contender}, then those of {@code peers/run}.
+ */
+public final class SystemRun {
+    /** The exit status if the results name a failure. */
+    static final int PART_FAILED = 3;
+
+    private static final int MAX_REASON_LENGTH = 400;
+
+    private final RunOptions options;
+    private final Results results;
+    private double warmRate;
+    private boolean failed;
+
+    private interface Step {
+        void run() throws Exception;
+    }
+
+    private SystemRun(RunOptions options, Results results) {
+        this.options = options;
+        this.results = results;
+    }
+
+    public static void main(String[] args) throws IOException {
+        Contender system = Contender.valueOf(args[0]);
+        RunOptions options = RunOptions.parse(Arrays.copyOfRange(args, 1, args.length));
+        Testbed testbed = new Testbed(options.dataDirectory, options.output(system));
+        Runtime.getRuntime().addShutdownHook(new Thread(testbed::end));
+        SystemRun run = new SystemRun(options, options.results(system));
+        run.results.progress("starting");
+        run.attempt("start", () -> run.measure(system.start(testbed, options.cache)));
+        System.exit(run.failed ? PART_FAILED : 0);
+    }
+
+    /** The order matters, because a restart leaves the nodes cold and a fail-over leaves only two. */
+    private void measure(Broker broker) throws Exception {
+        results.remark(broker.description());
+        Timing timing = options.timing();
+        part(RunOptions.Part.DRAIN, () -> warmRate = Drain.measure(broker, timing, results));
+        if (broker instanceof Broker.Capturing capturing) {
+            part(RunOptions.Part.CHANGES, () -> Changes.measure(capturing, timing, results));
+        }
+        if (broker instanceof Broker.Restartable restartable && warmRate > 0) {
+            part(RunOptions.Part.RESTART, () -> Restart.measure(restartable, warmRate, timing, results));
+        }
+        if (broker instanceof Broker.Replicated replicated) {
+            part(RunOptions.Part.FAILOVER, () -> Failover.measure(replicated, results));
+        }
+    }
+
+    private void part(RunOptions.Part part, Step step) throws IOException {
+        if (options.parts.contains(part)) {
+            attempt(part.toString(), step);
+        }
+    }
+
+    private void attempt(String name, Step step) throws IOException {
+        try {
+            step.run();
+        } catch (Exception | LinkageError e) {
+            failed = true;
+            e.printStackTrace();
+            String reason = Objects.requireNonNullElse(e.getMessage(), e.toString());
+            results.remark(
+                    "**" + name + " failed**: " + reason.substring(0, Math.min(MAX_REASON_LENGTH, reason.length())));
+        }
+    }
+}

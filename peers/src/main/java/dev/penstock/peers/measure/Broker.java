@@ -1,0 +1,68 @@
+package dev.penstock.peers.measure;
+
+import dev.penstock.peers.process.Postgres;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** A running system under test. Confined to one thread. */
+public interface Broker {
+
+    /** Names the versions and the durability. */
+    String description() throws Exception;
+
+    /** The processes whose memory and processor time count. A Postgres that is only a source is not among them. */
+    List<ProcessHandle> servers() throws Exception;
+
+    /** The server that leads all work, if the system has one. */
+    default Optional<ProcessHandle> leader() throws Exception {
+        return Optional.empty();
+    }
+
+    /** Servers on a JVM get the whole warm-up. The others get a quarter of it, for the client's JVM. */
+    default boolean runsOnJvm() {
+        return false;
+    }
+
+    default int largestBatch() {
+        return Integer.MAX_VALUE;
+    }
+
+    /** Creates a queue whose consumers take {@code batch} messages at a time. */
+    Supply createQueue(String name, int batch) throws Exception;
+
+    /** Connects a consumer to a queue or a captured table. */
+    Receiver receiver(String name, int batch) throws Exception;
+
+    /** Returns how many messages the servers count as not acknowledged. */
+    long unacknowledged(String name) throws Exception;
+
+    /** The size on one node of the log that holds these messages. Empty if the system deletes what is acknowledged. */
+    default OptionalLong storedBytes(String name) throws Exception {
+        return OptionalLong.empty();
+    }
+
+    /** A system that can lose a node. */
+    interface Replicated extends Broker {
+        ProcessHandle leaderOf(String queue) throws Exception;
+    }
+
+    /** A system whose rate after a start is measured. */
+    interface Restartable extends Broker {
+        void stop() throws Exception;
+
+        /** Returns when all nodes report that they are ready. */
+        void start() throws Exception;
+    }
+
+    /** A system that delivers the changes of a Postgres table. */
+    interface Capturing extends Broker {
+        Postgres source() throws Exception;
+
+        /** Starts to capture an existing table, and returns the name under which its changes are received. */
+        String capture(String table) throws Exception;
+
+        /** Ends the processes that only the capture needs. */
+        default void endCapture() {}
+    }
+}

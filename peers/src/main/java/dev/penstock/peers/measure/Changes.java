@@ -1,0 +1,62 @@
+package dev.penstock.peers.measure;
+
+import dev.penstock.peers.process.Postgres;
+import dev.penstock.peers.report.Results;
+import dev.penstock.peers.report.Work;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.util.List;
+
+/** Measures the way of rows from a Postgres table to consumers: first the rate of a backlog, then the latency. Stateless. */
+public final class Changes {
+    private static final String TABLE = "orders_bench";
+    private static final int ROWS_PER_TRANSACTION = 100;
+
+    private Changes() {}
+
+    public static void measure(Broker.Capturing broker, Timing timing, Results results) throws Exception {
+        Postgres postgres = broker.source();
+        postgres.execute("create table " + TABLE + " (id bigint primary key, body text not null)");
+        try (Connection connection = postgres.connect();
+                Rounds rounds = new Rounds(
+                        Work.CHANGES, broker, broker.capture(TABLE), backlog(postgres, connection), results)) {
+            Rounds.warmUp(List.of(rounds), timing.warmupSeconds() * 0.6);
+            rounds.measure(timing);
+            new Latency(postgres, TABLE, rounds).measure(timing.latencySeconds(), results);
+        } finally {
+            broker.endCapture();
+        }
+    }
+
+    /**
+     * The backlog stays in Postgres because its walsender is suspended. That is the same for all systems, and unlike their own
+     * pause it neither lets them read ahead nor costs them a new connection.
+     */
+    private static Supply backlog(Postgres postgres, Connection connection) throws Exception {
+        PreparedStatement insert = connection.prepareStatement(
+                "insert into " + TABLE + " select left(b, 12)::bigint, b from unnest(?::text[]) b");
+        return new Supply() {
+            @Override
+            public void hold() throws Exception {
+                postgres.suspendWalsender();
+            }
+
+            @Override
+            public void fill(long firstId, int count) throws Exception {
+                for (int done = 0; done < count; done += ROWS_PER_TRANSACTION) {
+                    if (done == 0 || done + ROWS_PER_TRANSACTION >= count) {
+                        // Only the last commit waits for the disk.
+                        Postgres.execute(connection, "set synchronous_commit = " + (done == 0 ? "off" : "on"));
+                    }
+                    insert.setObject(1, Bodies.texts(firstId + done, ROWS_PER_TRANSACTION));
+                    insert.executeUpdate();
+                }
+            }
+
+            @Override
+            public void release() throws Exception {
+                postgres.resumeWalsender();
+            }
+        };
+    }
+}

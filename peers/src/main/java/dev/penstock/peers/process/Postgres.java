@@ -1,0 +1,105 @@
+package dev.penstock.peers.process;
+
+import dev.penstock.cluster.postgres.BinariesPlace;
+import dev.penstock.cluster.postgres.DemoDatabase;
+import dev.penstock.cluster.postgres.EmbeddedServer;
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** One Postgres with fsync, the same for Penstock, for Debezium and as a queue. Any thread may connect; the rest is for one thread. */
+public final class Postgres {
+    private static final String WAITING_WALSENDER =
+            "select pid from pg_stat_activity where backend_type = 'walsender' and wait_event ilike 'WalSenderWaitForWal'";
+
+    private final Testbed testbed;
+    private final EmbeddedServer server;
+    private final Connection control;
+
+    /** @param walLevel {@code logical} for a source */
+    public Postgres(Testbed testbed, String walLevel) throws IOException, SQLException {
+        this.testbed = testbed;
+        server = new EmbeddedServer(
+                testbed.directory().resolve("postgres"),
+                BinariesPlace.usual(System.getenv(), System.getProperty("user.home")),
+                testbed.ports(1).get(0),
+                // With these limits no checkpoint falls into a measurement.
+                Map.of(
+                        "wal_level",
+                        walLevel,
+                        "shared_buffers",
+                        "512MB",
+                        "max_wal_size",
+                        "16GB",
+                        "checkpoint_timeout",
+                        "30min"));
+        testbed.keepLog("postgres", server.log());
+        testbed.watchdog().watchPostgres(server.dataDirectory());
+        server.start();
+        DemoDatabase.createDatabase(server);
+        control = connect();
+    }
+
+    public EmbeddedServer server() {
+        return server;
+    }
+
+    public Connection connect() throws SQLException {
+        return DriverManager.getConnection(server.jdbcUrl());
+    }
+
+    public ProcessHandle postmaster() throws SQLException {
+        return ProcessHandle.of(Long.parseLong(value("select pg_backend_pid()").orElseThrow()))
+                .flatMap(ProcessHandle::parent)
+                .orElseThrow();
+    }
+
+    public String version() throws SQLException {
+        return "Postgres " + value("show server_version").orElseThrow();
+    }
+
+    public void execute(String sql) throws SQLException {
+        execute(control, sql);
+    }
+
+    public static void execute(Connection connection, String sql) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute(sql);
+        }
+    }
+
+    /** Returns the first value of the first row. */
+    public Optional<String> value(String sql) throws SQLException {
+        try (Statement statement = control.createStatement();
+                ResultSet rows = statement.executeQuery(sql)) {
+            return rows.next() ? Optional.of(rows.getString(1)) : Optional.empty();
+        }
+    }
+
+    /** Stops the walsender while it waits, because then it holds no lock. Penstock would reconnect after 15 seconds of this. */
+    public void suspendWalsender() throws InterruptedException {
+        Await.until("a walsender waits for WAL", 60, () -> {
+            String pid = value(WAITING_WALSENDER).orElseThrow();
+            signal("STOP", pid);
+            boolean stillWaits = value(WAITING_WALSENDER).isPresent();
+            if (!stillWaits) {
+                signal("CONT", pid);
+            }
+            return stillWaits;
+        });
+    }
+
+    public void resumeWalsender() throws IOException, SQLException, InterruptedException {
+        signal("CONT", value(WAITING_WALSENDER).orElseThrow());
+    }
+
+    private void signal(String signal, String pid) throws IOException, InterruptedException {
+        testbed.run("kill", List.of("sh", "-c", "kill -s " + signal + " " + pid));
+    }
+}

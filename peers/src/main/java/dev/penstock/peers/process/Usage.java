@@ -1,0 +1,58 @@
+package dev.penstock.peers.process;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** What processes have used, as Linux reports it. Children count, because Postgres and RabbitMQ work in theirs. Stateless. */
+public final class Usage {
+    /** Linux reports processor time in hundredths of a second. */
+    private static final long MICROS_PER_TICK = 10_000;
+
+    private Usage() {}
+
+    /** User and system time, also of children that have ended. */
+    public static long cpuMicros(List<ProcessHandle> roots) {
+        return withDescendants(roots)
+                .mapToLong(process -> cpuMicrosIn(read(process, "stat")))
+                .sum();
+    }
+
+    /** The time of this process, without the servers that it runs. */
+    public static long ownCpuMicros() {
+        return cpuMicrosIn(read(ProcessHandle.current(), "stat"));
+    }
+
+    /** The proportional set size, which is the resident memory with each shared page counted once. */
+    public static double residentMebibytes(List<ProcessHandle> roots) {
+        long kibibytes = withDescendants(roots)
+                .flatMap(process -> read(process, "smaps_rollup").lines())
+                .filter(line -> line.startsWith("Pss:"))
+                .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
+                .sum();
+        return kibibytes / 1024.0;
+    }
+
+    static long cpuMicrosIn(String stat) {
+        return MICROS_PER_TICK
+                * Stream.of(stat.substring(stat.lastIndexOf(')') + 1).strip().split(" "))
+                        .skip(11) // to utime, stime, cutime and cstime
+                        .limit(4)
+                        .mapToLong(Long::parseLong)
+                        .sum();
+    }
+
+    static Stream<ProcessHandle> withDescendants(List<ProcessHandle> roots) {
+        return roots.stream().flatMap(root -> Stream.concat(Stream.of(root), root.descendants()));
+    }
+
+    private static String read(ProcessHandle process, String file) {
+        try {
+            return Files.readString(Path.of("/proc", Long.toString(process.pid()), file));
+        } catch (IOException ended) {
+            return "";
+        }
+    }
+}

@@ -1,0 +1,50 @@
+package dev.penstock.peers.systems;
+
+import dev.penstock.peers.measure.Broker;
+import dev.penstock.peers.process.Testbed;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Optional;
+
+/** The systems that can be measured. */
+public enum Contender {
+    PENSTOCK,
+    PENSTOCK_SQS,
+    KAFKA,
+    KAFKA_FSYNC,
+    KAFKA_PLAIN,
+    NATS,
+    NATS_FSYNC,
+    RABBITMQ,
+    POSTGRES;
+
+    /** The server that {@code peers/fetch} must provide, because Maven does not. */
+    public Optional<String> download() {
+        return switch (this) {
+            case NATS, NATS_FSYNC -> Optional.of("nats");
+            case RABBITMQ -> Optional.of("rabbitmq");
+            default -> Optional.empty();
+        };
+    }
+
+    /** @param cache has a directory for each {@link #download} */
+    public Broker start(Testbed testbed, Path cache) throws Exception {
+        Path installation = cache.resolve(download().orElse(""));
+        return switch (this) {
+            case PENSTOCK -> new PenstockNative(testbed);
+            case PENSTOCK_SQS -> new PenstockSqs(testbed);
+            case KAFKA -> new KafkaCluster(testbed, KafkaCluster.Variant.SHARE_GROUP);
+            case KAFKA_FSYNC -> new KafkaCluster(testbed, KafkaCluster.Variant.SHARE_GROUP_WITH_FSYNC);
+            case KAFKA_PLAIN -> new KafkaCluster(testbed, KafkaCluster.Variant.PLAIN_GROUP);
+            case NATS, NATS_FSYNC -> new NatsCluster(testbed, installation, this == NATS_FSYNC);
+            case RABBITMQ -> new RabbitCluster(testbed, installation);
+            case POSTGRES -> new PostgresQueue(testbed);
+        };
+    }
+
+    /** The name on the command line and in the tables. */
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

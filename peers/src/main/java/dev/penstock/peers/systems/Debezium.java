@@ -1,0 +1,91 @@
+package dev.penstock.peers.systems;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.penstock.cluster.postgres.EmbeddedServer;
+import dev.penstock.peers.measure.Bodies;
+import dev.penstock.peers.process.Postgres;
+import dev.penstock.peers.process.Testbed;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+
+/** Debezium in a standalone Kafka Connect. It writes JSON without schemas, and is tuned for both throughput and latency. Stateless. */
+final class Debezium {
+    static final String TOPIC_PREFIX = "shop.public.";
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final String WORKER = """
+            bootstrap.servers=%s
+            listeners=http://127.0.0.1:%d
+            plugin.discovery=service_load
+            offset.storage.file.filename=connect.offsets
+            offset.flush.interval.ms=1000
+            key.converter=org.apache.kafka.connect.json.JsonConverter
+            key.converter.schemas.enable=false
+            value.converter=org.apache.kafka.connect.json.JsonConverter
+            value.converter.schemas.enable=false
+            topic.creation.enable=false
+            producer.enable.metrics.push=false
+            producer.acks=all
+            producer.enable.idempotence=true
+            producer.max.in.flight.requests.per.connection=5
+            producer.batch.size=524288
+            producer.linger.ms=5
+            producer.compression.type=lz4
+            """;
+    private static final String CONNECTOR = """
+            name=debezium
+            connector.class=io.debezium.connector.postgresql.PostgresConnector
+            database.hostname=127.0.0.1
+            database.port=%d
+            database.user=postgres
+            database.password=none
+            database.dbname=%s
+            database.sslmode=disable
+            topic.prefix=shop
+            plugin.name=pgoutput
+            slot.name=debezium
+            publication.name=debezium
+            publication.autocreate.mode=disabled
+            table.include.list=public.%s
+            snapshot.mode=no_data
+            extended.headers.enabled=false
+            max.batch.size=4096
+            max.queue.size=16384
+            poll.interval.ms=5
+            """;
+
+    private Debezium() {}
+
+    static String version() {
+        return io.debezium.connector.postgresql.Module.version();
+    }
+
+    static ProcessHandle start(Testbed testbed, KafkaNodes kafka, Postgres postgres, String table) throws Exception {
+        postgres.execute("create publication debezium for table " + table);
+        postgres.execute("select pg_create_logical_replication_slot('debezium', 'pgoutput')");
+        String worker = testbed.file(
+                "worker.properties",
+                WORKER.formatted(kafka.bootstrap(), testbed.ports(1).get(0)));
+        String connector = testbed.file(
+                "connector.properties", CONNECTOR.formatted(postgres.server().port(), EmbeddedServer.DATABASE, table));
+        ProcessHandle connect = testbed.serve(
+                "connect",
+                KafkaNodes.command(
+                        testbed, "256m", "2g", "org.apache.kafka.connect.cli.ConnectStandalone", worker, connector));
+        testbed.awaitReady(
+                "Debezium streams",
+                180,
+                () -> postgres.value("select 1 from pg_stat_replication where state = 'streaming'")
+                        .isPresent());
+        return connect;
+    }
+
+    /** Parses the whole event, as Penstock's client does. */
+    static long idInChange(byte[] event) {
+        try {
+            return Bodies.id(JSON.readTree(event).path("after").path("body").asText());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

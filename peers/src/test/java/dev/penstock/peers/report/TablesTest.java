@@ -1,0 +1,45 @@
+package dev.penstock.peers.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("peers")
+class TablesTest {
+
+    @Test
+    void shouldGiveRatiosAboveOneWherePenstockIsBetter(@TempDir Path ours, @TempDir Path theirs) throws IOException {
+        Results penstock = new Results("penstock", ours);
+        penstock.put(Figure.RATE.of(Work.BY_10), 10_000);
+        penstock.put(Figure.LATENCY_P50, 10);
+        penstock.put(Figure.UNTIL_HALF, "not within 90");
+        Results kafka = new Results("kafka", theirs);
+        kafka.put(Figure.RATE.of(Work.BY_10), 20_000);
+        kafka.put(Figure.LATENCY_P50, 40);
+        kafka.put(Figure.FAILOVER_GAP, 9);
+        kafka.remark("two\nlines");
+
+        String markdown = new Tables(List.of(penstock.read(), kafka.read())).markdown();
+
+        assertThat(markdown).isEqualTo("""
+                | Work | penstock | kafka |
+                | --- | ---: | ---: |
+                | INSERT to consumer, p50, ms | 10.0 | 40.0 (4.00) |
+                | 16 consumers, 10 at a time, messages/s | 10,000 | 20,000 (0.50) |
+                | Longest gap after SIGKILL of the leader, s | - | 9.0 |
+
+                | After a restart of all nodes | penstock |
+                | --- | ---: |
+                | from ready until half of the warm rate, s | not within 90 |
+
+                A ratio in brackets says how many times better `penstock` is. Below 1 the peer is better.
+
+                - `kafka`: two lines
+                """);
+    }
+}
