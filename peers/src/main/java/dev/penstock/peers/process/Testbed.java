@@ -30,9 +30,9 @@ public final class Testbed {
 
     /** @param parent gets a temporary directory for the data */
     public Testbed(Path parent, Path logs) throws IOException {
-        this.directory = Files.createTempDirectory(parent, "penstock-peers-").toRealPath();
         this.logs = logs;
         this.watchdog = Watchdog.start();
+        this.directory = Files.createTempDirectory(parent, "penstock-peers-").toRealPath();
         watchdog.watchScratch(directory);
     }
 
