@@ -111,9 +111,15 @@ public final class UpgradeTask implements ClusterUpgrade {
         if (state.hasFeatureLevel(CommandCodec.FEATURE_LEVEL)) {
             return CompletableFuture.completedFuture(state.featureLevel());
         }
-        return ask().thenCompose(levels -> levels.common() > state.featureLevel()
-                ? raise(levels.common(), now.term())
-                : CompletableFuture.failedFuture(new Refused(ErrorCode.UPGRADE_UNFINISHED, levels.remedy())));
+        return ask().thenCompose(levels -> {
+            if (levels.common() > state.featureLevel()) {
+                return raise(levels.common(), now.term());
+            }
+            // The level may have risen by itself while the members were asked.
+            return state.hasFeatureLevel(CommandCodec.FEATURE_LEVEL)
+                    ? CompletableFuture.completedFuture(state.featureLevel())
+                    : CompletableFuture.failedFuture(new Refused(ErrorCode.UPGRADE_UNFINISHED, levels.remedy()));
+        });
     }
 
     private CompletableFuture<Integer> raise(int level, long term) {

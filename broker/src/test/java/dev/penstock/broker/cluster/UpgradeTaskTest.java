@@ -72,6 +72,19 @@ class UpgradeTaskTest {
         assertThat(task.behind()).isEmpty();
     }
 
+    @Test
+    void shouldFinishIfTheLevelRisesWhileTheMembersAreAsked() {
+        statuses.put("n3", upgraded(0));
+        CompletableFuture<Map<String, NodeStatus>> answers = new CompletableFuture<>();
+        CompletableFuture<Integer> finished =
+                new UpgradeTask(log, log, log, statuses::keySet, () -> answers, AFTER_MILLIS).finish();
+
+        task.finish().join();
+        answers.complete(statuses);
+
+        assertThat(finished).isCompletedWithValue(NEWEST);
+    }
+
     /** It may have the old program still: its machine would stop for good. */
     @Test
     void shouldWaitForAMemberThatIsDown() {
