@@ -214,6 +214,10 @@ final class NodeServices {
                 new RepeatedMessages(ports, batches, watch));
     }
 
+    int formedAtLevel() {
+        return status.formedAtLevel();
+    }
+
     /** Raft runs: requests are served from now on. */
     void attach(RaftNode raft, int formedAtLevel) {
         raft.features().explainBy(upgrade::remedy);

@@ -28,7 +28,6 @@ record ApplyAtStart(ResourceFile file, BiFunction<String, byte[], Response> post
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     private static final Duration FIRST_PAUSE = Duration.ofMillis(250);
-    private static final Duration QUIET_PAUSE = Duration.ofSeconds(2);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(10);
 
     void inBackground() {
@@ -51,8 +50,7 @@ record ApplyAtStart(ResourceFile file, BiFunction<String, byte[], Response> post
                     LOG.error("The resource file was not applied; run 'penstock apply' when this is fixed: {}", why);
                     return false;
                 }
-                // A new cluster refuses the first attempts, until it has raised its feature level.
-                if (nanos > QUIET_PAUSE.toNanos() && !why.equals(logged)) {
+                if (!why.equals(logged)) {
                     LOG.warn("The resource file is not applied yet: {}", why);
                     logged = why;
                 }
@@ -65,9 +63,8 @@ record ApplyAtStart(ResourceFile file, BiFunction<String, byte[], Response> post
         file.requireValid(call("/v1/resources/plan"));
         ObjectNode applied = call("/v1/resources/apply");
         applied.path("warnings").forEach(warning -> LOG.warn("{}", file.locate(warning)));
-        LOG.info(
-                "The resource file is applied, with {} changes",
-                applied.path("changes").size());
+        int count = applied.path("changes").size();
+        LOG.info("The resource file is applied, with {} {}", count, count == 1 ? "change" : "changes");
     }
 
     private ObjectNode call(String path) {

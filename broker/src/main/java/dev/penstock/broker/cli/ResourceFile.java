@@ -161,7 +161,8 @@ final class ResourceFile {
     private JsonNode value(Setting<?> setting, JsonNode written, String key) {
         if (written.isObject()) {
             return referenced(written, key, setting.isSecret())
-                    .map(text -> typed(setting, text))
+                    // Git may check out a PEM file with other line ends, which must not count as a change.
+                    .map(text -> typed(setting, text.replace("\r\n", "\n")))
                     .orElse(Resource.STORED);
         }
         return written.isArray() || written.isNull() ? written : typed(setting, written.asText());

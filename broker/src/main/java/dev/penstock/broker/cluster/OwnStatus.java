@@ -105,6 +105,10 @@ public final class OwnStatus implements AutoCloseable {
         raft = node;
     }
 
+    public int formedAtLevel() {
+        return formedAtLevel;
+    }
+
     /** Empty before this node takes part. */
     Optional<RaftNode> raft() {
         return Optional.ofNullable(raft);

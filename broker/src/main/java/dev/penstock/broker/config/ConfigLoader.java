@@ -2,6 +2,7 @@ package dev.penstock.broker.config;
 
 import dev.penstock.broker.config.YamlNode.Mapping;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 public final class ConfigLoader {
 
     /** Far larger than any configuration: a wrong path to a large file is refused, not read. */
-    private static final long MAX_FILE_BYTES = 1 << 20;
+    private static final int MAX_FILE_BYTES = 1 << 20;
 
     private ConfigLoader() {}
 
@@ -43,6 +44,7 @@ public final class ConfigLoader {
         @Nullable
         String text = text(
                 file,
+                MAX_FILE_BYTES,
                 problems,
                 "; name the penstock.yaml in it",
                 "; 'penstock init --nodes …' writes one for each node");
@@ -73,19 +75,21 @@ public final class ConfigLoader {
     }
 
     /** The last two parameters are appended to the message of their problem. */
-    static @Nullable String text(Path file, ConfigProblems problems, String ifDirectory, String ifMissing) {
+    static @Nullable String text(
+            Path file, int maxBytes, ConfigProblems problems, String ifDirectory, String ifMissing) {
         Place place = Place.of(file.toString());
-        try {
-            if (Files.isDirectory(file)) {
-                problems.add(place, "", "expected a file, but it is a directory" + ifDirectory);
+        if (Files.isDirectory(file)) {
+            problems.add(place, "", "expected a file, but it is a directory" + ifDirectory);
+            return null;
+        }
+        // A pipe has no size that could be asked for first.
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] bytes = in.readNBytes(maxBytes + 1);
+            if (bytes.length > maxBytes) {
+                problems.add(place, "", "expected a file of at most " + maxBytes + " bytes; is it the right one?");
                 return null;
             }
-            if (Files.size(file) > MAX_FILE_BYTES) {
-                problems.add(
-                        place, "", "expected a file of at most " + MAX_FILE_BYTES + " bytes; is it the right one?");
-                return null;
-            }
-            return TextBytes.decode(Files.readAllBytes(file));
+            return TextBytes.decode(bytes);
         } catch (NoSuchFileException e) {
             problems.add(place, "", "no such file" + ifMissing);
         } catch (TextBytes.NotText e) {

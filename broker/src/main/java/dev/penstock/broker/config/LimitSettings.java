@@ -22,7 +22,7 @@ public record LimitSettings(
 
         @Setting(
                 key = "batch_body",
-                doc = "Body of an SQS batch, a receive or a list of receipts.",
+                doc = "Body of an SQS batch, a receive, a list of receipts or a resource file.",
                 fallback = "8MiB",
                 atLeast = "64KiB",
                 atMost = "64MiB")

@@ -19,6 +19,9 @@ import java.util.regex.Pattern;
  */
 public final class YamlFile {
 
+    /** The default of {@code limits.batch_body}, which limits the request with the file's content. */
+    private static final int MAX_FILE_BYTES = 8 << 20;
+
     /** Aliases can make a small file very large or very deep. */
     private static final int MAX_EXPANDED_CHARACTERS = 16 << 20;
 
@@ -40,7 +43,7 @@ public final class YamlFile {
     /** @throws ConfigRefused if nothing of the file can be understood; other problems are in {@link #problems} */
     public static YamlFile read(Path file) throws ConfigRefused {
         YamlFile yaml = new YamlFile(file);
-        String text = ConfigLoader.text(file, yaml.problems, "", "");
+        String text = ConfigLoader.text(file, MAX_FILE_BYTES, yaml.problems, "", "");
         if (text != null) {
             yaml.problems.areIn(file.toString(), text);
             yaml.content.setAll((ObjectNode) yaml.json(

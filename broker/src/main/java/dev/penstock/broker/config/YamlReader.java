@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.yaml.snakeyaml.LoaderOptions;
 
 /**
  * Parses YAML into {@link YamlNode}s with their lines. Stops at a syntax error, after which nothing is reliable;
@@ -31,11 +32,15 @@ final class YamlReader {
     /** Each merge copies its keys, so a small file could exhaust the heap. */
     private static final int MAX_MERGED_KEYS = 500_000;
 
+    /** This many fit into the heap of a command, however short they are. */
+    private static final int MAX_VALUES = 250_000;
+
     private final String origin;
     private final ConfigProblems problems;
     private final boolean allowsAliases;
     private final Map<String, YamlNode> anchors = new HashMap<>();
     private int mergedKeys;
+    private int values;
 
     YamlReader(String origin, ConfigProblems problems) {
         this(origin, problems, false);
@@ -55,7 +60,14 @@ final class YamlReader {
     /** Returns the root; empty, with a problem, if the file is invalid. */
     Mapping read(String text) {
         Mapping nothing = new Mapping(new Place(origin, 1), new LinkedHashMap<>());
-        try (YAMLParser parser = new YAMLFactory().createParser(text)) {
+        LoaderOptions options = new LoaderOptions();
+        // The size of the file has been checked.
+        options.setCodePointLimit(Integer.MAX_VALUE);
+        try (YAMLParser parser = YAMLFactory.builder()
+                .loaderOptions(options)
+                .enable(YAMLParser.Feature.EMPTY_STRING_AS_NULL)
+                .build()
+                .createParser(text)) {
             if (parser.nextToken() == null) {
                 return nothing;
             }
@@ -84,6 +96,9 @@ final class YamlReader {
     }
 
     private YamlNode node(YAMLParser parser, String path, int depth) throws IOException {
+        if (++values > MAX_VALUES) {
+            throw new IOException("it has more than " + MAX_VALUES + " values; split it");
+        }
         YamlNode aliased = parser.isCurrentAlias() ? anchors.get(parser.getText()) : null;
         if (aliased != null) {
             return aliased;

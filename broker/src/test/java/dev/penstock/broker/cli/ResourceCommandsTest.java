@@ -2,14 +2,20 @@ package dev.penstock.broker.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import dev.penstock.broker.http.RawClient;
 import dev.penstock.broker.http.TestNode;
 import dev.penstock.broker.http.peer.EventLoops;
 import dev.penstock.broker.http.route.OwnRequests;
+import dev.penstock.broker.tls.CertificateAuthority;
+import dev.penstock.broker.tls.CertificateAuthority.Issued;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -19,8 +25,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 class ResourceCommandsTest {
 
@@ -234,6 +242,71 @@ class ResourceCommandsTest {
             assertThat(cluster.run("plan", "-f", cluster.file.toString()).out())
                     .isEqualToIgnoringNewLines("No changes.");
         }
+    }
+
+    @Test
+    void shouldReadAClientCertificateWithAnyLineEnds() throws IOException {
+        Issued issued = CertificateAuthority.create("own", Instant.now()).issue("orders", Instant.now());
+        String pem = issued.key() + issued.certificate();
+        Path pemFile = Files.writeString(home.resolve("my client.pem"), pem);
+        String file = "webhooks: [{name: h, url: 'https://127.0.0.1:1/', client_certificate: {file: my client.pem}}]";
+
+        assertThat(cluster.apply(file)).contains("client_certificate: (hidden)");
+
+        cluster.assertUnchangedBy(cluster.run("export").out());
+        Files.writeString(pemFile, pem.replace("\n", "\r\n"));
+        cluster.assertUnchangedBy(file);
+        cluster.apply("webhooks: [{name: h, url: 'https://127.0.0.1:1/'}]");
+        assertThat(cluster.run("export").out()).doesNotContain("client_certificate");
+    }
+
+    @Test
+    void shouldReportAnInvalidNameOfASourceOnce() throws IOException {
+        assertThat(cluster.with("sources: [{name: my shop, url: 'postgresql://me@127.0.0.1/shop'}]", "plan")
+                        .err())
+                .contains("has 1 problem;", "sources[0].name:");
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldPlanAsManyGroupsAsAClusterMayHave() throws IOException {
+        String file = IntStream.range(0, 10_000)
+                .mapToObj(i -> "  - {name: g%d, tags: {a: %2$s, b: %2$s}}\n".formatted(i, "x".repeat(150)))
+                .collect(Collectors.joining("", "groups:\n", ""));
+
+        CliRun plan = cluster.with(file, "plan");
+
+        assertThat(plan.out().lines()).as(plan.err()).last().isEqualTo("10000 changes planned.");
+    }
+
+    @Test
+    void shouldNameTheLimitsOfAFile() throws IOException {
+        assertThat(cluster.with("#".repeat((8 << 20) + 1), "plan").err()).contains("at most 8388608 bytes");
+        assertThat(cluster.with("groups:\n" + "- 1\n".repeat(250_000), "plan").err())
+                .contains("more than 250000 values");
+        assertThat(cluster.with("groups:\n" + "- 1\n".repeat(20_001), "plan").err())
+                .contains("has 1 problem;", "at most 20000 resources");
+    }
+
+    /** The next attempt may succeed without saying, for example, that a backfill was not started. */
+    @Test
+    void shouldLogWhyTheFirstAttemptAtAStartFailed() throws IOException {
+        cluster.apply("queues: [{name: taken}]");
+        ResourceFile file = ResourceFile.read(Files.writeString(cluster.file, "groups: [{name: taken}]"), Map.of());
+        Logger logger = (Logger) LoggerFactory.getLogger(ApplyAtStart.class);
+        ListAppender<ILoggingEvent> log = new ListAppender<>();
+        log.start();
+        logger.addAppender(log);
+        try (EventLoops loops = new EventLoops(1)) {
+            new ApplyAtStart(file, new OwnRequests(cluster.node.router, loops)::post)
+                    .run(
+                            () -> 0,
+                            nanos -> cluster.node.groups.service.delete("taken").join());
+        } finally {
+            logger.detachAppender(log);
+        }
+
+        assertThat(log.list).anyMatch(entry -> entry.getFormattedMessage().endsWith("'allow_replace': taken"));
     }
 
     @Test

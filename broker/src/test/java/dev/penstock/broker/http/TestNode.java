@@ -322,7 +322,8 @@ public final class TestNode implements AutoCloseable {
                         sinks.service,
                         keys,
                         masterKey,
-                        "main"),
+                        "main",
+                        () -> 1),
                 trail));
         routes.addAll(SinkRoutes.of(service, backfills, sinks.service, sinks.stored, readers, "main"));
         routes.addAll(

@@ -12,11 +12,13 @@ import dev.penstock.broker.sources.BackfillService;
 import dev.penstock.broker.sources.SourceService;
 import dev.penstock.broker.webhooks.WebhookService;
 import java.util.Optional;
+import java.util.function.IntSupplier;
 
 /**
  * The services that keep the resources.
  *
  * @param defaultStream of groups that name none
+ * @param formedAtLevel the feature level of the version that formed the cluster
  */
 public record ResourcePorts(
         AppliedState state,
@@ -28,7 +30,8 @@ public record ResourcePorts(
         SinkService sinks,
         KeyService keys,
         Optional<MasterKey> masterKey,
-        String defaultStream) {
+        String defaultStream,
+        IntSupplier formedAtLevel) {
 
     SettingCodec codec() {
         return sinks.destinations().codec();

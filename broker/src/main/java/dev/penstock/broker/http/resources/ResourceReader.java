@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.broker.DidYouMean;
 import dev.penstock.broker.Excerpt;
+import dev.penstock.broker.http.api.GroupNames;
 import dev.penstock.broker.resources.Kind;
 import dev.penstock.broker.resources.Problem;
 import dev.penstock.broker.resources.Resource;
@@ -24,6 +25,9 @@ import java.util.stream.Stream;
 
 /** Reads a document of resources, and collects all mistakes that can be found without a cluster. One use, one thread. */
 public final class ResourceReader {
+
+    /** Twice the default of {@code limits.groups}. The leader has the whole plan in its heap. */
+    private static final int MAX_RESOURCES = 20_000;
 
     private final Definitions definitions;
     private final String defaultStream;
@@ -56,6 +60,10 @@ public final class ResourceReader {
         if (document.isEmpty()) {
             // A failed export leaves an empty file, with which pruning would delete everything.
             problems.add(new Problem("", "expected at least one section, such as 'groups: []', but there is none"));
+        }
+        if (document.valueStream().mapToInt(JsonNode::size).sum() > MAX_RESOURCES) {
+            problems.add(new Problem("", "expected at most " + MAX_RESOURCES + " resources; split the file"));
+            return List.of();
         }
         Map<String, Resource> resources = new LinkedHashMap<>();
         for (Kind kind : Kind.values()) {
@@ -121,7 +129,8 @@ public final class ResourceReader {
         }
         if (kind == Kind.SOURCE && given.hasNonNull("slot")) {
             namedSlots.add(name);
-        } else if (kind == Kind.SOURCE) {
+        } else if (kind == Kind.SOURCE
+                && Refusals.of(() -> GroupNames.checked(name, "source")).isEmpty()) {
             given.put("slot", SourceSetups.defaultSlot(name));
         }
     }

@@ -28,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -44,6 +45,11 @@ public final class ResourceRoutes {
 
     /** Each new source has its database checked and its slot created. */
     private static final long WAIT_MILLIS = 60_000;
+
+    /** Usually a new cluster needs a second or two. */
+    private static final long NEW_CLUSTER_WAIT_MILLIS = 10_000;
+
+    private static final long POLL_MILLIS = 20;
 
     private final ResourcePorts ports;
     private final AuditTrail trail;
@@ -71,12 +77,15 @@ public final class ResourceRoutes {
         ResourceRoutes routes = new ResourceRoutes(ports, trail);
         return List.of(
                 routes.route("GET", "/v1/resources", exchange -> routes.export())
-                        .onLeader(Route.Repeat.SAFE),
+                        .onLeader(Route.Repeat.SAFE)
+                        .waiting(exchange -> NEW_CLUSTER_WAIT_MILLIS),
                 routes.route("POST", "/v1/resources/plan", routes::plan)
+                        .withBatchBody()
                         .onLeader(Route.Repeat.SAFE)
                         .waiting(exchange -> WAIT_MILLIS),
                 // A repetition would succeed without saying that a backfill was not started.
                 routes.route("POST", APPLY, routes::apply)
+                        .withBatchBody()
                         .onLeaderThenHere(Route.Repeat.NEVER)
                         .waiting(exchange -> WAIT_MILLIS));
     }
@@ -91,6 +100,7 @@ public final class ResourceRoutes {
     }
 
     private ObjectNode export() {
+        awaitNewCluster();
         return responses.document(new StoredResources(ports).all());
     }
 
@@ -115,19 +125,33 @@ public final class ResourceRoutes {
                 .check(plan, present);
     }
 
+    /** A new cluster raises its feature level and stores its default retention by itself, right after its first election. */
+    private void awaitNewCluster() {
+        if (ports.formedAtLevel().getAsInt() < FEATURE_LEVEL) {
+            return;
+        }
+        for (long waited = 0; waited < NEW_CLUSTER_WAIT_MILLIS && !hasDefaultRetention(); waited += POLL_MILLIS) {
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS));
+        }
+    }
+
+    private boolean hasDefaultRetention() {
+        try (MachineView view = ports.state().openView()) {
+            return view.defaultDiskShare().isPresent();
+        }
+    }
+
     private void requireReady() {
+        awaitNewCluster();
         if (!ports.state().hasFeatureLevel(FEATURE_LEVEL)) {
             throw new Refused(
                     ErrorCode.UPGRADE_UNFINISHED,
                     "resources can be planned and applied when the upgrade of the cluster is finished");
         }
-        try (MachineView view = ports.state().openView()) {
-            // The default would overwrite a retention that keeps everything.
-            if (view.defaultDiskShare().isEmpty()) {
-                throw new Refused(
-                        ErrorCode.NOT_READY,
-                        "the cluster has not stored its default retention yet; repeat the request");
-            }
+        // The default would overwrite a retention that keeps everything.
+        if (!hasDefaultRetention()) {
+            throw new Refused(
+                    ErrorCode.NOT_READY, "the cluster has not stored its default retention yet; repeat the request");
         }
     }
 

@@ -48,7 +48,7 @@ public record Route(
     /** The limit that applies to the body. */
     public enum Body {
         ORDINARY,
-        /** Lists of receipts. */
+        /** Lists of receipts, and resource files. */
         BATCH
     }
 
