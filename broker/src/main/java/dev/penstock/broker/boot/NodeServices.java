@@ -117,6 +117,7 @@ final class NodeServices {
         sampler = new Sampler(ports, ports, groups, readers::status, Clock.systemUTC(), System::nanoTime);
         metrics.countWith(groups.activities()::counts, sampler::tables);
         metrics.countWith(groups.delivery().policyCounts());
+        metrics.watchBackups(backups::status);
         var endpoints = open.add("endpoint connections", NodeWebhooks.openClient(config, network.loops()));
         sinks = NodeSinks.open(config, ports, groups, endpoints, sources, metrics.sinks());
         webhooks = NodeWebhooks.open(

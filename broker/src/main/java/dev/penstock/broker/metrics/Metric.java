@@ -288,6 +288,15 @@ enum Metric {
             "penstock_http_unsent_answer_bytes",
             Type.GAUGE,
             "Responses that clients, or nodes that forward for them, have not read yet."),
+    BACKUP_TIME(
+            "penstock_backup_timestamp_seconds",
+            Type.GAUGE,
+            "Time of the newest backup in `backup.target`, in seconds since 1970. Only the leader has it, once there is a backup."),
+    BACKUP_HELD_WAL(
+            "penstock_backup_held_wal_bytes",
+            Type.GAUGE,
+            "WAL that the slot retains because no backup has its changes yet. Only the leader has it, with `backup.no_gap`.",
+            "source"),
     DISK_FREE("penstock_disk_free_bytes", Type.GAUGE, "Free space on the disk of the data directory."),
     DISK_FULL(
             "penstock_disk_full",

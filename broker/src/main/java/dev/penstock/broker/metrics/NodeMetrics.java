@@ -6,6 +6,7 @@ import dev.penstock.broker.deliver.Activities;
 import dev.penstock.broker.deliver.PolicyCounts;
 import dev.penstock.broker.sinks.stored.SinkObserver;
 import dev.penstock.broker.stats.TableEvents;
+import dev.penstock.broker.status.BackupStatus;
 import dev.penstock.broker.webhooks.WebhookObserver;
 import dev.penstock.storage.command.CommandCodec;
 import io.micrometer.core.instrument.Counter;
@@ -27,6 +28,7 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -81,6 +83,7 @@ public final class NodeMetrics implements AutoCloseable {
     private volatile PolicyCounts policies = new PolicyCounts();
     private volatile Supplier<Activities.Counts> messages = () -> Activities.Counts.NONE;
     private volatile Supplier<Map<TableEvents.Table, Long>> tables = Map::of;
+    private volatile Supplier<Optional<BackupStatus>> backups = Optional::empty;
     private volatile int groups;
     private volatile long freeDiskBytes;
 
@@ -245,6 +248,10 @@ public final class NodeMetrics implements AutoCloseable {
         policies = ofDelivery;
     }
 
+    public void watchBackups(Supplier<Optional<BackupStatus>> status) {
+        backups = status;
+    }
+
     public WebhookObserver webhooks() {
         return webhooks;
     }
@@ -259,6 +266,7 @@ public final class NodeMetrics implements AutoCloseable {
         rows(Metric.MEMBER_BEHIND, "member", raft.behind(), member -> member, member -> 1);
         sampleAlerts(sample(samples.alerts(), List.of()));
         sampleHttp();
+        sampleBackups(sample(backups, Optional.empty()));
         freeDiskBytes = sample(samples.freeDiskBytes()::getAsLong, freeDiskBytes);
         sampleSources(sample(samples.sources(), List.of()));
         sampleStreams(sample(samples.streams(), List.of()));
@@ -340,6 +348,17 @@ public final class NodeMetrics implements AutoCloseable {
                 sources.stream().filter(source -> source.seenSeconds() >= 0).toList();
         rows(Metric.SOURCE_SEEN_AGE, "source", seen, Samples.Source::name, Samples.Source::seenSeconds);
         rows(Metric.SOURCE_STALLED, "source", sources, Samples.Source::name, source -> source.stalled() ? 1 : 0);
+    }
+
+    private void sampleBackups(Optional<BackupStatus> status) {
+        rows(
+                Metric.BACKUP_TIME,
+                status.filter(known -> known.newest().isPresent()).stream()
+                        .<MultiGauge.Row<?>>map(known -> MultiGauge.Row.of(Tags.empty(), known.sinceMillis() / 1_000.0))
+                        .toList());
+        List<BackupStatus.Source> held =
+                status.filter(BackupStatus::noGap).map(BackupStatus::sources).orElse(List.of());
+        rows(Metric.BACKUP_HELD_WAL, "source", held, BackupStatus.Source::name, BackupStatus.Source::heldBytes);
     }
 
     private void sampleStreams(List<Samples.Stream> streams) {

@@ -11,10 +11,12 @@ import dev.penstock.broker.deliver.Latencies;
 import dev.penstock.broker.deliver.MessageCounts;
 import dev.penstock.broker.metrics.NodeMetrics.Lane;
 import dev.penstock.broker.stats.TableEvents;
+import dev.penstock.broker.status.BackupStatus;
 import dev.penstock.storage.command.CommandCodec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
@@ -73,6 +75,23 @@ class NodeMetricsTest {
         assertThat(lines()).noneMatch(line -> line.startsWith("penstock_alert"));
     }
 
+    private static Optional<BackupStatus> backups(Optional<String> newest, boolean noGap) {
+        return Optional.of(new BackupStatus(
+                "/backups", 1_000, noGap, newest, 5_000, "", List.of(new BackupStatus.Source("main", true, 7, 9))));
+    }
+
+    @Test
+    void shouldShowTheTimeOfABackupOnlyIfThereIsOne() {
+        metrics.watchBackups(() -> backups(Optional.of("newest"), true));
+        assertThat(lines())
+                .contains(
+                        "penstock_backup_timestamp_seconds 5.0", "penstock_backup_held_wal_bytes{source=\"main\"} 7.0");
+
+        metrics.watchBackups(() -> backups(Optional.empty(), false));
+
+        assertThat(lines()).noneMatch(line -> line.startsWith("penstock_backup"));
+    }
+
     @Test
     void shouldForgetDeletedWebhooks() {
         for (int i = 0; i < 101; i++) {
@@ -106,6 +125,7 @@ class NodeMetricsTest {
         groups.add(new Samples.Group("workers", 12, 3, 1, 2, 4.5, 6, 5, 8, 7, 9));
         metrics.countWith(
                 () -> Activities.Counts.NONE, () -> Map.of(new TableEvents.Table("main", "public.orders"), 1L));
+        metrics.watchBackups(() -> backups(Optional.of("newest"), true));
         metrics.sinks().sent("copy", 1, 0, 0, 20);
         metrics.sinks().existing(Set.of("copy"), Set.of("copy"));
         metrics.committed(Lane.APPEND, 1);

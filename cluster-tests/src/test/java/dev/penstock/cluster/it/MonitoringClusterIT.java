@@ -73,6 +73,7 @@ class MonitoringClusterIT {
                         postgres,
                         SharedCluster.ALLOW_LOCAL_WEBHOOKS,
                         "limits: { idle_time: 8s }",
+                        "backup: { target: '" + directory.resolve("backups") + "', no_gap: true }",
                         "log: { format: json }");
                 Prometheus prometheus = scrape(cluster.rig(), directory)) {
             // given: a healthy cluster that has closed an idle connection
