@@ -2,18 +2,14 @@ package dev.penstock.cluster;
 
 import dev.penstock.cluster.demo.DemoOptions;
 import dev.penstock.cluster.demo.DemoRun;
-import dev.penstock.cluster.postgres.GivenServer;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code penstock demo}: declares and checks the options. */
 @Command(
@@ -27,11 +23,6 @@ import picocli.CommandLine.Spec;
             "Exit codes: 0 ok, 1 could not run, 2 usage, 8 the scenario found something lost, double or out of order."
         })
 final class DemoCommand implements Callable<Integer> {
-    private static final int LAST_PORT = 65_535;
-
-    @Spec
-    private @Nullable CommandSpec spec;
-
     @Option(
             names = "--postgres-url",
             paramLabel = "URL",
@@ -39,12 +30,8 @@ final class DemoCommand implements Callable<Integer> {
                     + " the user a superuser, wal_level logical.")
     private @Nullable String postgresUrl;
 
-    @Option(
-            names = "--data-dir",
-            paramLabel = "DIR",
-            description = "Keep all data here and go on from it next time. Created if absent."
-                    + " Default: a scratch directory, removed at the end.")
-    private @Nullable Path dataDir;
+    @Mixin
+    private final WorkspaceOptions workspace = new WorkspaceOptions();
 
     @Option(
             names = "--http-port",
@@ -52,13 +39,6 @@ final class DemoCommand implements Callable<Integer> {
             defaultValue = "7801",
             description = "First of three HTTP ports; the Raft ports are 100 above. Default: ${DEFAULT-VALUE}.")
     private int httpPort;
-
-    @Option(
-            names = "--pg-port",
-            paramLabel = "PORT",
-            defaultValue = "7832",
-            description = "Port of the embedded Postgres. Default: ${DEFAULT-VALUE}.")
-    private int postgresPort;
 
     @Option(
             names = "--rate",
@@ -101,10 +81,10 @@ final class DemoCommand implements Callable<Integer> {
     public Integer call() {
         check();
         DemoOptions options = new DemoOptions(
-                Optional.ofNullable(postgresUrl).map(this::givenServer),
-                Optional.ofNullable(dataDir),
+                workspace.givenServer("--postgres-url", postgresUrl),
+                workspace.dataDir(),
                 httpPort,
-                postgresPort,
+                workspace.postgresPort(),
                 rate,
                 !noLoad,
                 !noRestart,
@@ -115,28 +95,13 @@ final class DemoCommand implements Callable<Integer> {
     }
 
     private void check() {
-        refuseIf(scenario != null && !scenario.equals("failover"), "--scenario: the only one is failover");
-        refuseIf(scenario == null && json, "--json needs --scenario");
-        refuseIf(scenario != null && noLoad, "--scenario makes load: leave out --no-load");
-        refuseIf(scenario != null && noRestart, "--scenario kills two leaders: leave out --no-restart");
-        refuseIf(scenario != null && duration.compareTo(Duration.ofSeconds(3)) < 0, "--duration: at least 3s");
-        refuseIf(rate < 0 || rate > 1_000_000, "--rate: 1 to 1000000 rows per second");
-        refuseIf(httpPort < 1 || httpPort > LAST_PORT - 102, "--http-port: 1 to " + (LAST_PORT - 102));
-        refuseIf(postgresPort < 1 || postgresPort > LAST_PORT, "--pg-port: 1 to " + LAST_PORT);
-    }
-
-    private GivenServer givenServer(String url) {
-        try {
-            return new GivenServer(url);
-        } catch (IllegalArgumentException e) {
-            throw new ParameterException(
-                    Objects.requireNonNull(spec).commandLine(), "--postgres-url: " + e.getMessage());
-        }
-    }
-
-    private void refuseIf(boolean wrong, String message) {
-        if (wrong && spec != null) {
-            throw new ParameterException(spec.commandLine(), message);
-        }
+        workspace.refuseIf(scenario != null && !scenario.equals("failover"), "--scenario: the only one is failover");
+        workspace.refuseIf(scenario == null && json, "--json needs --scenario");
+        workspace.refuseIf(scenario != null && noLoad, "--scenario makes load: leave out --no-load");
+        workspace.refuseIf(scenario != null && noRestart, "--scenario kills two leaders: leave out --no-restart");
+        workspace.refuseIf(
+                scenario != null && duration.compareTo(Duration.ofSeconds(3)) < 0, "--duration: at least 3s");
+        workspace.refuseIf(rate < 0 || rate > 1_000_000, "--rate: 1 to 1000000 rows per second");
+        workspace.checkPorts(httpPort, 3);
     }
 }

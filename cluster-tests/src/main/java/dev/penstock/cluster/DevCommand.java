@@ -2,19 +2,14 @@ package dev.penstock.cluster;
 
 import dev.penstock.cluster.demo.DevOptions;
 import dev.penstock.cluster.demo.DevRun;
-import dev.penstock.cluster.postgres.GivenServer;
-import dev.penstock.cluster.process.ClusterPlan;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code penstock dev}: declares and checks the options. */
 @Command(
@@ -31,12 +26,6 @@ import picocli.CommandLine.Spec;
             "Exit codes: 1 could not run, 2 usage."
         })
 final class DevCommand implements Callable<Integer> {
-    private static final int LAST_PORT = 65_535;
-    private static final int LAST_HTTP_PORT = LAST_PORT - ClusterPlan.RAFT_PORT_DISTANCE;
-
-    @Spec
-    private @Nullable CommandSpec spec;
-
     @Option(
             names = {"--database-url", "--postgres-url"},
             paramLabel = "URL",
@@ -50,11 +39,8 @@ final class DevCommand implements Callable<Integer> {
             description = "Table of your database to capture. May be repeated. Default: all that have a key.")
     private List<String> tables = List.of();
 
-    @Option(
-            names = "--data-dir",
-            paramLabel = "DIR",
-            description = "Keep all data here and go on from it next time. Default: everything is removed at the end.")
-    private @Nullable Path dataDir;
+    @Mixin
+    private final WorkspaceOptions workspace = new WorkspaceOptions();
 
     @Option(
             names = "--http-port",
@@ -64,13 +50,6 @@ final class DevCommand implements Callable<Integer> {
     private int httpPort;
 
     @Option(
-            names = "--pg-port",
-            paramLabel = "PORT",
-            defaultValue = "7832",
-            description = "Port of the embedded Postgres. Default: ${DEFAULT-VALUE}.")
-    private int postgresPort;
-
-    @Option(
             names = "--env-file",
             paramLabel = "FILE",
             description = "When ready, write URLs and key to this new file, as environment variables.")
@@ -78,34 +57,17 @@ final class DevCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        if (httpPort < 1 || httpPort > LAST_HTTP_PORT) {
-            throw refusal("--http-port: 1 to " + LAST_HTTP_PORT);
-        }
-        if (postgresPort < 1 || postgresPort > LAST_PORT) {
-            throw refusal("--pg-port: 1 to " + LAST_PORT);
-        }
-        if (databaseUrl == null && !tables.isEmpty()) {
-            throw refusal("--table needs --database-url, because all tables of the embedded Postgres are captured");
-        }
+        workspace.checkPorts(httpPort, 1);
+        workspace.refuseIf(
+                databaseUrl == null && !tables.isEmpty(),
+                "--table needs --database-url, because all tables of the embedded Postgres are captured");
         DevOptions options = new DevOptions(
-                Optional.ofNullable(databaseUrl).map(this::givenServer),
+                workspace.givenServer("--database-url", databaseUrl),
                 tables,
-                Optional.ofNullable(dataDir),
+                workspace.dataDir(),
                 httpPort,
-                postgresPort,
+                workspace.postgresPort(),
                 Optional.ofNullable(envFile));
         return new DevRun(options, System.out, System.err).run();
-    }
-
-    private GivenServer givenServer(String url) {
-        try {
-            return new GivenServer(url);
-        } catch (IllegalArgumentException e) {
-            throw refusal("--database-url: " + e.getMessage());
-        }
-    }
-
-    private ParameterException refusal(String message) {
-        return new ParameterException(Objects.requireNonNull(spec).commandLine(), message);
     }
 }
