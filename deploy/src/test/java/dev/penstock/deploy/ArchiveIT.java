@@ -1,6 +1,7 @@
 package dev.penstock.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.penstock.testcontainers.PenstockContainer;
@@ -16,7 +17,9 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -30,18 +33,17 @@ import org.junit.jupiter.api.io.TempDir;
 class ArchiveIT {
     private static final String FIRST_EVENT = "./penstock tail --from earliest --limit 1";
 
-    @TempDir
-    Path directory;
-
     private final int httpPort = Shell.freePorts();
     private final int secondPort = httpPort + 3;
     private final int postgresPort = httpPort + 4;
     private final String databaseUrl = "postgresql://postgres@127.0.0.1:" + postgresPort + "/shop";
     private final String ports = " --http-port " + httpPort + " --pg-port " + postgresPort;
+    private Path directory;
     private Shell shell;
 
     @BeforeEach
-    void unpack() throws Exception {
+    void unpack(@TempDir Path parent) throws Exception {
+        directory = Files.createDirectory(parent.resolve("my programs"));
         shell = new Shell(directory);
         shell.export("XDG_STATE_HOME", directory.resolve("state"));
         shell.export("XDG_CACHE_HOME", Path.of("target/cache").toAbsolutePath());
@@ -141,6 +143,70 @@ class ArchiveIT {
         assertThat(directory.resolve(".env")).hasContent("MINE=1");
         assertThat(shell.run(1, dev + " --database-url " + databaseUrl)).contains("cannot connect");
         assertThat(shell.run(2, dev + " --table public.orders")).contains("needs --database-url");
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldLeaveNothingBehindIfStoppedWhilePostgresStarts() throws Exception {
+        Path scratch = Files.createDirectory(directory.resolveSibling("scratch"));
+        shell.export("PENSTOCK_JAVA_OPTS", "-Djava.io.tmpdir=" + scratch);
+        Shell.Job dev = shell.start("exec ./penstock dev" + ports);
+        dev.awaitThat(() -> shell.succeeds("test -e ../scratch/*/postgres/data/PG_VERSION"));
+
+        dev.stop();
+
+        assertThat(dev.output()).doesNotContain("did not start", "while ending");
+        // The library of the embedded Postgres makes an empty directory that all runs share.
+        await().atMost(Shell.TIMEOUT)
+                .until(() -> shell.succeeds("test -z \"$(find ../scratch -mindepth 1 ! -name embedded-pg)\""));
+        assertThat(postgresPort).matches(Shell::isFree);
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldLimitItsStreamAndKeepItsDirectoryToItself() throws Exception {
+        String options = ports + " --data-dir kept";
+        Shell.Job dev = dev(options);
+        String exported = shell.run("exec ./penstock export");
+        dev.stop();
+
+        assertThat(exported).contains("disk_share: 70");
+        assertThat(shell.run(1, "exec ./penstock dev" + options + " --database-url " + databaseUrl))
+                .contains("belongs to an embedded Postgres");
+        assertThat(shell.run(1, "exec ./penstock demo" + options)).contains("was not made by penstock demo");
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldApplyAFileOnceIfAllNodesOfANewClusterStartWithIt() throws Exception {
+        // given
+        String secret = UUID.randomUUID().toString();
+        Files.writeString(directory.resolve("app secret"), secret);
+        Files.writeString(
+                directory.resolve("my resources.yaml"),
+                "keys: [{id: app, scopes: [admin], secret: {file: app secret}}]");
+        shell.run("./penstock init --dir cluster --nodes 127.0.0.1:%d,127.0.0.1:%d,127.0.0.1:%d"
+                .formatted(httpPort, httpPort + 1, httpPort + 2));
+
+        // when
+        List<Shell.Job> nodes = new ArrayList<>();
+        for (String config :
+                shell.run("ls \"$PWD\"/cluster/*/penstock.yaml").lines().toList()) {
+            nodes.add(shell.start("exec ./penstock start --config '" + config + "' --apply 'my resources.yaml'"));
+        }
+        StringBuilder logs = new StringBuilder();
+        for (Shell.Job node : nodes) {
+            node.awaitThat(() -> node.output().contains("The resource file is applied"));
+            logs.append(node.output());
+        }
+
+        // then
+        assertThat(nodes).hasSize(3);
+        assertThat(logs)
+                .containsOnlyOnce("with 1 change")
+                .doesNotContain("when the upgrade of the cluster is finished", "its default retention");
+        shell.run("exec ./penstock plan --detailed-exitcode -f 'my resources.yaml' --url http://127.0.0.1:" + httpPort
+                + " --token app." + secret);
     }
 
     /** The image's command and configuration with the container's variables, but without a container engine. */

@@ -120,7 +120,7 @@ final class Demo implements AutoCloseable {
         Workspace.requireFree(ports);
     }
 
-    private PostgresServer startPostgres() throws IOException, SQLException {
+    private PostgresServer startPostgres() throws IOException, SQLException, InterruptedException {
         if (options.postgres().isPresent()) {
             screen.step("using the given Postgres");
             return options.postgres().get();

@@ -25,12 +25,21 @@ record DemoState(
         DemoDatabase.Names names,
         int httpPort) {
     private static final String FILE = "demo.properties";
+    private static final String EMBEDDED_NAME = "penstock";
     private static final SecureRandom RANDOM = new SecureRandom();
 
     /** Reads the directory's state, or makes one and writes it. */
     static DemoState openOrCreate(Path directory, String command, int httpPort, boolean embedded) throws IOException {
         Path file = directory.resolve(FILE);
         return Files.exists(file) ? read(file) : create(file, command, httpPort, embedded);
+    }
+
+    boolean isOf(String command) {
+        return clusterId.startsWith(command + "-");
+    }
+
+    boolean isEmbedded() {
+        return names.slot().equals(EMBEDDED_NAME);
     }
 
     private static DemoState read(Path file) throws IOException {
@@ -62,7 +71,7 @@ record DemoState(
     private static DemoState create(Path file, String command, int httpPort, boolean embedded) throws IOException {
         // In a database that others use too, the names must be nobody else's.
         String suffix = embedded ? "" : "_" + command + "_" + random(6).toLowerCase(Locale.ROOT);
-        String name = "penstock" + suffix;
+        String name = EMBEDDED_NAME + suffix;
         DemoState state = new DemoState(
                 command + "-" + random(12).toLowerCase(Locale.ROOT),
                 random(40),

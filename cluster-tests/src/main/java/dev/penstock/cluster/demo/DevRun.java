@@ -73,10 +73,14 @@ public final class DevRun {
         clearEnvFile();
         workspace.open(options.dataDir());
         DemoState state = workspace.state(options.httpPort(), options.postgres().isEmpty());
+        requireSamePostgres(state);
         PostgresServer postgres = preparePostgres(state.names());
         LocalCluster cluster = startNode(state);
         String url = cluster.spec(NODE).http();
         PenstockClient client = new PenstockClient(URI.create(url), state.key().token());
+        // The node would do this by itself, but perhaps only after the first request that needs the newest feature
+        // level.
+        client.finalizeUpgrade();
         DevSource source = new DevSource(client.sources(), postgres, state.names());
         boolean choosesTables =
                 options.postgres().isPresent() && options.tables().isEmpty();
@@ -86,6 +90,15 @@ public final class DevRun {
         writeEnvFile(url, state.key(), postgres);
         screen.text(banner(url, state, postgres, tables));
         return cluster.process(NODE);
+    }
+
+    /** The slot of the embedded Postgres has the default name, which a real cluster may use in the user's database. */
+    private void requireSamePostgres(DemoState state) throws StoppedException {
+        if (state.isEmbedded() != options.postgres().isEmpty()) {
+            throw new StoppedException(workspace.directory() + " belongs to "
+                    + (state.isEmbedded() ? "an embedded Postgres: leave out" : "a database of yours: add")
+                    + " --database-url, or name another --data-dir");
+        }
     }
 
     /** Scripts wait for the file, so one of an earlier run must go. An application's own {@code .env} must stay. */
@@ -103,7 +116,7 @@ public final class DevRun {
     }
 
     private PostgresServer preparePostgres(DemoDatabase.Names names)
-            throws IOException, SQLException, StoppedException {
+            throws IOException, SQLException, InterruptedException, StoppedException {
         if (options.postgres().isEmpty()) {
             EmbeddedServer embedded = workspace.startPostgres(options.postgresPort());
             new DemoDatabase(embedded, names).publishAllTables();
@@ -146,7 +159,7 @@ public final class DevRun {
 
     private static String configuration(NodeSpec node, DemoState state) {
         return """
-                cluster: {id: '%s', secret: '%s', master_key: '%s'}
+                cluster: {id: '%s', secret: '%s', master_key: '%s', disk_share: 70}
                 node: {id: %s, data_dir: data}
                 http: {bind: '%s', cors_origins: ['*']}
                 raft: {bind: '%s'}

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -122,6 +123,10 @@ final class Workspace implements AutoCloseable {
 
     DemoState state(int httpPort, boolean embedded) throws IOException, StoppedException {
         DemoState state = DemoState.openOrCreate(directory, command, httpPort, embedded);
+        if (!state.isOf(command)) {
+            throw new StoppedException(
+                    directory + " was not made by penstock " + command + ": name another --data-dir");
+        }
         if (state.httpPort() != httpPort) {
             throw new StoppedException("the cluster in " + directory + " has its HTTP ports from " + state.httpPort()
                     + " on: add --http-port " + state.httpPort() + ", or name another --data-dir");
@@ -129,15 +134,36 @@ final class Workspace implements AutoCloseable {
         return state;
     }
 
-    EmbeddedServer startPostgres(int port) throws IOException, SQLException {
+    EmbeddedServer startPostgres(int port) throws IOException, SQLException, InterruptedException {
         screen.step("starting Postgres on port " + port);
         Path home = directory.resolve("postgres");
         EmbeddedServer server = new EmbeddedServer(home, binaries(), port, Map.of());
         watchdog().watchPostgres(server.dataDirectory());
         undo.push(server::stop);
-        server.start();
+        startWithoutInterruption(server);
         DemoDatabase.createDatabase(server);
         return server;
+    }
+
+    /** An interrupted start would leave initdb or the server running, so an interrupt takes effect only after it. */
+    private static void startWithoutInterruption(EmbeddedServer server) throws IOException, InterruptedException {
+        Optional<IOException> failure = CompletableFuture.<Optional<IOException>>supplyAsync(
+                        () -> {
+                            try {
+                                server.start();
+                                return Optional.empty();
+                            } catch (IOException e) {
+                                return Optional.of(e);
+                            }
+                        },
+                        task -> new Thread(task, "penstock-postgres").start())
+                .join();
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
+        }
+        if (failure.isPresent()) {
+            throw failure.get();
+        }
     }
 
     /** Directory of the Postgres binaries, shared by all demos of this user if it can be written. */
