@@ -15,12 +15,11 @@ final class CommandReference {
     private static final String HEAD = """
             # Commands
 
-            <!-- Generated from the commands of broker.cli; a test compares. Rewrite it with:
-                 mvn -pl broker -am package -Dtest=CommandReferenceTest -Dsurefire.failIfNoSpecifiedTests=false -Dpenstock.docs.write=true -->
+            <!-- Generated from the commands of broker.cli and cluster-tests; tests compare. Rewrite it with:
+                 mvn -pl cluster-tests -am package -Dtest='*CommandReferenceTest' -Dsurefire.failIfNoSpecifiedTests=false -Dpenstock.docs.write=true -->
 
             This page lists the commands with their options, as `--help` shows them. [Command line](cli.md) has what they have in
-            common, such as the exit codes. The commands under "Try it" in `penstock --help` are a program of their own, and only
-            their `--help` lists their options.
+            common, such as the exit codes. [`demo`](#demo), [`dev`](#dev) and [`bench`](#bench) are at the end.
 
             """;
 

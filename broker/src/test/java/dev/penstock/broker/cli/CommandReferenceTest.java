@@ -22,7 +22,9 @@ class CommandReferenceTest {
         CommandLine program = PenstockCommand.commandLine(new CliEnvironment(Map.of(), Path.of("")), nowhere, nowhere);
 
         // when
-        String generated = CommandReference.markdown(program);
+        String page = Files.readString(PAGE);
+        // DemoCommandReferenceTest writes the end of the page, because those commands are another program.
+        String generated = CommandReference.markdown(program) + page.substring(page.indexOf("\n## demo\n"));
         if (Boolean.getBoolean("penstock.docs.write")) {
             Files.writeString(PAGE, generated);
         }
