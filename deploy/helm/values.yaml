@@ -11,6 +11,9 @@ image:
 # The number of pods. It does not change the members of a running cluster: docs/members.md
 replicas: 3
 
+# The entries of its Secret that a node gets in /etc/penstock. Every Secret must have all of them.
+nodeFiles: [penstock.yaml, raft.crt, raft.key, raft-ca.crt]
+
 storage:
   size: 50Gi
   # The default is the cluster's default class.

@@ -49,19 +49,17 @@ spec:
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile: {type: RuntimeDefault}
       initContainers:
-        # All pods of a StatefulSet have the same volumes. Only this container mounts the Secrets, and it copies the files
-        # of this pod, so that the node cannot read the private key of another node.
+        # All pods of a StatefulSet have the same volumes, so this container mounts only the directory of its own pod. It
+        # copies the files, because a mounted subdirectory does not follow a change of the Secrets.
         - name: configuration
           {{- include "penstock.container" . | nindent 10 }}
-          command: [sh, -ec, 'install -m 0600 "/secrets/$POD"/* /etc/penstock']
+          command: [sh, -ec, 'install -m 0600 /secrets/* /etc/penstock']
           env:
             - name: POD
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
           volumeMounts:
             - {name: configuration, mountPath: /etc/penstock}
-            {{- range $ordinals }}
-            - {name: n{{ . }}, mountPath: /secrets/{{ $.Release.Name }}-{{ . }}, readOnly: true}
-            {{- end }}
+            - {name: secrets, mountPath: /secrets, subPathExpr: $(POD), readOnly: true}
       containers:
         - name: penstock
           {{- include "penstock.container" . | nindent 10 }}
@@ -99,9 +97,19 @@ spec:
       volumes:
         - {name: configuration, emptyDir: {medium: Memory}}
         - {name: tmp, emptyDir: {}}
-        {{- range $ordinals }}
-        - {name: n{{ . }}, secret: {secretName: {{ $.Release.Name }}-{{ . }}, defaultMode: 0440}}
-        {{- end }}
+        - name: secrets
+          projected:
+            defaultMode: 0440
+            sources:
+              {{- range $ordinals }}
+              {{- $pod := printf "%s-%d" $.Release.Name . }}
+              - secret:
+                  name: {{ $pod }}
+                  items:
+                    {{- range $.Values.nodeFiles }}
+                    - {key: {{ quote . }}, path: "{{ $pod }}/{{ . }}"}
+                    {{- end }}
+              {{- end }}
         {{- range .Values.extraVolumes }}
         - {{ toJson . }}
         {{- end }}

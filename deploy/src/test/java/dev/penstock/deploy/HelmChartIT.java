@@ -6,9 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -62,35 +60,33 @@ class HelmChartIT {
 
     @Test
     void shouldGiveANodeOnlyItsOwnFiles() throws Exception {
-        // given: the Secrets of the manual, where the init container has them
+        // given: the Secrets of the manual, laid out as the volume describes
         JsonNode pod = render("statefulset", "").at("/spec/template/spec");
         shell.run(
-                "sh \"$DEPLOY/target/archive/penstock\" init --nodes shop-1.shop-nodes,shop-2.shop-nodes,shop-3.shop-nodes; mkdir -p secrets etc/penstock");
-        Map<String, String> secrets = new HashMap<>();
-        pod.get("volumes")
-                .findParents("secret")
-                .forEach(volume -> secrets.put(
-                        volume.get("name").asText(),
-                        volume.at("/secret/secretName").asText()));
-        for (JsonNode mount : pod.at("/initContainers/0/volumeMounts")) {
-            String secret = secrets.get(mount.get("name").asText());
-            if (secret != null) {
-                shell.run("cp -R " + secret + ".shop-nodes ."
-                        + mount.get("mountPath").asText());
+                "sh \"$DEPLOY/target/archive/penstock\" init --nodes shop-1.shop-nodes,shop-2.shop-nodes,shop-3.shop-nodes");
+        JsonNode volume = pod.get("volumes").findParent("projected");
+        for (JsonNode secret : volume.findValues("secret")) {
+            for (JsonNode item : secret.get("items")) {
+                shell.run("install -D %s.shop-nodes/%s volume/%s"
+                        .formatted(
+                                secret.get("name").asText(),
+                                item.get("key").asText(),
+                                item.get("path").asText()));
             }
         }
+        List<JsonNode> mounts = pod.findParents("mountPath").stream()
+                .filter(mount -> mount.get("name").equals(volume.get("name")))
+                .toList();
+        assertThat(mounts).hasSize(1);
+        String subPath = mounts.get(0).path("subPathExpr").asText().replace("$(POD)", "shop-2");
+        shell.run("mkdir -p etc/penstock; cp -R volume/" + subPath + " ."
+                + mounts.get(0).get("mountPath").asText());
 
-        // when: its command runs with this directory as the root
-        shell.export("POD", "shop-2");
-        shell.run(pod.at("/initContainers/0/command/2")
-                .asText()
-                .replace("/secrets", "secrets")
-                .replace("/etc", "etc"));
+        // when: the command of the init container runs with this directory as the root
+        shell.run(pod.at("/initContainers/0/command/2").asText().replace(" /", " ./"));
 
         // then
-        shell.run("diff -r shop-2.shop-nodes etc/penstock");
-        assertThat(pod.at("/containers/0/volumeMounts").findValuesAsText("name"))
-                .doesNotContainAnyElementsOf(secrets.keySet());
+        shell.run("diff -r shop-2.shop-nodes secrets; diff -r shop-2.shop-nodes etc/penstock");
         assertThat(Path.of("Dockerfile")).content().contains("--uid " + pod.at("/securityContext/runAsUser"));
     }
 
