@@ -10,6 +10,10 @@
       <source>${project.build.directory}/archive/penstock</source>
       <fileMode>0755</fileMode>
     </file>
+    <file>
+      <source>${project.build.directory}/archive/penstock-as-node</source>
+      <fileMode>0755</fileMode>
+    </file>
   </files>
   <fileSets>
     <fileSet>
@@ -17,6 +21,7 @@
       <outputDirectory/>
       <excludes>
         <exclude>penstock</exclude>
+        <exclude>penstock-as-node</exclude>
       </excludes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>

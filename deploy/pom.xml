@@ -133,7 +133,7 @@
                 <data>
                   <type>directory</type>
                   <src>${project.build.directory}/debian</src>
-                  <excludes>usr/share/penstock/penstock</excludes>
+                  <excludes>usr/share/penstock/penstock,usr/share/penstock/penstock-as-node</excludes>
                   <mapper>
                     <type>perm</type>
                     <filemode>644</filemode>
@@ -142,7 +142,7 @@
                 <data>
                   <type>directory</type>
                   <src>${project.build.directory}/debian</src>
-                  <includes>usr/share/penstock/penstock</includes>
+                  <includes>usr/share/penstock/penstock,usr/share/penstock/penstock-as-node</includes>
                   <mapper>
                     <type>perm</type>
                     <filemode>755</filemode>
@@ -152,6 +152,11 @@
                   <type>link</type>
                   <linkName>/usr/bin/penstock</linkName>
                   <linkTarget>../share/penstock/penstock</linkTarget>
+                </data>
+                <data>
+                  <type>link</type>
+                  <linkName>/usr/bin/penstock-as-node</linkName>
+                  <linkTarget>../share/penstock/penstock-as-node</linkTarget>
                 </data>
                 <data>
                   <type>link</type>

@@ -11,7 +11,7 @@ link() { ln "$@" 2>/dev/null || cp "$@"; }
 
 stage_program() {
     mkdir -p "$1/lib" "$1/demo-lib"
-    cp ../penstock ../broker/target/penstock.jar ../cluster-tests/target/penstock-demo.jar "$1"
+    cp ../penstock penstock-as-node ../broker/target/penstock.jar ../cluster-tests/target/penstock-demo.jar "$1"
     link ../broker/target/lib/*.jar "$1/lib"
     link ../cluster-tests/target/demo-lib/*.jar "$1/demo-lib"
 }
@@ -48,6 +48,7 @@ stage_debian() {
     sed 's,/opt/penstock,/usr/share/penstock,' penstock.service | put lib/systemd/system/penstock.service
     sed '/^#!/d' "$archive/completion/penstock.bash" | put usr/share/bash-completion/completions/penstock
     put usr/share/man/man1/penstock.1.gz <debian/penstock.1
+    echo '.so man1/penstock.1' | put usr/share/man/man1/penstock-as-node.1.gz
     put usr/share/lintian/overrides/penstock <debian/lintian-overrides
     put usr/share/doc/penstock/copyright <debian/copyright
     put usr/share/doc/penstock/changelog.gz <<END

@@ -50,5 +50,12 @@ test ! -e /usr/share/penstock
 diff -r configured /etc/penstock
 
 dpkg --no-triggers --purge penstock
-test ! -e /etc/penstock
+diff -r configured /etc/penstock
 test -e /var/lib/penstock/log
+
+# Without data nothing needs the master key.
+rm /var/lib/penstock/log
+dpkg --no-triggers -i /run/next.deb
+dpkg --no-triggers --purge penstock
+test ! -e /etc/penstock
+test ! -e /var/lib/penstock

@@ -24,13 +24,22 @@ class DebianPackageIT {
 
     @Test
     void shouldInstallUpgradeAndPurge() throws Exception {
+        runInOverlay("package-life.sh");
+    }
+
+    @Test
+    void shouldRunTheCommandsOfTheRunbookWithoutSystemd() throws Exception {
+        runInOverlay("runbook.sh");
+    }
+
+    private void runInOverlay(String script) throws Exception {
         try (Shell shell = new Shell(directory)) {
             shell.assumeInstalled("dpkg", "unshare");
             String isolated = "exec unshare --mount sh \"$DEPLOY/src/test/sh/in-overlay.sh\" ";
             assumeTrue(shell.succeeds(isolated + "true"), "needs root, to mount overlays");
 
-            shell.run(isolated
-                    + "sh \"$DEPLOY/src/test/sh/package-life.sh\" \"$DEPLOY\"/target/penstock_${VERSION}_*.deb");
+            shell.run(isolated + "sh \"$DEPLOY/src/test/sh/" + script
+                    + "\" \"$DEPLOY\"/target/penstock_${VERSION}_*.deb " + Shell.freePorts());
         }
     }
 }

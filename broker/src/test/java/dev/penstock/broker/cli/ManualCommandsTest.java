@@ -24,7 +24,7 @@ class ManualCommandsTest {
     private static final Pattern BLOCK = Pattern.compile("(?s)```(\\w*)\\n(.*?)```");
     private static final Pattern CODE = Pattern.compile("`([^`\\n]+)`");
     private static final Pattern COMMAND = Pattern.compile(
-            "(?:^|[;'(|] *|&& *|sudo |as_node )(?:\\./|/opt/penstock/)?penstock ([a-z](?:'[^']*'|\"[^\"]*\"|[^;|&#>)])*)");
+            "(?:^|[;'(|] *|&& *|sudo )(?:\\./|/opt/penstock/)?penstock(?:-as-node)? ([a-z](?:'[^']*'|\"[^\"]*\"|[^;|&#>)])*)");
     private static final Pattern WORD = Pattern.compile("'[^']*'|\"[^\"]*\"|\\S+");
 
     @Test
