@@ -16,6 +16,7 @@ import java.util.Optional;
  *
  * @param settings the settings of the type, which has tags of its own
  * @param streamOrigin names the stream among those of all clusters; it is fixed when the sink is created
+ * @param cluster the id of the cluster that created the sink, or that has since reported a restore for it
  * @param disabled why the cluster has paused the sink; empty if it has not
  * @param failingSinceWallMillis 0 while the destination works
  * @param gap the last gap in the source that has reached the sink, until an operator accepts it
@@ -24,6 +25,7 @@ public record SinkFields(
         String type,
         TaggedFields settings,
         String streamOrigin,
+        String cluster,
         String disabled,
         long failingSinceWallMillis,
         Optional<Gap> gap) {
@@ -34,6 +36,7 @@ public record SinkFields(
     private static final int FAILING_SINCE = 15;
     private static final int GAP = 16;
     private static final int STREAM_ORIGIN = 17;
+    private static final int CLUSTER = 18;
 
     /** A sink that is resumed has all the time again to recover. */
     public static final TaggedFields RESUMED =
@@ -56,6 +59,7 @@ public record SinkFields(
                 new String(fields.get(TYPE), UTF_8),
                 reader(fields, SETTINGS).map(ModelCodec::readFields).orElse(TaggedFields.NONE),
                 new String(fields.get(STREAM_ORIGIN), UTF_8),
+                new String(fields.get(CLUSTER), UTF_8),
                 new String(fields.get(DISABLED), UTF_8),
                 reader(fields, FAILING_SINCE).map(ByteReader::zigzag).orElse(0L),
                 reader(fields, GAP).map(in -> new Gap(in.zigzag(), in.zigzag())));
@@ -74,6 +78,10 @@ public record SinkFields(
 
     public static TaggedFields originating(String streamOrigin) {
         return TaggedFields.NONE.with(STREAM_ORIGIN, streamOrigin.getBytes(UTF_8));
+    }
+
+    public static TaggedFields belongingTo(String cluster) {
+        return TaggedFields.NONE.with(CLUSTER, cluster.getBytes(UTF_8));
     }
 
     public static TaggedFields disabling(String reason) {
@@ -98,7 +106,7 @@ public record SinkFields(
     /** Returns the fields that the cluster has written, and no request. */
     public static TaggedFields recordedIn(GroupConfig group) {
         TaggedFields recorded = TaggedFields.NONE;
-        for (int tag : new int[] {DISABLED, FAILING_SINCE, GAP, STREAM_ORIGIN}) {
+        for (int tag : new int[] {DISABLED, FAILING_SINCE, GAP, STREAM_ORIGIN, CLUSTER}) {
             recorded = recorded.with(tag, group.settings().get(tag));
         }
         return recorded;

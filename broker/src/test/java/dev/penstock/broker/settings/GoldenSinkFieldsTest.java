@@ -31,7 +31,8 @@ class GoldenSinkFieldsTest {
     void shouldReadTheGoldenFile() throws IOException {
         GroupConfig group = GroupConfig.defaults().withSettings(golden());
 
-        assertThat(SinkFields.of(group)).isEqualTo(new SinkFields("kafka", OF_TYPE, "o", "no", 2, Optional.of(GAP)));
+        assertThat(SinkFields.of(group))
+                .isEqualTo(new SinkFields("kafka", OF_TYPE, "o", "c", "no", 2, Optional.of(GAP)));
         assertThat(SinkSettings.TIMEOUT.in(group.settings())).hasValue(5_000L);
         assertThat(SinkSettings.BATCH_SIZE.in(group.settings())).hasValue(7);
     }
@@ -40,11 +41,12 @@ class GoldenSinkFieldsTest {
     void shouldWriteTheGoldenFile() throws IOException {
         TaggedFields written = SinkFields.storing("kafka", OF_TYPE)
                 .changedBy(SinkFields.originating("o"))
+                .changedBy(SinkFields.belongingTo("c"))
                 .changedBy(SinkFields.disabling("no"))
                 .changedBy(SinkFields.failingSince(2))
                 .changedBy(SinkFields.recording(GAP));
 
-        assertThat(written.tags()).containsExactly(10, 11, 14, 15, 16, 17);
+        assertThat(written.tags()).containsExactly(10, 11, 14, 15, 16, 17, 18);
         assertThat(written.differingFrom(golden())).isEqualTo(TaggedFields.NONE);
     }
 }

@@ -15,10 +15,12 @@ import java.util.function.LongUnaryOperator;
 /**
  * Tells a sink where its group stands, and records each gap in the source before its event is settled.
  *
+ * @param refusal why the sink must not be opened
  * @param lowWatermark returns the group's low watermark in a generation
  */
 record PositionedSink(
         Sink sink,
+        Optional<Outcome> refusal,
         SinkBatch.Origin origin,
         LongUnaryOperator lowWatermark,
         Function<SinkFields.Gap, CompletableFuture<?>> recordGap)
@@ -26,7 +28,7 @@ record PositionedSink(
 
     @Override
     public Outcome open(long term) throws Exception {
-        return sink.open(term);
+        return refusal.isPresent() ? refusal.get() : sink.open(term);
     }
 
     @Override

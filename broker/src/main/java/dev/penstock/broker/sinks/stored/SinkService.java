@@ -102,8 +102,9 @@ public final class SinkService {
         TaggedFields fields = sink.group
                 .settings()
                 .changedBy(SinkFields.storing(sink.type.name(), settings))
-                .changedBy(
-                        known.map(SinkFields::recordedIn).orElseGet(() -> SinkFields.originating(origin(sink.stream))));
+                .changedBy(known.map(SinkFields::recordedIn)
+                        .orElseGet(() -> SinkFields.originating(origin(sink.stream))
+                                .changedBy(SinkFields.belongingTo(destinations.cluster()))));
         return groups.create(sink.name, sink.stream, start, sink.group.withSettings(fields))
                 .thenApply(this::changed)
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(explained(sink.name, failure)));

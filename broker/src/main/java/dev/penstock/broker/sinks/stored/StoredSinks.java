@@ -39,6 +39,10 @@ public final class StoredSinks implements SinkCatalog {
 
     private static final Logger LOG = LoggerFactory.getLogger(StoredSinks.class);
 
+    private static final Outcome RESTORED = Outcome.misconfigured("the cluster was restored from a backup, and the"
+            + " indexes ignore events with lower offsets than they have; if the source has a gap, or a backfill ran"
+            + " after the backup, delete the indexes before you resume the sink, and then backfill them");
+
     /**
      * One revision of a sink, with its secrets opened.
      *
@@ -151,14 +155,29 @@ public final class StoredSinks implements SinkCatalog {
                 to.limits(),
                 () -> new PositionedSink(
                         to.sinks().get(),
+                        refusal(sink),
                         origin(sink),
                         generation -> lowWatermark(sink.id(), generation),
                         gap -> service.write(sink.name(), sink.id(), group -> changing(SinkFields.recording(gap)))));
     }
 
-    private static SinkBatch.Origin origin(GroupState sink) {
+    private Optional<Outcome> refusal(GroupState sink) {
+        SinkFields fields = SinkFields.of(sink.config());
+        boolean restored = !fields.cluster().equals(cluster());
+        return restored && service.destinations().type(fields.type()).usesOffsetsAsVersions()
+                ? Optional.of(RESTORED)
+                : Optional.empty();
+    }
+
+    private String cluster() {
+        return service.destinations().cluster();
+    }
+
+    /** A restored cluster has another id, so the position that the old one stored at the destination does not count. */
+    private SinkBatch.Origin origin(GroupState sink) {
         String stream = SinkFields.of(sink.config()).streamOrigin();
-        return new SinkBatch.Origin(stream, stream + "/" + sink.id() + "/" + sink.createdWallMillis());
+        return new SinkBatch.Origin(
+                stream, stream + "/" + cluster() + "/" + sink.id() + "/" + sink.createdWallMillis());
     }
 
     private long lowWatermark(int groupId, long generation) {
@@ -177,7 +196,12 @@ public final class StoredSinks implements SinkCatalog {
 
     @Override
     public CompletableFuture<?> disable(SinkSpec sink, String reason) {
-        GroupChange pause = new GroupChange.Builder().paused(true).build().withSettings(SinkFields.disabling(reason));
+        TaggedFields fields = SinkFields.disabling(reason);
+        if (reason.equals(RESTORED.reason())) {
+            // A restore stops the sink only once, so that the operator can resume it.
+            fields = fields.changedBy(SinkFields.belongingTo(cluster()));
+        }
+        GroupChange pause = new GroupChange.Builder().paused(true).build().withSettings(fields);
         return write(sink, pause)
                 .thenRun(() ->
                         LOG.warn("Sink {} is disabled: {}; resume it once its test succeeds", sink.group(), reason));

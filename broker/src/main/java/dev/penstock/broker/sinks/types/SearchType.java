@@ -80,6 +80,11 @@ record SearchType(String name, String product, SearchEngine engine) implements S
                 : List.of(ENDPOINT, apiKey(), INDEX, ID, TRUNCATE);
     }
 
+    @Override
+    public boolean usesOffsetsAsVersions() {
+        return engine == SearchEngine.ELASTICSEARCH;
+    }
+
     private Setting<String> apiKey() {
         return engine == SearchEngine.TYPESENSE ? REQUIRED_API_KEY : API_KEY;
     }

@@ -28,6 +28,14 @@ public interface SinkType {
     Destination destination(SinkConfig config, SinkPorts ports);
 
     /**
+     * Returns whether the destination ignores an event if it has seen a higher offset. Such a sink waits for an operator after a
+     * restore, because the restored cluster may give the same offsets to other events.
+     */
+    default boolean usesOffsetsAsVersions() {
+        return false;
+    }
+
+    /**
      * Rewrites a request before its members are read, for example to move the password of a URL into a secret setting.
      *
      * @throws IllegalArgumentException with a message for the user

@@ -44,6 +44,8 @@ public final class MemorySinkType implements SinkType {
     /** Decides about each event that reaches a destination. */
     public volatile Function<SinkEvent, Outcome> verdict = event -> Outcome.ACCEPTED;
 
+    volatile boolean versioned;
+
     private final Map<String, List<SinkBatch>> batches = new ConcurrentHashMap<>();
 
     @Override
@@ -59,6 +61,11 @@ public final class MemorySinkType implements SinkType {
     @Override
     public List<Setting<?>> settings() {
         return List.of(ENDPOINT, SECRET, TRUNCATE, ZONES);
+    }
+
+    @Override
+    public boolean usesOffsetsAsVersions() {
+        return versioned;
     }
 
     public List<SinkBatch> batches(String host) {

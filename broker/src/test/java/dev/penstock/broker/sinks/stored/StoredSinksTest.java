@@ -47,11 +47,29 @@ class StoredSinksTest implements SinkObserver {
     private final ExecutorService thread = SinkTask.newThread("hanging");
     private final List<String> counted = new ArrayList<>();
     private Set<String> disabled = Set.of();
+    private SinkTask task;
 
     @BeforeEach
     void start() {
-        stepped.newTask(sinks, () -> 0.5, 100, name -> name.equals("hanging") ? thread : stepped.newThread())
-                .start();
+        run(sinks);
+    }
+
+    private void run(StoredSinks catalog) {
+        task = stepped.newTask(catalog, () -> 0.5, 100, name -> name.equals("hanging") ? thread : stepped.newThread());
+        task.start();
+    }
+
+    /** Runs the same state under another cluster id. */
+    private void restoreAs(String cluster) {
+        var unused = task.drain();
+        stepped.pass(2_000);
+        SinkDestinations old = service.destinations();
+        SinkDestinations destinations = new SinkDestinations(old.types(), old.ports(), old.codec(), cluster);
+        run(new StoredSinks(
+                new SinkService(stepped.groups.service(), stepped.log, destinations),
+                stepped.log,
+                this,
+                stepped.wallClock));
     }
 
     @AfterEach
@@ -211,6 +229,41 @@ class StoredSinksTest implements SinkObserver {
         SinkBatch.Origin again = type.batches("b").get(0).origin();
         assertThat(again.stream()).isNotEmpty().isEqualTo(first.stream());
         assertThat(again.group()).isNotEqualTo(first.group());
+    }
+
+    @Test
+    void shouldBeAnotherGroupToTheDestinationAfterARestore() {
+        events.insert(Events.ORDERS, 1);
+        add("one", "a", PASSWORD);
+
+        restoreAs("restored");
+        events.insert(Events.ORDERS, 1);
+        stepped.pass(2_000);
+
+        assertThat(type.batches("a"))
+                .map(batch -> batch.origin().group())
+                .hasSize(2)
+                .doesNotHaveDuplicates();
+    }
+
+    @Test
+    void shouldStopOnceAfterARestoreIfOffsetsAreVersions() {
+        type.versioned = true;
+        events.insert(Events.ORDERS, 1);
+        add("one", "a", PASSWORD);
+
+        restoreAs("restored");
+        events.insert(Events.ORDERS, 1);
+        stepped.pass(2_000);
+
+        assertThat(type.offsets("a")).containsExactly(0L);
+        assertThat(disabled).containsExactly("one");
+        assertThat(fields("one").disabled()).contains("restored from a backup", "delete the indexes");
+
+        service.pause("one", false).join();
+        stepped.pass(2_000);
+
+        assertThat(type.offsets("a")).containsExactly(0L, 1L);
     }
 
     @Test
