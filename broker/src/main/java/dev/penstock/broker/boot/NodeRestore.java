@@ -4,6 +4,7 @@ import dev.penstock.broker.config.NodeConfig;
 import dev.penstock.broker.raft.disk.DataDirectory;
 import dev.penstock.broker.raft.disk.StartRefused;
 import dev.penstock.broker.raft.state.RestoredState;
+import dev.penstock.storage.backup.BackupId;
 import dev.penstock.storage.backup.Origin;
 import dev.penstock.storage.backup.StoredBackup;
 import java.io.IOException;
@@ -16,8 +17,12 @@ public final class NodeRestore {
 
     private NodeRestore() {}
 
-    /** Returns every reason why this node cannot take the backup. Changes nothing. */
-    public static List<String> obstacles(NodeConfig config, StoredBackup backup) {
+    /**
+     * Returns every reason why this node cannot take the backup. Changes nothing.
+     *
+     * @param all the backups in its target
+     */
+    public static List<String> obstacles(NodeConfig config, StoredBackup backup, List<BackupId> all) {
         Origin old = backup.summary().origin();
         Origin own = NodeSettings.origin(config);
         Path root = config.node().dataDir();
@@ -33,6 +38,9 @@ public final class NodeRestore {
         }
         if (old.cluster().equals(own.cluster())) {
             found.add("cluster.id is that of the old cluster, but a restore forms a new one: give all nodes a new id");
+        } else if (BackupId.newestOf(own.cluster(), all).isPresent()) {
+            found.add(
+                    "the target has backups of an earlier cluster with this cluster.id, which the new one would take for its own: give all nodes an id that was never used");
         }
         if (old.secretFingerprint().equals(own.secretFingerprint())) {
             found.add(

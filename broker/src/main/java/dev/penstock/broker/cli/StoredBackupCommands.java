@@ -262,7 +262,7 @@ final class StoredBackupCommands {
             }
             StoredBackup backup = StoredBackup.open(target, id);
             failFor(
-                    NodeRestore.obstacles(config, backup),
+                    NodeRestore.obstacles(config, backup, BackupId.allIn(target)),
                     ExitCode.CONFLICT,
                     "the restore is refused; nothing was changed",
                     "");

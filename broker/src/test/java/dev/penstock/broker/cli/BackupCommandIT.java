@@ -8,6 +8,7 @@ import dev.penstock.broker.FreePorts;
 import dev.penstock.broker.boot.Node;
 import dev.penstock.broker.config.ConfigLoader;
 import dev.penstock.broker.config.NodeConfig;
+import dev.penstock.storage.backup.BackupId;
 import dev.penstock.storage.backup.DirectoryTarget;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,7 +36,7 @@ class BackupCommandIT {
     @BeforeAll
     void backUpANodeTwice(@TempDir Path shared) throws Exception {
         directory = shared;
-        target = directory.resolve("backups").toString();
+        target = directory.resolve("my backups").toString();
         withNode(configure("old", "old", MASTER_KEY), cli -> {
             for (String key : List.of("first-key", "second-key")) {
                 succeed(CliRun.of(cli, "keys", "create", key, "--scope", "monitor"));
@@ -119,6 +120,18 @@ class BackupCommandIT {
         CliRun run = backup("restore", target, "--config", configure("old", "old", "x".repeat(32)));
 
         assertFails(run, ExitCode.CONFLICT, "has data", "cluster.master_key", "cluster.id", "cluster.secret");
+    }
+
+    @Test
+    void shouldRefuseTheIdOfAnEarlierRestoreThatHasBackups() throws IOException {
+        DirectoryTarget copy = copyOfTarget("shared");
+        String first = BackupId.allIn(copy).get(0).toString();
+        copy.write("backups/000003_trial_99", new byte[0]);
+
+        CliRun run = backup(
+                "restore", copy.toString(), "--config", configure("again", "trial", MASTER_KEY), "--backup", first);
+
+        assertFails(run, ExitCode.CONFLICT, "an id that was never used");
     }
 
     @Test
