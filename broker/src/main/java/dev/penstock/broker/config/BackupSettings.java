@@ -52,5 +52,6 @@ public record BackupSettings(
         @Setting(key = "s3", doc = "How to reach the bucket.")
         Optional<S3Settings> s3) {
 
-    public static final String DEFAULT_RATE = "32MiB";
+    /** On two busy cores this takes less than a fifth from delivery; docs/backup.md has the figures. */
+    public static final String DEFAULT_RATE = "8MiB";
 }

@@ -107,7 +107,7 @@ class SettingsMappingTest {
               target: s3://vault/shop
               interval: 10m
               keep: 5
-              rate: 8MiB
+              rate: 4MiB
               no_gap: true
               max_wal: 1GiB
               s3:
@@ -211,7 +211,7 @@ class SettingsMappingTest {
                                 "s3://vault/shop",
                                 600_000,
                                 5,
-                                8 << 20,
+                                4 << 20,
                                 true,
                                 1 << 30,
                                 Optional.of(new S3Settings(
