@@ -7,16 +7,18 @@ import dev.penstock.storage.command.Reply.ItemResult;
 import dev.penstock.storage.model.DeadLetter;
 import dev.penstock.storage.model.ErrorText;
 import dev.penstock.storage.model.LeaseRef;
+import dev.penstock.storage.model.LeasedRange;
 import dev.penstock.storage.model.RedrivenOffset;
 import dev.penstock.storage.model.UnsettledMessage;
 import dev.penstock.storage.model.UnsettledMessage.State;
+import dev.penstock.storage.table.LeasedRangeTable;
 import dev.penstock.storage.table.UnsettledTable.Stored;
 import java.util.Arrays;
 import java.util.List;
 
 /**
  * Applies ack, nack, reject, extend, release and discard. Results are per lease, so a command is refused as a whole only if its group is
- * gone. Touches at most six rows per lease.
+ * gone. Touches at most six rows per lease. All but an ack also split the range of the message, if it is in one.
  *
  * <p>A lease of another generation, or of a message not yet delivered, is lost. Unordered groups: any lease
  * acknowledges, also an older one; nack and extend need the newest. Ordered groups: only the newest lease counts, and
@@ -27,10 +29,12 @@ final class AcknowledgeHandler {
 
     private final MachineState state;
     private final UnsettledMessages messages;
+    private final LeasedRanges ranges;
 
-    AcknowledgeHandler(MachineState state, UnsettledMessages messages) {
+    AcknowledgeHandler(MachineState state, UnsettledMessages messages, LeasedRanges ranges) {
         this.state = state;
         this.messages = messages;
+        this.ranges = ranges;
     }
 
     @FunctionalInterface
@@ -39,7 +43,7 @@ final class AcknowledgeHandler {
     }
 
     Reply ack(ApplyContext entry, Command.Ack c) {
-        return each(entry, c.groupId(), c.generation(), c.leases(), ItemResult.OK, this::ackOne);
+        return each(entry, c.groupId(), c.generation(), c.leases(), /* isAck= */ true, this::ackOne);
     }
 
     Reply nack(ApplyContext entry, Command.Nack c) {
@@ -62,7 +66,6 @@ final class AcknowledgeHandler {
                 c.groupId(),
                 c.generation(),
                 c.leases(),
-                ItemResult.SETTLED,
                 (e, group, row, lease) -> nackOne(e, group, row, lease, c.delayMillis(), error));
     }
 
@@ -73,7 +76,7 @@ final class AcknowledgeHandler {
             return Refusal.malformed("expected a reason of 1 to " + DeadLetter.MAX_REASON_CHARACTERS
                     + " characters, and an error of 1 to " + ErrorText.MAX_BYTES + " bytes");
         }
-        return each(entry, c.groupId(), c.generation(), c.leases(), ItemResult.SETTLED, (e, group, row, lease) -> {
+        return each(entry, c.groupId(), c.generation(), c.leases(), (e, group, row, lease) -> {
             if (!isNewest(row.message(), lease)) {
                 return ItemResult.LEASE_LOST;
             }
@@ -91,12 +94,11 @@ final class AcknowledgeHandler {
                 c.groupId(),
                 c.generation(),
                 c.leases(),
-                ItemResult.SETTLED,
                 (e, group, row, lease) -> extendOne(e, group, row, lease, c));
     }
 
     Reply release(ApplyContext entry, Command.Release c) {
-        return each(entry, c.groupId(), c.generation(), c.leases(), ItemResult.SETTLED, this::releaseOne);
+        return each(entry, c.groupId(), c.generation(), c.leases(), this::releaseOne);
     }
 
     Reply release(ApplyContext entry, Command.ReleaseGrant c) {
@@ -106,7 +108,6 @@ final class AcknowledgeHandler {
                 all.groupId(),
                 all.generation(),
                 all.leases(),
-                ItemResult.SETTLED,
                 (e, group, row, lease) -> row.message().dueMillis() == c.deadlineMillis()
                         ? releaseOne(e, group, row, lease)
                         : ItemResult.LEASE_LOST);
@@ -120,7 +121,7 @@ final class AcknowledgeHandler {
         if (group.generation != c.generation()) {
             return Refusal.staleGeneration(group, c.generation());
         }
-        Stored row = c.offset() < 0 ? null : messages.find(entry, group, c.offset());
+        Stored row = c.offset() < 0 ? null : messages.findOrSplit(entry, group, c.offset());
         if (row == null) {
             return new Reply.Rejected(
                     Reply.Rejection.NOT_AVAILABLE, "expected an unsettled message at offset " + c.offset());
@@ -131,9 +132,12 @@ final class AcknowledgeHandler {
         return new Reply.Done();
     }
 
-    /** @param settled result for a message below the read position without a row */
+    private Reply each(ApplyContext entry, int groupId, long generation, List<LeaseRef> leases, Item item) {
+        return each(entry, groupId, generation, leases, /* isAck= */ false, item);
+    }
+
     private Reply each(
-            ApplyContext entry, int groupId, long generation, List<LeaseRef> leases, ItemResult settled, Item item) {
+            ApplyContext entry, int groupId, long generation, List<LeaseRef> leases, boolean isAck, Item item) {
         Group group = state.group(groupId);
         if (group == null) {
             return Refusal.unknownGroup(groupId);
@@ -145,14 +149,21 @@ final class AcknowledgeHandler {
             return new Reply.LeasesChanged(results, gone);
         }
         boolean wasFull = group.leased >= GrantHandler.IN_FLIGHT_LIMIT;
+        if (isAck && group.mayHaveRanges()) {
+            ackInRanges(entry, group, leases, results);
+        }
+        ItemResult settled = isAck ? ItemResult.OK : ItemResult.SETTLED;
         for (int i = 0; i < results.length; i++) {
+            if (results[i] != null) {
+                continue;
+            }
             LeaseRef lease = leases.get(i);
             if (lease.offset() < 0
                     || (lease.offset() >= group.readPosition && !RedrivenOffset.isRedriven(lease.offset()))) {
                 results[i] = ItemResult.LEASE_LOST;
                 continue;
             }
-            Stored row = messages.find(entry, group, lease.offset());
+            Stored row = messages.findOrSplit(entry, group, lease.offset());
             gone[i] = row == null;
             results[i] = row == null ? settled : item.apply(entry, group, row, lease);
         }
@@ -160,6 +171,33 @@ final class AcknowledgeHandler {
             entry.freedGroups.add(group.id);
         }
         return new Reply.LeasesChanged(results, gone);
+    }
+
+    /** Sets the results of the messages that are in ranges. Consecutive leases of a block share a read and a write. */
+    private void ackInRanges(ApplyContext entry, Group group, List<LeaseRef> leases, ItemResult[] results) {
+        int i = 0;
+        while (i < results.length) {
+            LeasedRangeTable.Block block =
+                    ranges.block(entry, group, leases.get(i).offset());
+            long acknowledged = 0;
+            for (; i < results.length && LeasedRange.baseOf(leases.get(i).offset()) == block.base(); i++) {
+                LeaseRef lease = leases.get(i);
+                long bit = LeasedRange.bitOf(lease.offset());
+                UnsettledMessage message = block.message(lease.offset());
+                if (message == null || (acknowledged & bit) != 0) {
+                    continue;
+                }
+                if (isLeaseOf(group, message, lease)) {
+                    acknowledged |= bit;
+                    results[i] = ItemResult.OK;
+                } else {
+                    results[i] = ItemResult.LEASE_LOST;
+                }
+            }
+            if (acknowledged != 0) {
+                ranges.settle(entry, group, block, acknowledged);
+            }
+        }
     }
 
     private ItemResult ackOne(ApplyContext entry, Group group, Stored row, LeaseRef lease) {

@@ -14,6 +14,7 @@ import dev.penstock.storage.table.UnsettledTable.Stored;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -98,19 +99,23 @@ final class AttemptHandler {
         if (entry.clockMillis >= attempt.untilMillis() || entry.clockMillis >= deadline) {
             return List.of();
         }
-        List<Stored> rows = new ArrayList<>();
+        UnsettledReader unsettled = UnsettledReader.of(entry.tx, group);
         for (int i = OFFSETS; i < attempt.kept().length; i++) {
             long offset = attempt.kept()[i];
             LeaseRef lease = new LeaseRef(
                     offset, attempt.kept()[LEASE_INDEX], (int) attempt.kept()[FIRST_ORDINAL] + i - OFFSETS);
-            Stored row = messages.find(entry, group, offset);
-            if (row == null
-                    || row.message().state() != State.LEASED
-                    || !row.message().lease().equals(lease)
-                    || row.message().dueMillis() != deadline) {
+            UnsettledMessage message = unsettled.get(offset);
+            if (message == null
+                    || message.state() != State.LEASED
+                    || !message.lease().equals(lease)
+                    || message.dueMillis() != deadline) {
                 return List.of();
             }
-            rows.add(row);
+        }
+        // Only after the checks, because a refused command changes no row.
+        List<Stored> rows = new ArrayList<>();
+        for (int i = OFFSETS; i < attempt.kept().length; i++) {
+            rows.add(Objects.requireNonNull(messages.findOrSplit(entry, group, attempt.kept()[i])));
         }
         return rows;
     }

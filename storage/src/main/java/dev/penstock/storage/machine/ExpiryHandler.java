@@ -21,7 +21,7 @@ import java.util.function.Predicate;
 /**
  * Ends leases and delays that are due by log time, earliest first, over all groups. Silently removes rows of ended
  * generations that it meets. Also ends delays early for an operator. Touches at most {@link #MAX_ROWS} due rows, and five
- * rows for each.
+ * rows for each. The last range that it splits may reach beyond that limit.
  */
 final class ExpiryHandler {
 
@@ -30,11 +30,13 @@ final class ExpiryHandler {
 
     private final MachineState state;
     private final UnsettledMessages messages;
+    private final LeasedRanges ranges;
     private final DueTimes dueTimes;
 
-    ExpiryHandler(MachineState state, UnsettledMessages messages, DueTimes dueTimes) {
+    ExpiryHandler(MachineState state, UnsettledMessages messages, LeasedRanges ranges, DueTimes dueTimes) {
         this.state = state;
         this.messages = messages;
+        this.ranges = ranges;
         this.dueTimes = dueTimes;
     }
 
@@ -61,7 +63,7 @@ final class ExpiryHandler {
             return Refusal.malformed("expected a bound of at least 0");
         }
         int freed = 0;
-        for (Due due : collect(entry, Math.min(max, MAX_ROWS))) {
+        for (Due due : dueMessages(entry, Math.min(max, MAX_ROWS))) {
             Group group = state.group(due.groupId());
             if (group == null || group.generation != due.generation()) {
                 messages.removeEnded(entry, due.groupId(), due.generation(), find(entry, due));
@@ -101,6 +103,20 @@ final class ExpiryHandler {
             }
         }
         return new Reply.Expired(freed, false);
+    }
+
+    /** Due rows of the first {@code max} messages. Splits the ranges that these are in. */
+    private List<Due> dueMessages(ApplyContext entry, int max) {
+        List<Due> found = collect(entry, max);
+        int count = 0;
+        boolean split = false;
+        // Ranges do not overlap, so one that stays whole comes after all messages that were counted.
+        for (int i = 0; i < found.size() && count < max; i++) {
+            int size = ranges.splitDue(entry, found.get(i));
+            split |= size > 0;
+            count += Math.max(1, size);
+        }
+        return split ? collect(entry, max) : found;
     }
 
     /** Jumps from one time with rows to the next: between them are tombstones of acknowledged messages. */

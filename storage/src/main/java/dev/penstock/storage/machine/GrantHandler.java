@@ -7,6 +7,7 @@ import dev.penstock.storage.command.Reply.Rejection;
 import dev.penstock.storage.model.DelayPlan;
 import dev.penstock.storage.model.KeyOrder;
 import dev.penstock.storage.model.LeaseRef;
+import dev.penstock.storage.model.LeasedRange;
 import dev.penstock.storage.model.RedrivenOffset;
 import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.model.UnsettledMessage;
@@ -42,10 +43,12 @@ final class GrantHandler {
 
     private final MachineState state;
     private final UnsettledMessages messages;
+    private final LeasedRanges ranges;
 
-    GrantHandler(MachineState state, UnsettledMessages messages) {
+    GrantHandler(MachineState state, UnsettledMessages messages, LeasedRanges ranges) {
         this.state = state;
         this.messages = messages;
+        this.ranges = ranges;
     }
 
     Reply grant(ApplyContext entry, Command.Grant c) {
@@ -247,12 +250,21 @@ final class GrantHandler {
         return out;
     }
 
+    /** True if the fresh messages are stored as ranges. A single one has nothing to share. */
+    private boolean usesRanges(Group group, Command.Grant c) {
+        return state.counters().featureLevel() >= LeasedRange.FEATURE_LEVEL
+                && !group.ordered()
+                && c.visibilityMillis() > 0
+                && c.fresh().length > 1;
+    }
+
     private Reply handOut(ApplyContext entry, Group group, Command.Grant c, List<Stored> retries) {
         List<Outgoing> out = outgoing(group, c, retries);
         int count = out.size();
         int firstOrdinal = entry.takeOrdinals(count);
         long deadline = entry.after(c.visibilityMillis());
         boolean leased = c.visibilityMillis() > 0;
+        boolean inRanges = usesRanges(group, c);
         long[] offsets = new long[count];
         int[] deliveries = new int[count];
         long[] firstDelivered = new long[count];
@@ -285,11 +297,16 @@ final class GrantHandler {
                         1,
                         entry.wallMillis,
                         out.get(i).order());
-                messages.insert(entry, group, message);
+                if (!inRanges) {
+                    messages.insert(entry, group, message);
+                }
             }
             offsets[i] = offset;
             deliveries[i] = message.deliveries();
             firstDelivered[i] = UnsettledMessages.firstDeliveredWallMillis(message);
+        }
+        if (inRanges) {
+            ranges.lease(entry, group, c.fresh(), firstOrdinal + Arrays.binarySearch(offsets, c.fresh()[0]), deadline);
         }
         delay(entry, group, c.delays());
         c.keys().blocks().forEach(block -> messages.block(entry, group, block));

@@ -70,6 +70,10 @@ final class Group {
         return config.ordering() == GroupConfig.Ordering.KEY;
     }
 
+    boolean mayHaveRanges() {
+        return leased > 0 && !ordered();
+    }
+
     KeyCounts keyCounts() {
         return keyCounts;
     }

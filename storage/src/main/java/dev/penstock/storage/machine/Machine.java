@@ -80,7 +80,8 @@ public final class Machine {
         streamBytes = state.streamBytes();
         dueTimes = DueTimes.load(store);
         DeadLetters stored = new DeadLetters(state);
-        UnsettledMessages messages = new UnsettledMessages(state, dueTimes, stored);
+        LeasedRanges ranges = new LeasedRanges(dueTimes);
+        UnsettledMessages messages = new UnsettledMessages(state, dueTimes, ranges, stored);
         sources = new SourceHandler(state);
         addedSources = new AddedSourceHandler(state);
         streams = new StreamHandler(state);
@@ -91,13 +92,13 @@ public final class Machine {
         groups = new GroupHandler(state);
         updates = new UpdateHandler(state);
         parts = new PartsHandler(groups, updates);
-        grants = new GrantHandler(state, messages);
+        grants = new GrantHandler(state, messages, ranges);
         attempts = new AttemptHandler(state, messages, grants, recent);
-        acknowledges = new AcknowledgeHandler(state, messages);
-        expiry = new ExpiryHandler(state, messages, dueTimes);
+        acknowledges = new AcknowledgeHandler(state, messages, ranges);
+        expiry = new ExpiryHandler(state, messages, ranges, dueTimes);
         deadLetters = new DeadLetterHandler(state, messages, stored);
         moves = new MoveHandler(state, deadLetters);
-        sweeps = new SweepHandler(messages, stored);
+        sweeps = new SweepHandler(messages, ranges, stored);
         trims = new TrimHandler(state, messages);
         diskShares = new DiskShareHandler(state, trims);
     }

@@ -1,7 +1,6 @@
 package dev.penstock.storage.machine;
 
 import dev.penstock.storage.kv.ColumnFamily;
-import dev.penstock.storage.kv.Cursor;
 import dev.penstock.storage.kv.KeyReader;
 import dev.penstock.storage.kv.Transaction;
 import dev.penstock.storage.model.SourceState;
@@ -12,7 +11,6 @@ import dev.penstock.storage.table.MetaTable;
 import dev.penstock.storage.table.SourceTable;
 import dev.penstock.storage.table.StreamTable;
 import dev.penstock.storage.table.TagTable;
-import dev.penstock.storage.table.UnsettledTable;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -228,20 +226,15 @@ final class MachineState {
     }
 
     /**
-     * Updates the low watermark, only if the lowest message left: one seek per group and entry, which walks each
-     * tombstone once.
+     * Updates the low watermark, only if the lowest message left: one seek per group and entry among the rows, and one
+     * among the ranges.
      */
     static void updateLowWatermark(Transaction tx, Group group) {
         long unblocked = Math.min(group.readPosition, group.blocked.lowestOffset());
         if (group.unsettledInLog() == 0) {
             group.settled(unblocked);
         } else if (group.isLowWatermarkMoved()) {
-            try (Cursor cursor = tx.cursor(
-                    ColumnFamily.STATE, UnsettledTable.range(group.id, group.generation, group.lowWatermark))) {
-                group.settled(Math.min(
-                        unblocked,
-                        cursor.isValid() ? UnsettledTable.at(cursor).message().offset() : group.readPosition));
-            }
+            group.settled(Math.min(unblocked, UnsettledReader.of(tx, group).lowest(group.lowWatermark)));
         }
     }
 }

@@ -49,7 +49,6 @@ import dev.penstock.storage.table.StreamTable;
 import dev.penstock.storage.table.SweepTable;
 import dev.penstock.storage.table.TagTable;
 import dev.penstock.storage.table.UnsettledKeyTable;
-import dev.penstock.storage.table.UnsettledTable;
 import dev.penstock.storage.table.WebhookTable;
 import java.util.ArrayList;
 import java.util.List;
@@ -250,8 +249,12 @@ public final class MachineView implements AutoCloseable {
         if (offset < 0) {
             return Optional.empty();
         }
-        return Optional.ofNullable(UnsettledTable.get(view, group.id(), group.generation(), offset))
-                .map(UnsettledTable.Stored::message);
+        return Optional.ofNullable(unsettledOf(group).get(offset));
+    }
+
+    private UnsettledReader unsettledOf(GroupState group) {
+        return new UnsettledReader(
+                view, group.id(), group.generation(), group.config().ordering() != GroupConfig.Ordering.KEY);
     }
 
     /** Returns the last error that was reported for the unsettled message. */
@@ -309,21 +312,10 @@ public final class MachineView implements AutoCloseable {
     /** Unsettled messages from {@code fromOffset} on that pass the test, by rising offset; at most {@code limit}. */
     public List<UnsettledMessage> unsettled(
             GroupState group, long fromOffset, int limit, Predicate<UnsettledMessage> test) {
-        List<UnsettledMessage> found = new ArrayList<>();
         if (group.unsettledRows() == 0 || limit <= 0) {
-            return found;
+            return List.of();
         }
-        long from = Math.max(fromOffset, lowWatermark(group));
-        try (Cursor cursor =
-                view.cursor(ColumnFamily.STATE, UnsettledTable.range(group.id(), group.generation(), from))) {
-            for (; cursor.isValid() && found.size() < limit; cursor.next()) {
-                UnsettledMessage message = UnsettledTable.at(cursor).message();
-                if (test.test(message)) {
-                    found.add(message);
-                }
-            }
-        }
-        return found;
+        return unsettledOf(group).list(Math.max(fromOffset, lowWatermark(group)), limit, test);
     }
 
     /** Kept dead letters, by rising number; at most {@code limit}. */

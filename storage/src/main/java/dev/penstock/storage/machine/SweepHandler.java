@@ -14,15 +14,17 @@ import java.util.List;
 
 /**
  * Removes rows of ended generations, and dead letters of deleted groups. Touches at most nine rows per message,
- * {@link ExpiryHandler#MAX_ROWS} of them.
+ * {@link ExpiryHandler#MAX_ROWS} of them, and splits ranges with as many messages and one block more.
  */
 final class SweepHandler {
 
     private final UnsettledMessages messages;
+    private final LeasedRanges ranges;
     private final DeadLetters deadLetters;
 
-    SweepHandler(UnsettledMessages messages, DeadLetters deadLetters) {
+    SweepHandler(UnsettledMessages messages, LeasedRanges ranges, DeadLetters deadLetters) {
         this.messages = messages;
+        this.ranges = ranges;
         this.deadLetters = deadLetters;
     }
 
@@ -44,6 +46,7 @@ final class SweepHandler {
                 ended = SweepTable.first(entry.tx);
                 continue;
             }
+            ranges.splitLowest(entry, ended, left);
             List<Stored> rows = collect(entry, ended, left);
             for (Stored row : rows) {
                 messages.removeEnded(entry, ended.groupId(), ended.generation(), row);

@@ -30,20 +30,30 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Unsettled messages with all their state: the row itself, its due row (leased, delayed), ready row or exhausted row,
- * its key rows, the group's counters, the low watermark. The only class that changes any of these.
+ * its key rows, the group's counters, the low watermark. Only this class and {@link LeasedRanges} change these.
  */
 final class UnsettledMessages {
 
     private final MachineState state;
     private final DueTimes dueTimes;
+    private final LeasedRanges ranges;
     private final DeadLetters deadLetters;
 
-    UnsettledMessages(MachineState state, DueTimes dueTimes, DeadLetters deadLetters) {
+    UnsettledMessages(MachineState state, DueTimes dueTimes, LeasedRanges ranges, DeadLetters deadLetters) {
         this.state = state;
         this.dueTimes = dueTimes;
+        this.ranges = ranges;
         this.deadLetters = deadLetters;
     }
 
+    /** Row of a message in any state. Splits the range that the message is in. */
+    @Nullable
+    Stored findOrSplit(ApplyContext entry, Group group, long offset) {
+        Stored row = find(entry, group, offset);
+        return row != null ? row : ranges.splitAt(entry, group, offset);
+    }
+
+    /** For callers that want no leased message: one that is in a range has no row. */
     @Nullable
     Stored find(ApplyContext entry, Group group, long offset) {
         return UnsettledTable.get(entry.tx, group.id, group.generation, offset);

@@ -7,7 +7,7 @@ import dev.penstock.storage.kv.Transaction;
 
 /**
  * Ends of leases and delays over all groups, earliest first. Key {@code 09 | due millis 8B | group id 4B | generation
- * 8B | offset 8B}.
+ * 8B | offset 8B}. A leased range has one row, with the first offset that was granted.
  */
 public final class DueTable {
 

@@ -6,6 +6,7 @@ import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.CommandCodec;
 import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.Reply;
+import dev.penstock.storage.kv.BufferedStore;
 import dev.penstock.storage.kv.rocks.RocksStore;
 import dev.penstock.storage.kv.rocks.RocksTuning;
 import dev.penstock.storage.model.ChangeEvent;
@@ -26,14 +27,13 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * Speed of apply on one core: appends of 256 KiB, then grants of ten and acks of ten, a hundred of each in an entry, as
- * the proposer collects them under load. Run by hand; argument: a new directory.
+ * Speed of apply on one core: appends of 256 KiB, then grants and their acks, for a thousand messages in an entry,
+ * as the proposer collects them under load. Run by hand; arguments: a new directory, and optionally a feature level.
  */
 final class ApplyBenchmark {
 
     private static final int BATCHES = 400;
-    private static final int PER_GRANT = 10;
-    private static final int COMMANDS_PER_ENTRY = 100;
+    private static final int MESSAGES_PER_ENTRY = 1_000;
 
     private final Machine machine;
     private final Random random = new Random(1);
@@ -47,14 +47,19 @@ final class ApplyBenchmark {
     public static void main(String[] args) throws Exception {
         Path directory = Path.of(args[0]);
         Files.createDirectories(directory);
-        try (RocksStore store =
-                RocksStore.open(directory.resolve("db"), RocksTuning.defaults(), Throwable::printStackTrace)) {
+        RocksStore rocks = RocksStore.open(directory.resolve("db"), RocksTuning.defaults(), Throwable::printStackTrace);
+        try (BufferedStore store = new BufferedStore(rocks)) {
             ApplyBenchmark benchmark = new ApplyBenchmark(new Machine(store));
+            int level = args.length > 1 ? Integer.parseInt(args[1]) : CommandCodec.FEATURE_LEVEL;
+            benchmark.apply(List.of(CommandCodec.encodeCommand(new Command.RaiseFeatureLevel(level))));
             long end = benchmark.appends();
-            benchmark.deliveries("unordered", Ordering.NONE, end / 4);
-            benchmark.deliveries("unordered again", Ordering.NONE, end);
-            benchmark.deliveries("ordered by key", Ordering.KEY, end / 2);
-            print(store.usage().toString());
+            for (int round = 1; round <= 3; round++) {
+                for (int perGrant : new int[] {1, 10, 500}) {
+                    benchmark.deliveries("round " + round + " unordered by " + perGrant, Ordering.NONE, end, perGrant);
+                }
+            }
+            benchmark.deliveries("ordered by key", Ordering.KEY, end / 2, 10);
+            print(rocks.usage().toString());
         }
     }
 
@@ -139,7 +144,7 @@ final class ApplyBenchmark {
         return builder.build();
     }
 
-    private void deliveries(String what, Ordering ordering, long messages) {
+    private void deliveries(String what, Ordering ordering, long messages, int perGrant) {
         GroupConfig config = new GroupConfig.Builder().ordering(ordering).build();
         Reply.GroupCreated group = (Reply.GroupCreated) apply(List.of(CommandCodec.encodeCommand(
                         new GroupCommand.CreateGroup(what.replace(' ', '_'), 1, new StartPosition.Earliest(), config))))
@@ -147,11 +152,11 @@ final class ApplyBenchmark {
         long readPosition = 0;
         long grantNanos = 0;
         long ackNanos = 0;
-        while (readPosition + PER_GRANT <= messages) {
+        while (readPosition + perGrant <= messages) {
             List<byte[]> grants = new ArrayList<>();
-            for (int g = 0; g < COMMANDS_PER_ENTRY && readPosition + PER_GRANT <= messages; g++) {
-                grants.add(CommandCodec.encodeCommand(grant(group, readPosition, ordering == Ordering.KEY)));
-                readPosition += PER_GRANT;
+            for (int g = 0; g < MESSAGES_PER_ENTRY / perGrant && readPosition + perGrant <= messages; g++) {
+                grants.add(CommandCodec.encodeCommand(grant(group, readPosition, perGrant, ordering == Ordering.KEY)));
+                readPosition += perGrant;
             }
             long begin = cpuNanos();
             List<Reply> granted = apply(grants);
@@ -170,10 +175,10 @@ final class ApplyBenchmark {
                 what, readPosition, grantNanos / 1e3 / readPosition, ackNanos / 1e3 / readPosition));
     }
 
-    private static Command grant(Reply.GroupCreated group, long readPosition, boolean ordered) {
-        long[] fresh = new long[PER_GRANT];
+    private static Command grant(Reply.GroupCreated group, long readPosition, int perGrant, boolean ordered) {
+        long[] fresh = new long[perGrant];
         List<KeyOrder> orders = new ArrayList<>();
-        for (int i = 0; i < PER_GRANT; i++) {
+        for (int i = 0; i < perGrant; i++) {
             fresh[i] = readPosition + i;
             orders.add(new KeyOrder(((readPosition + i) * 0x9E3779B97F4A7C15L) | 1, 0, 77));
         }
@@ -182,7 +187,7 @@ final class ApplyBenchmark {
                 group.generation(),
                 group.generation(),
                 readPosition,
-                readPosition + PER_GRANT,
+                readPosition + perGrant,
                 fresh,
                 new long[0],
                 ordered ? new KeyPlan(orders, new long[0], List.of(), List.of()) : KeyPlan.NONE,

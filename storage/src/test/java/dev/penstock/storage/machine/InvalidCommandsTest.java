@@ -101,7 +101,8 @@ class InvalidCommandsTest {
         long index = 0;
         for (int round = 0; round < rounds; ) {
             for (int entries = 0; entries < 10; entries++) {
-                List<Command> sound = sound(generator, 15);
+                List<Command> sound = new ArrayList<>(sound(generator, 15));
+                sound.add(new Command.RaiseFeatureLevel(seed % 2 == 0 ? 1 : CommandCodec.FEATURE_LEVEL));
                 index++;
                 byte[] entry = entry(index, sound);
                 generator.learn(sound, model.apply(1, index, CommandCodec.decode(entry)));

@@ -37,6 +37,9 @@ final class Simulation {
     private final Model model = new Model();
     private final CommandGenerator generator;
     private final List<Replica> replicas;
+    /** Number of entries after which the feature level is raised to the newest; early, late or never, by the seed. */
+    private long upgradeAfter;
+
     private long term = 1;
     private long index = 2;
     private long stamp = 100;
@@ -49,6 +52,7 @@ final class Simulation {
         this.random = new Random(seed);
         this.generator = new CommandGenerator(random, model);
         this.replicas = replicas;
+        this.upgradeAfter = new long[] {0, 50, 500, Long.MAX_VALUE}[Math.floorMod(seed, 4)];
     }
 
     /** Digest over all commands and replies, equal for two runs of a seed. */
@@ -137,6 +141,10 @@ final class Simulation {
         for (int i = 0; i < count; i++) {
             list.add(generator.next());
         }
+        if (entries > upgradeAfter) {
+            list.add(new Command.RaiseFeatureLevel(CommandCodec.FEATURE_LEVEL));
+            upgradeAfter = Long.MAX_VALUE;
+        }
         long planned = random.nextInt(25) == 0 ? term - 1 : term;
         return new CommandBatch(planned, stamped, 1_000_000 + entries, list);
     }
@@ -165,6 +173,9 @@ final class Simulation {
             assertThat(replica.machine().stateDigest()).as("digest").isEqualTo(digest);
         }
         Invariants.check(replicas.get(0).store());
+        if (Invariants.messagesInRanges(replicas.get(0).store()) > 0) {
+            count("states with ranges");
+        }
         if (entries % 100 == 0) {
             replicas.forEach(this::compareState);
             replicas.forEach(replica -> Invariants.checkAll(replica.store()));

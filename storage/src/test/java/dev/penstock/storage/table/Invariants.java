@@ -11,14 +11,17 @@ import dev.penstock.storage.model.BlockedKey;
 import dev.penstock.storage.model.DeadLetter;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.LeaseRef;
+import dev.penstock.storage.model.LeasedRange;
 import dev.penstock.storage.model.RedrivenOffset;
 import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.model.UnsettledMessage;
 import dev.penstock.storage.model.UnsettledMessage.State;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -179,8 +182,50 @@ public final class Invariants {
                 expect(generation, message);
             }
         }
+        blocks(reader).forEach(block -> rangesOf(block, leases));
         blockedKeys();
         live.forEach(this::countersOf);
+    }
+
+    public static int messagesInRanges(KeyReader reader) {
+        return blocks(reader).stream()
+                .flatMap(block -> block.ranges().stream())
+                .mapToInt(LeasedRange::size)
+                .sum();
+    }
+
+    private static List<LeasedRangeTable.Block> blocks(KeyReader reader) {
+        List<LeasedRangeTable.Block> blocks = new ArrayList<>();
+        try (Cursor cursor = reader.cursor(ColumnFamily.STATE, table(RowKey.LEASED_RANGES))) {
+            for (; cursor.isValid(); cursor.next()) {
+                blocks.add(LeasedRangeTable.at(cursor));
+            }
+        }
+        return blocks;
+    }
+
+    private void rangesOf(LeasedRangeTable.Block block, Set<LeaseRef> leases) {
+        Generation g = new Generation(block.groupId(), block.generation());
+        require(live.containsKey(g) || dead.contains(g), "generation of a range is live or to be swept", block);
+        require(!block.ranges().isEmpty(), "a stored block has a range", block);
+        long last = -1;
+        for (LeasedRange range : block.ranges()) {
+            require(range.size() > 0 && range.firstGranted() > last, "ranges have messages, and rise", block);
+            due.add(new DueTable.Due(range.dueMillis(), g.group, g.generation, range.firstGranted()));
+            for (UnsettledMessage message : range.messages()) {
+                last = message.offset();
+                require(
+                        UnsettledTable.get(reader, g.group, g.generation, last) == null,
+                        "a message in a range has no row",
+                        message);
+                require(
+                        leases.add(new LeaseRef(
+                                0, range.leaseIndex(), message.lease().leaseOrdinal())),
+                        "lease is of one message only",
+                        message);
+                count(g, message);
+            }
+        }
     }
 
     private void blockedKeys() {
