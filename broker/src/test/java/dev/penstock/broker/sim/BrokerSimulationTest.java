@@ -127,6 +127,7 @@ class BrokerSimulationTest {
         softly.assertThat(totals.holes).as("holes refused").isGreaterThan(100);
         softly.assertThat(totals.repeated).as("receives repeated").isGreaterThan(35);
         softly.assertThat(totals.leasesEnded).as("leases that ended").isGreaterThan(2_000);
+        softly.assertThat(totals.samplesWithRanges).as("samples with ranges").isGreaterThan(27);
         softly.assertThat(totals.leasesExtended).as("leases extended").isGreaterThan(170);
         softly.assertThat(totals.acks).as("acks").isGreaterThan(1_300);
         softly.assertThat(totals.refusedPlans).as("plans refused").isGreaterThan(35);

@@ -298,6 +298,7 @@ final class History {
 
     void checkRows(InMemoryStore store) {
         Invariants.check(store);
+        world.totals.samplesWithRanges += Invariants.messagesInRanges(store) > 0 ? 1 : 0;
     }
 
     boolean isBehind(String group) {

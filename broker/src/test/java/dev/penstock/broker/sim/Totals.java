@@ -42,6 +42,7 @@ final class Totals {
     long repeated;
 
     long leasesEnded;
+    long samplesWithRanges;
     long leasesExtended;
     long acks;
     long refusedPlans;
@@ -94,6 +95,7 @@ final class Totals {
         counts.put("granted again", redelivered);
         counts.put("receives repeated", repeated);
         counts.put("leases that ended", leasesEnded);
+        counts.put("samples with ranges", samplesWithRanges);
         counts.put("leases extended", leasesExtended);
         counts.put("acks", acks);
         counts.put("plans refused", refusedPlans);
