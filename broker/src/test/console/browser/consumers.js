@@ -52,7 +52,10 @@ async function redrive(tab, demo) {
     await assertAccessible(tab);
     await press(tab.getByRole('row', {name: /two/}), /^Show/);
     await sees(tab, /^Dead letter \d/);
+    const back = await tab.getByRole('link', {name: 'All dead letters'}).elementHandle();
     await press(tab, /^Redrive event/);
+    await sees(tab, 'This dead letter is gone');
+    assert.ok(await back?.evaluate((link) => link.isConnected), 'the link stays, so that it can keep the focus');
     assert.deepEqual((await receive(demo, 'failing', 1)).notes, ['two']);
     await press(tab, 'All dead letters');
     await sees(tab.getByRole('link', {name: /^Dead letters/}), '2');

@@ -75,7 +75,9 @@ const Letter = component(({group, number, back}) => {
     const save = Download({whole: queries.deadLetter(group, number), name: `${group}-dead-letter-${number}.json`});
     const head = [button({label: 'All dead letters', small: true, href: back}), state.data && buttons(group, state.data)];
     if (state.error?.status === 404) {
-        return card({}, empty('good', 'This dead letter is gone', 'It was redriven or dropped.', head));
+        // The link stays in the header, because it would lose the focus if it moved.
+        return card({title: `Dead letter ${number}`, actions: head},
+            empty('good', 'This dead letter is gone', 'It was redriven or dropped.'));
     }
     return card({title: `Dead letter ${number}`, actions: head}, loaded(state, (letter) => [
         facts([
