@@ -89,7 +89,7 @@ final class LeasedRanges {
         return 0;
     }
 
-    /** Splits so many ranges that the lowest {@code count} messages of the generation have rows. */
+    /** Splits ranges until the lowest {@code count} messages of the generation have rows. */
     void splitLowest(ApplyContext entry, SweepTable.EndedGeneration ended, int count) {
         List<Block> blocks = new ArrayList<>();
         int messages = 0;
