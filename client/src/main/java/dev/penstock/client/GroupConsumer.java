@@ -10,6 +10,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +31,7 @@ public final class GroupConsumer implements Runnable, AutoCloseable {
     private static final long LAST_REDELIVERY_SECONDS = 300;
 
     private final PenstockClient client;
+    private final Supplier<ReceiveSocket> connect;
     private final String group;
     private final MessageHandler handler;
     private final ConsumeOptions options;
@@ -41,8 +43,14 @@ public final class GroupConsumer implements Runnable, AutoCloseable {
     private final Set<Thread> workers = ConcurrentHashMap.newKeySet();
     private volatile @Nullable Throwable failure;
 
-    GroupConsumer(PenstockClient client, String group, MessageHandler handler, ConsumeOptions options) {
+    GroupConsumer(
+            PenstockClient client,
+            Supplier<ReceiveSocket> connect,
+            String group,
+            MessageHandler handler,
+            ConsumeOptions options) {
         this.client = client;
+        this.connect = connect;
         this.group = group;
         this.handler = handler;
         this.options = options;
@@ -97,6 +105,7 @@ public final class GroupConsumer implements Runnable, AutoCloseable {
             late = true;
         }
         List<Runnable> unused = handlers.shutdownNow();
+        shared.ahead.close();
         leases.close();
         if (interrupted) {
             Thread.currentThread().interrupt();
@@ -132,21 +141,32 @@ public final class GroupConsumer implements Runnable, AutoCloseable {
         private final Queue<Message> ready = new ArrayDeque<>();
         private final Leases leases;
         private final ReceiveOptions wanted;
+        private final ReadAhead ahead;
 
         Inbox(int batch, Leases leases) {
             this.leases = leases;
+            this.ahead = new ReadAhead(connect, leases, batch);
             this.wanted = ReceiveOptions.upTo(batch).waiting(WAIT).visibleAfter(leases.length());
         }
 
         /** Next message; null at the end. When none is left one thread receives, and the others wait. */
         synchronized @Nullable Message next() {
-            while (ready.isEmpty() && !retries.isOver()) {
-                retries.answer(() -> client.receiveAsync(group, wanted)).ifPresent(received -> {
-                    leases.hold(received.messages());
-                    ready.addAll(received.messages());
-                });
+            while (ready.isEmpty() && (!retries.isOver() || ahead.hasNext())) {
+                if (!retries.isOver()) {
+                    ahead.ask(System.nanoTime());
+                }
+                ready.addAll(ahead.hasNext() ? ahead.next() : receive());
+                ahead.received(ready.size(), System.nanoTime());
             }
             return late ? null : ready.poll();
+        }
+
+        private List<Message> receive() {
+            List<Message> messages = retries.answer(() -> client.receiveAsync(group, wanted))
+                    .map(Received::messages)
+                    .orElse(List.of());
+            leases.hold(messages);
+            return messages;
         }
     }
 

@@ -68,6 +68,10 @@ final class Json {
         return MAPPER.readValue(json, type);
     }
 
+    static <T> T read(byte[] json, int length, Class<T> type) throws IOException {
+        return MAPPER.readValue(json, 0, length, type);
+    }
+
     static <T> T convert(JsonNode json, Class<T> type) throws IOException {
         return MAPPER.treeToValue(json, type);
     }

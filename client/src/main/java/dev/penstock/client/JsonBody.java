@@ -21,6 +21,9 @@ final class JsonBody {
         }
     }
 
+    /** @param messages null if the response is an error */
+    record Streamed(@Nullable List<Message> messages) {}
+
     record Settled(@Nullable List<Result> results) {
         List<ItemResult> items() {
             return itemResults(results);

@@ -25,13 +25,22 @@ final class Leases {
     /** The cluster stores no more. */
     private static final int MAX_ERROR_CHARACTERS = 1_024;
 
+    /** Longest wait of an acknowledgement for a receive that takes it along. */
+    private static final long LINGER_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
     private final PenstockClient client;
     private final String group;
     private final Duration length;
     private final Retries retries;
     private final Consumer<Message> onLost;
     private final Map<String, Message> held = new ConcurrentHashMap<>();
+
+    /** Receipts that are to be acknowledged. Guarded by this, as are the next three fields. */
     private final List<String> finished = new ArrayList<>();
+
+    private long firstFinishedNanos;
+    private boolean isScheduled;
+    private boolean expectsReceive;
 
     /** One thread, so that messages which finish during a request are acknowledged together by the next one. */
     private final ScheduledThreadPoolExecutor requests = new ScheduledThreadPoolExecutor(
@@ -49,6 +58,7 @@ final class Leases {
         this.length = length;
         this.retries = new Retries(onRetry);
         this.onLost = onLost;
+        requests.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         // Three times within a lease, so that one attempt may fail.
         long pause = length.toMillis() / 3 + 1;
         ScheduledFuture<?> unused = requests.scheduleWithFixedDelay(this::extend, pause, pause, TimeUnit.MILLISECONDS);
@@ -62,32 +72,63 @@ final class Leases {
         messages.forEach(message -> held.put(message.receipt(), message));
     }
 
-    void ack(String receipt) {
-        synchronized (finished) {
-            finished.add(receipt);
-            if (finished.size() > 1) {
+    synchronized void ack(String receipt) {
+        if (finished.isEmpty()) {
+            firstFinishedNanos = System.nanoTime();
+        }
+        finished.add(receipt);
+        if (!isScheduled) {
+            schedule(lingerNanos());
+        }
+    }
+
+    /** Says whether a receive will soon call {@link #takeFinished}, which saves the acknowledgements a request of their own. */
+    synchronized void expectReceive(boolean soon) {
+        if (expectsReceive && !soon) {
+            schedule(0);
+        }
+        expectsReceive = soon;
+    }
+
+    private synchronized long lingerNanos() {
+        return expectsReceive ? firstFinishedNanos + LINGER_NANOS - System.nanoTime() : 0;
+    }
+
+    private synchronized void schedule(long nanos) {
+        isScheduled = true;
+        ScheduledFuture<?> unused = requests.schedule(this::acknowledgeIfDue, nanos, TimeUnit.NANOSECONDS);
+    }
+
+    private void acknowledgeIfDue() {
+        synchronized (this) {
+            isScheduled = false;
+            if (finished.isEmpty()) {
+                return;
+            }
+            if (lingerNanos() > 0) {
+                schedule(lingerNanos());
                 return;
             }
         }
-        requests.execute(this::acknowledge);
+        acknowledge();
     }
 
     /** Acknowledges the messages finished so far. Not in a loop: leases have to be extended between two requests. */
     private void acknowledge() {
-        List<String> receipts = takeFinished();
+        List<String> receipts = takeFinished(Integer.MAX_VALUE);
         for (int from = 0; from < receipts.size(); from += MAX_RECEIPTS) {
             List<String> some = receipts.subList(from, Math.min(receipts.size(), from + MAX_RECEIPTS));
             attempt(() -> client.ackAsync(group, some));
-            some.forEach(held::remove);
         }
     }
 
-    private List<String> takeFinished() {
-        synchronized (finished) {
-            List<String> taken = List.copyOf(finished);
-            finished.clear();
-            return taken;
-        }
+    /** Returns the oldest receipts to acknowledge. If the caller fails to do so, it passes them to {@link #ack} again. */
+    synchronized List<String> takeFinished(int max) {
+        List<String> oldest = finished.subList(0, Math.min(max, finished.size()));
+        List<String> taken = List.copyOf(oldest);
+        oldest.clear();
+        taken.forEach(held::remove);
+        return taken;
     }
 
     /** Releases messages, which are delivered again after the delay. */
@@ -138,6 +179,7 @@ final class Leases {
     /** Sends the last acknowledgements, and releases all other messages. */
     void close() {
         requests.execute(() -> {
+            acknowledge();
             List<String> left = someHeld();
             if (!left.isEmpty()) {
                 release(left, Duration.ZERO);

@@ -109,6 +109,22 @@ final class Transport {
         return new Attempt(call, reader).begin();
     }
 
+    /** Begins to connect to the node that gets the receives. */
+    ReceiveSocket connect(String path) {
+        int url = nodes.leader();
+        ReceiveSocket socket = new ReceiveSocket(options.answerTimeout(), () -> nodes.leader() == url);
+        CompletableFuture<?> unused = http.newWebSocketBuilder()
+                .header("Authorization", "Bearer " + token)
+                .connectTimeout(options.answerTimeout())
+                .buildAsync(URI.create(urls.get(url).toString().replaceFirst("^http", "ws") + path), socket)
+                .whenComplete((open, failure) -> {
+                    if (failure != null) {
+                        socket.close();
+                    }
+                });
+        return socket;
+    }
+
     /** Called after an incomplete response: the next request goes to another node. */
     void leaveNode() {
         nodes.failed(nodes.any());

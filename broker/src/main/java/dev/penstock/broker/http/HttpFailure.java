@@ -47,4 +47,11 @@ public final class HttpFailure extends RuntimeException {
     public Map<String, String> members() {
         return members;
     }
+
+    /** Replaces a response whose messages were released, because it has missed its deadline. */
+    public static HttpFailure tooLate() {
+        return new HttpFailure(
+                ErrorCode.ANSWER_TOO_LATE,
+                "more than half the visibility timeout had passed; the messages were given back");
+    }
 }

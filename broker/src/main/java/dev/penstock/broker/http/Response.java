@@ -13,7 +13,7 @@ import java.util.function.LongSupplier;
  * @param body its pieces in order; never changed
  * @param sendDeadline present if it delivers messages: they are released if it cannot be sent by then
  * @param feed present if more follows the body; its end closes the connection
- * @param listener present if the connection becomes a WebSocket; each piece of the feed is a message then
+ * @param listener present if the connection becomes a WebSocket, whose messages come from the feed
  */
 public record Response(
         int status,
@@ -53,6 +53,22 @@ public record Response(
 
         /** Code for the client when the feed has ended. */
         int closeCode();
+
+        /**
+         * Returns whether the client sends requests. Its messages may be larger then, and the pieces that the feed returns together
+         * are one binary message.
+         */
+        default boolean isPipeline() {
+            return false;
+        }
+
+        /** Returns whether the message that is being written has become too old to be finished. */
+        default boolean isOverdue() {
+            return false;
+        }
+
+        /** Asks a pipeline to take no more requests, and to end its feed after the responses to those that it has. */
+        default void drain() {}
     }
 
     /**

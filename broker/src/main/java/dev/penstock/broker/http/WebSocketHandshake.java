@@ -43,6 +43,11 @@ public final class WebSocketHandshake {
 
     /** The response to a request that {@link #isAsked asks} for a WebSocket. */
     public static Response accept(RequestHead head, Response.Feed messages, Response.Listener client) {
+        return accept(head).followedBy(messages).heardBy(client);
+    }
+
+    /** The same response, to which a feed and a listener have to be added. */
+    public static Response accept(RequestHead head) {
         String key = head.headers().first("Sec-WebSocket-Key").orElse("");
         byte[] digest;
         try {
@@ -53,9 +58,7 @@ public final class WebSocketHandshake {
         return Response.empty(101)
                 .with("Connection", "Upgrade")
                 .with("Upgrade", "websocket")
-                .with("Sec-WebSocket-Accept", Base64.getEncoder().encodeToString(digest))
-                .followedBy(messages)
-                .heardBy(client);
+                .with("Sec-WebSocket-Accept", Base64.getEncoder().encodeToString(digest));
     }
 
     /** Accepts, and closes at once. */

@@ -26,7 +26,8 @@ import org.junit.jupiter.api.Test;
 class ApiDocumentTest {
 
     /** OpenAPI has no words for them. */
-    private static final Set<String> WEB_SOCKETS = Set.of("GET /stream", "GET /subscribe");
+    private static final Set<String> WEB_SOCKETS =
+            Set.of("GET /stream", "GET /subscribe", "GET /v1/groups/{group}/receive");
 
     private static TestNode node;
     private static ApiDocument document;

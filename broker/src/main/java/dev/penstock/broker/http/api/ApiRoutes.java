@@ -12,6 +12,7 @@ import dev.penstock.broker.http.groups.WebhookGuard;
 import dev.penstock.broker.http.route.Access;
 import dev.penstock.broker.http.route.ErrorForm;
 import dev.penstock.broker.http.route.ProblemForm;
+import dev.penstock.broker.http.route.RequestPipeline;
 import dev.penstock.broker.http.route.Route;
 import dev.penstock.broker.http.route.Route.Repeat;
 import dev.penstock.broker.http.route.RouteHandler;
@@ -158,6 +159,7 @@ public final class ApiRoutes {
                         .onLeader(Repeat.NEVER)
                         .withBatchBody()
                         .waiting(ReceiveMessages::waitMillis),
+                route("GET", "/v1/groups/{group}/receive", Access.group(), form, RequestPipeline::open),
                 route(
                                 "POST",
                                 "/v1/groups/{group}/ack",

@@ -12,6 +12,8 @@ import java.util.List;
  */
 final class NodeHeaders {
 
+    static final String LEADER = "penstock-leader";
+
     private final Headers.Header node;
     private final LeaderView leaders;
     private volatile Named named;
@@ -30,7 +32,7 @@ final class NodeHeaders {
                 leadership,
                 leadership
                         .leader()
-                        .map(leader -> List.of(node, new Headers.Header("penstock-leader", leader)))
+                        .map(leader -> List.of(node, new Headers.Header(LEADER, leader)))
                         .orElse(List.of(node)));
     }
 

@@ -1,6 +1,5 @@
 package dev.penstock.broker.http.route;
 
-import dev.penstock.broker.events.ResponseMemory;
 import dev.penstock.broker.http.HttpCounters;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.HttpLimits;
@@ -46,7 +45,7 @@ public final class Router implements RequestHandler {
     private final Authenticator authenticator;
     private final LeaderForward forward;
     private final HttpLimits limits;
-    private final ResponseMemory responseMemory;
+    private final HttpCounters counters;
     private final RequestObserver observer;
     private final RouteAudit audit;
     private final CorsRules cors;
@@ -77,7 +76,7 @@ public final class Router implements RequestHandler {
         this.authenticator = authenticator;
         this.forward = forward;
         this.limits = limits;
-        this.responseMemory = counters.responseMemory();
+        this.counters = counters;
         this.audit = new RouteAudit(authenticator, trail, counters);
         this.cors = cors;
         this.eventSources = new EventSources(limits.leaderWait());
@@ -264,7 +263,7 @@ public final class Router implements RequestHandler {
         Preconditions.checkChange(exchange, route);
         if (route.handsOutEvents()) {
             // Looked at again by who reads them; here it saves a lease, and the way to the leader.
-            responseMemory.check();
+            counters.responseMemory().check();
         }
         return route;
     }
@@ -377,6 +376,9 @@ public final class Router implements RequestHandler {
             reply(exchange, route, render(exchange, route.name(), route.form(), cause(thrown)));
         } else if (route.placement() == Route.Placement.LEADER_THEN_HERE) {
             Ignored.outcome(authenticator.knows(response.logIndex()).thenRun(() -> reply(exchange, route, response)));
+        } else if (RequestPipeline.isOpenedBy(response)) {
+            RequestPipeline pipeline = new RequestPipeline(exchange, this, limits, counters);
+            reply(exchange, route, response.followedBy(pipeline).heardBy(pipeline));
         } else {
             Response watched = response.feed()
                     .map(feed -> response.followedBy(revocations.until(exchange, feed)))

@@ -9,7 +9,6 @@ import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.peer.Ignored;
 import dev.penstock.broker.http.route.Exchange;
 import dev.penstock.broker.http.route.RequestHandler;
-import dev.penstock.broker.ports.ErrorCode;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -191,11 +190,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         Response sent = response;
         if (response.tooLate()) {
             response.releaseMessages(counters);
-            sent = handler.failed(
-                    Optional.of(request.head()),
-                    new HttpFailure(
-                            ErrorCode.ANSWER_TOO_LATE,
-                            "more than half the visibility timeout had passed; the messages were given back"));
+            sent = handler.failed(Optional.of(request.head()), HttpFailure.tooLate());
         }
         write(
                 context,

@@ -149,15 +149,21 @@ public final class HttpServer implements AutoCloseable {
     @Override
     public void close() {
         channel.close().awaitUninterruptibly(2, TimeUnit.SECONDS);
-        for (Channel connection : connections) {
-            HttpConnection http = connection.pipeline().get(HttpConnection.class);
-            if (http != null) {
-                connection.eventLoop().execute(() -> http.drain(connection));
-            }
-        }
-        connections
-                .newCloseFuture(connection -> connection.pipeline().get(HttpConnection.class) != null)
-                .awaitUninterruptibly(DRAIN_MILLIS);
+        connections.newCloseFuture(HttpServer::drain).awaitUninterruptibly(DRAIN_MILLIS);
         connections.close().awaitUninterruptibly(2, TimeUnit.SECONDS);
+    }
+
+    /** Has the connection end after its requests. Returns false if it is of a kind that carries none. */
+    private static boolean drain(Channel connection) {
+        HttpConnection http = connection.pipeline().get(HttpConnection.class);
+        WebSocketConnection socket = connection.pipeline().get(WebSocketConnection.class);
+        if (http != null) {
+            connection.eventLoop().execute(() -> http.drain(connection));
+        } else if (socket != null && socket.isPipeline()) {
+            connection.eventLoop().execute(socket::drain);
+        } else {
+            return false;
+        }
+        return true;
     }
 }

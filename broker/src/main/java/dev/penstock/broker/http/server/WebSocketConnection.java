@@ -5,11 +5,11 @@ import dev.penstock.broker.http.HttpLimits;
 import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.peer.Ignored;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.TooLongFrameException;
+import io.netty.handler.codec.http.websocketx.BinaryWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.CloseWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.ContinuationWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.CorruptedWebSocketFrameException;
@@ -31,7 +31,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A connection that became a WebSocket: sends the pieces of a feed as text messages, and hands on the client's. Long
+ * A connection that became a WebSocket: sends the pieces of a feed as messages, and hands on the client's. Long
  * messages go out in fragments, a few at a time, so that a pong is never far behind. One per connection, on its event loop.
  */
 final class WebSocketConnection extends SimpleChannelInboundHandler<WebSocketFrame> {
@@ -40,6 +40,11 @@ final class WebSocketConnection extends SimpleChannelInboundHandler<WebSocketFra
 
     private static final int FRAGMENT_BYTES = 64 * 1024;
     private static final int MAX_RECEIVED_BYTES = 16 * 1024;
+    private static final int MAX_REQUEST_BYTES = 64 * 1024;
+
+    /** Requests that arrive after the end are read and dropped this long, because a reset would destroy unread responses. */
+    private static final long LINGER_MILLIS = 500;
+
     private static final int CLOSED_NORMALLY = 1000;
     private static final int UNSUPPORTED = 1003;
     private static final int PROTOCOL_ERROR = 1002;
@@ -57,7 +62,8 @@ final class WebSocketConnection extends SimpleChannelInboundHandler<WebSocketFra
     private final HttpLimits limits;
     private final HttpCounters counters;
     private final StalledClients stall = new StalledClients();
-    private final Deque<WebSocketFrame> unsent = new ArrayDeque<>();
+    private final Deque<BodyPieces> unsent = new ArrayDeque<>();
+    private boolean isWithinMessage;
     private long countedBytes;
     private int unsentPongs;
     private long lastReadNanos = System.nanoTime();
@@ -74,15 +80,16 @@ final class WebSocketConnection extends SimpleChannelInboundHandler<WebSocketFra
 
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
+        int maxBytes = client.isPipeline() ? MAX_REQUEST_BYTES : MAX_RECEIVED_BYTES;
         WebSocketDecoderConfig config = WebSocketDecoderConfig.newBuilder()
-                .maxFramePayloadLength(MAX_RECEIVED_BYTES)
+                .maxFramePayloadLength(maxBytes)
                 .allowExtensions(false)
                 .closeOnProtocolViolation(false)
                 .build();
         context.pipeline().addBefore(context.name(), null, new WebSocket13FrameDecoder(config));
         context.pipeline().addBefore(context.name(), null, new WebSocket13FrameEncoder(false));
         context.pipeline().addBefore(context.name(), null, new Utf8FrameValidator(false));
-        context.pipeline().addBefore(context.name(), null, new WebSocketFrameAggregator(MAX_RECEIVED_BYTES));
+        context.pipeline().addBefore(context.name(), null, new WebSocketFrameAggregator(maxBytes));
         // Not before the response is out and HTTP's handlers are gone.
         context.executor().execute(() -> ask(context));
         schedulePing(context);
@@ -101,9 +108,11 @@ final class WebSocketConnection extends SimpleChannelInboundHandler<WebSocketFra
         if (stall.stalled(context.channel(), limits.writeStall())) {
             counters.hit(HttpCounters.Limit.WRITE_STALL);
             Ignored.outcome(context.close());
-            return;
+        } else if (client.isOverdue()) {
+            Ignored.outcome(context.close());
+        } else {
+            scheduleStallCheck(context);
         }
-        scheduleStallCheck(context);
     }
 
     private void schedulePing(ChannelHandlerContext context) {
@@ -135,20 +144,17 @@ final class WebSocketConnection extends SimpleChannelInboundHandler<WebSocketFra
             LOG.warn("a WebSocket is closed, because its messages ended", over);
         }
         if (pieces == null || pieces.isEmpty()) {
-            close(context, client.closeCode());
+            end(context);
             return;
         }
-        for (byte[] piece : pieces) {
-            for (int from = 0; from < piece.length; from += FRAGMENT_BYTES) {
-                boolean last = piece.length - from <= FRAGMENT_BYTES;
-                ByteBuf part = Unpooled.wrappedBuffer(piece, from, Math.min(FRAGMENT_BYTES, piece.length - from));
-                unsent.add(
-                        from == 0
-                                ? new TextWebSocketFrame(last, 0, part)
-                                : new ContinuationWebSocketFrame(last, 0, part));
-            }
-            count(piece.length);
+        if (client.isPipeline()) {
+            unsent.add(new BodyPieces(pieces));
+        } else {
+            pieces.stream()
+                    .filter(piece -> piece.length > 0)
+                    .forEach(piece -> unsent.add(new BodyPieces(List.of(piece))));
         }
+        unsent.forEach(message -> count(message.remaining()));
         send(context);
     }
 
@@ -160,7 +166,7 @@ final class WebSocketConnection extends SimpleChannelInboundHandler<WebSocketFra
         }
         ChannelFuture written = context.newSucceededFuture();
         for (long bytes = 0; bytes < FRAGMENT_BYTES && !unsent.isEmpty(); ) {
-            WebSocketFrame frame = unsent.remove();
+            WebSocketFrame frame = nextFragment(context);
             bytes += frame.content().readableBytes();
             written = context.write(frame);
         }
@@ -170,6 +176,28 @@ final class WebSocketConnection extends SimpleChannelInboundHandler<WebSocketFra
                 send(context);
             }
         }));
+    }
+
+    private WebSocketFrame nextFragment(ChannelHandlerContext context) {
+        ByteBuf part = unsent.element().take(context.alloc(), FRAGMENT_BYTES);
+        boolean first = !isWithinMessage;
+        boolean last = unsent.element().remaining() == 0;
+        isWithinMessage = !last;
+        if (last) {
+            unsent.remove();
+        }
+        if (!first) {
+            return new ContinuationWebSocketFrame(last, 0, part);
+        }
+        return client.isPipeline() ? new BinaryWebSocketFrame(last, 0, part) : new TextWebSocketFrame(last, 0, part);
+    }
+
+    boolean isPipeline() {
+        return client.isPipeline();
+    }
+
+    void drain() {
+        client.drain();
     }
 
     private void count(long bytes) {
@@ -202,6 +230,17 @@ final class WebSocketConnection extends SimpleChannelInboundHandler<WebSocketFra
             Ignored.outcome(
                     context.writeAndFlush(new PongWebSocketFrame(ping.content().retain()))
                             .addListener(sent -> unsentPongs--));
+        }
+    }
+
+    private void end(ChannelHandlerContext context) {
+        if (client.isPipeline()) {
+            closing = true;
+            Ignored.outcome(context.writeAndFlush(new CloseWebSocketFrame(client.closeCode(), "")));
+            Ignored.outcome(context.executor()
+                    .schedule(() -> Ignored.outcome(context.close()), LINGER_MILLIS, TimeUnit.MILLISECONDS));
+        } else {
+            close(context, client.closeCode());
         }
     }
 

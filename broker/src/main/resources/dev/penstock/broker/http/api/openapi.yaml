@@ -464,7 +464,7 @@ paths:
       operationId: receiveMessages
       tags: [messages]
       summary: Receive messages. Each is leased to this client.
-      description: No other consumer gets a message before its visibility timeout ends. With `wait` the response comes with the first message. If the client disconnects, nothing is leased.
+      description: No other consumer gets a message before its visibility timeout ends. With `wait` the response comes with the first message. If the client disconnects, nothing is leased. A WebSocket at the same path carries these requests and responses as messages.
       security: [{ bearer: [consume] }]
       requestBody:
         content:

@@ -1,0 +1,205 @@
+package dev.penstock.broker.http.route;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.penstock.broker.http.InMemoryGroups;
+import dev.penstock.broker.http.RawClient;
+import dev.penstock.broker.http.TestNode;
+import dev.penstock.broker.http.WebSocketHandshake;
+import dev.penstock.storage.model.GroupConfig;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.WebSocket;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Receives over a WebSocket, spoken by the client of the JDK. */
+@Timeout(60)
+class RequestPipelineTest {
+
+    private static final HttpClient HTTP = HttpClient.newHttpClient();
+    private static final String RECEIVE = "/v1/groups/orders/receive";
+    private static final String WAITING = "{\"wait\":\"50s\"}";
+
+    private final InMemoryGroups groups = new InMemoryGroups().with("orders", GroupConfig.Ordering.NONE);
+    private TestNode leader;
+
+    private static final class Client implements WebSocket.Listener {
+        final BlockingQueue<byte[]> responses = new LinkedBlockingQueue<>();
+        final CompletableFuture<Integer> closed = new CompletableFuture<>();
+        final ByteArrayOutputStream parts = new ByteArrayOutputStream();
+        final WebSocket socket;
+
+        Client(TestNode node, String key) {
+            socket = HTTP.newWebSocketBuilder()
+                    .header("Authorization", key)
+                    .buildAsync(URI.create("ws://127.0.0.1:" + node.port() + RECEIVE), this)
+                    .join();
+        }
+
+        Client send(String... requests) {
+            for (String request : requests) {
+                socket.sendText(request, true).join();
+            }
+            return this;
+        }
+
+        JsonNode next() throws Exception {
+            return new ObjectMapper().readTree(responses.take());
+        }
+
+        @Override
+        public CompletionStage<?> onBinary(WebSocket from, ByteBuffer part, boolean last) {
+            while (part.hasRemaining()) {
+                parts.write(part.get());
+            }
+            if (last) {
+                responses.add(parts.toByteArray());
+                parts.reset();
+            }
+            from.request(1);
+            return null;
+        }
+
+        @Override
+        public CompletionStage<?> onClose(WebSocket from, int code, String reason) {
+            closed.complete(code);
+            return null;
+        }
+    }
+
+    @BeforeEach
+    void start() throws IOException {
+        leader = TestNode.start("n1", groups);
+        leader.leader.leads("n1");
+    }
+
+    @AfterEach
+    void stop() {
+        await().until(() -> leader.counters.unsentResponseBytes() == 0 && leader.counters.addBufferedBodyBytes(0) == 0);
+        leader.close();
+    }
+
+    @Test
+    void shouldReceiveAndAcknowledgeThroughAFollowerUntilAnotherNodeLeads() throws Exception {
+        groups.insert(502);
+        try (TestNode follower = TestNode.start("n2", new InMemoryGroups())) {
+            follower.leader.follows("n1");
+            follower.peers.put("n1", leader.uri());
+            follower.peers.put("n3", leader.uri());
+            Client client = new Client(follower, TestNode.CONSUMER).send("{\"max\":500}", "{\"max\":2}");
+            List<JsonNode> receipts = client.next().findValues("receipt");
+            assertThat(receipts).hasSize(500);
+            assertThat(client.next().path("messages")).hasSize(2);
+
+            follower.leader.follows("n3");
+
+            assertThat(client.send("{\"acks\":" + receipts + "}").next().path("ack_results"))
+                    .hasSize(500);
+            assertThat(client.closed.get()).isEqualTo(WebSocketHandshake.COME_AGAIN);
+        }
+        assertThat(groups.leased("orders")).isEqualTo(2);
+    }
+
+    @Test
+    void shouldRespondInTheOrderOfTheRequestsAndEndAfterAnError() throws Exception {
+        Client client = new Client(leader, TestNode.CONSUMER).send(WAITING, "{\"max\":0}");
+        await().until(() -> leader.answered.contains(400));
+
+        groups.insert(1);
+
+        assertThat(client.next().path("messages")).hasSize(1);
+        assertThat(client.next().path("detail").asText()).contains("'max'");
+        assertThat(client.closed.get()).isEqualTo(WebSocketHandshake.COME_AGAIN);
+    }
+
+    @Test
+    void shouldCheckTheKeyAtEachRequest() throws Exception {
+        groups.insert(2);
+        String secret = leader.keys
+                .create(Optional.of("APP"), List.of("consume:orders"))
+                .join()
+                .secret();
+        Client client = new Client(leader, "Bearer APP." + secret);
+        assertThat(client.send("{}").next().path("messages")).hasSize(1);
+
+        leader.keys.revoke("APP", false).join();
+
+        assertThat(client.send("{}").next().path("status").asInt()).isEqualTo(401);
+        assertThat(groups.leased("orders")).isEqualTo(1);
+    }
+
+    @Test
+    void shouldReleaseWhatIsGrantedAfterTheClientHasGone() {
+        Client client = whileAGrantIsInTheLog();
+
+        client.socket.abort();
+        await().until(() -> leader.pending.get() == 0);
+        groups.log.stopHolding();
+
+        await().until(() -> groups.state("orders").ready() == 1);
+    }
+
+    @Test
+    void shouldReleaseMessagesThatAreTooLate() throws Exception {
+        Client client = whileAGrantIsInTheLog();
+
+        groups.clock.by = Duration.ofSeconds(20);
+        groups.log.stopHolding();
+
+        assertThat(client.next().path("code").asText()).isEqualTo("ANSWER_TOO_LATE");
+        await().until(() -> groups.state("orders").ready() == 1);
+    }
+
+    private Client whileAGrantIsInTheLog() {
+        groups.insert(1);
+        groups.log.hold();
+        Client client = new Client(leader, TestNode.CONSUMER).send(WAITING);
+        await().until(() -> groups.log.queuedEntries() == 1 && leader.pending.get() == 1);
+        return client;
+    }
+
+    @Test
+    void shouldTakeNoMoreThanFourRequestsAtATime() throws Exception {
+        String brief = "{\"wait\":\"1s\"}";
+        Client client = new Client(leader, TestNode.CONSUMER).send(brief, "{}", "{}", "{}", "{}");
+
+        assertThat(client.closed.get()).isEqualTo(1008);
+        assertThat(client.responses).hasSize(RequestPipeline.MAX_PENDING);
+    }
+
+    @Test
+    void shouldAskTheClientToComeAgainWhenTheNodeStops() throws Exception {
+        Client client = new Client(leader, TestNode.CONSUMER);
+        assertThat(client.send("{}").next().path("messages")).isEmpty();
+
+        leader.close();
+
+        assertThat(client.closed.get()).isEqualTo(WebSocketHandshake.COME_AGAIN);
+    }
+
+    @Test
+    void shouldRefuseAGetWithoutAHandshake() throws IOException {
+        try (RawClient client = leader.connect()) {
+            RawClient.RawResponse response = client.call("GET", RECEIVE, TestNode.CONSUMER, "");
+
+            assertThat(response.status()).isEqualTo(405);
+            assertThat(response.header("allow")).isEqualTo("POST");
+        }
+    }
+}

@@ -1,0 +1,100 @@
+package dev.penstock.client;
+
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Streams the receives of a consumer that has a backlog and quick handlers: the next batch is asked for before this one is
+ * handled, and acknowledgements travel with the receives. Whenever that yields nothing, the consumer makes an ordinary request,
+ * which waits, finds the leader and reports faults. One thread at a time, but any thread may close it.
+ */
+final class ReadAhead {
+
+    /** Receives that are in flight or wait for the handlers. */
+    private static final int CREDIT = 2;
+
+    /** A consumer that takes longer for a batch gains little, and would keep messages from other consumers. */
+    private static final long QUICK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    /** Pause after a handshake has failed, as it does with an older node or with a proxy that has no WebSockets. */
+    private static final long REFUSED_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    /** Shortest time between two connections. A group at its in-flight limit would end one after the other. */
+    private static final long RECONNECT_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private final Supplier<ReceiveSocket> connect;
+    private final Leases leases;
+    private final ReceiveOptions wanted;
+    private final Queue<CompletableFuture<List<Message>>> pending = new ArrayDeque<>();
+    private volatile @Nullable ReceiveSocket socket;
+    private long connectedNanos;
+    private boolean hasBacklog;
+    private long receivedNanos;
+
+    ReadAhead(Supplier<ReceiveSocket> connect, Leases leases, int batch) {
+        this.connect = connect;
+        this.leases = leases;
+        this.wanted = ReceiveOptions.upTo(batch).visibleAfter(leases.length());
+    }
+
+    /** Reports the batch that the handlers get next, wherever it came from. */
+    void received(int messages, long nowNanos) {
+        // Whoever asks for single messages wants none to wait.
+        hasBacklog = messages == wanted.max() && messages > 1;
+        receivedNanos = nowNanos;
+    }
+
+    /** Sends as many receives as the credit allows, if the last batch was full and was handled quickly. */
+    void ask(long nowNanos) {
+        ReceiveSocket open = hasBacklog && nowNanos - receivedNanos < QUICK_NANOS ? openSocket(nowNanos) : null;
+        leases.expectReceive(open != null);
+        while (open != null && pending.size() < CREDIT) {
+            List<String> acks = leases.takeFinished(ReceiveSocket.MAX_ACKS);
+            pending.add(open.receive(wanted.acking(acks)).handle((messages, failure) -> {
+                if (messages == null) {
+                    acks.forEach(leases::ack);
+                    return List.of();
+                }
+                leases.hold(messages);
+                return messages;
+            }));
+        }
+    }
+
+    /** Returns null while there is none, and connects in the background. */
+    private @Nullable ReceiveSocket openSocket(long nowNanos) {
+        ReceiveSocket last = socket;
+        if (last != null && !last.isOver()) {
+            return last.wasOpened() ? last : null;
+        }
+        if (last == null
+                || (pending.isEmpty()
+                        && nowNanos - connectedNanos > (last.wasOpened() ? RECONNECT_NANOS : REFUSED_NANOS))) {
+            close();
+            socket = connect.get();
+            connectedNanos = nowNanos;
+        }
+        return null;
+    }
+
+    boolean hasNext() {
+        return !pending.isEmpty();
+    }
+
+    /** Waits for the oldest receive. Returns no messages if it has failed. */
+    List<Message> next() {
+        return pending.remove().join();
+    }
+
+    void close() {
+        ReceiveSocket last = socket;
+        if (last != null) {
+            last.close();
+        }
+    }
+}

@@ -1,0 +1,126 @@
+package dev.penstock.client;
+
+import java.io.IOException;
+import java.net.http.WebSocket;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A WebSocket that carries receives, several at a time, and their responses in the same order. After any fault it stays closed,
+ * and all receives without a response fail. Thread-safe, never blocks.
+ */
+final class ReceiveSocket implements WebSocket.Listener {
+
+    /** This many receipts fit into the 64 KiB that a node takes in one message. */
+    static final int MAX_ACKS = 1_000;
+
+    private final Duration timeout;
+    private final BooleanSupplier isAtLeader;
+    private final Queue<CompletableFuture<List<Message>>> pending = new ConcurrentLinkedQueue<>();
+    private final CompletableFuture<WebSocket> opened = new CompletableFuture<>();
+    private volatile boolean closed;
+
+    /** The JDK takes one message at a time, so each waits for the one before. Guarded by this. */
+    private CompletableFuture<WebSocket> sent = opened;
+
+    /** The response that is arriving. The JDK calls a listener's methods one after the other. */
+    private byte[] response = new byte[0];
+
+    private int length;
+
+    /** @param isAtLeader whether receives still belong to the URL of this socket */
+    ReceiveSocket(Duration timeout, BooleanSupplier isAtLeader) {
+        this.timeout = timeout;
+        this.isAtLeader = isAtLeader;
+    }
+
+    boolean wasOpened() {
+        return opened.isDone();
+    }
+
+    /** Returns whether another socket has to take its place. */
+    boolean isOver() {
+        return closed || !isAtLeader.getAsBoolean();
+    }
+
+    CompletableFuture<List<Message>> receive(ReceiveOptions options) {
+        String request = Json.text(options.toJson());
+        CompletableFuture<List<Message>> messages = new CompletableFuture<>();
+        synchronized (this) {
+            pending.add(messages);
+            // If this fails, earlier responses may still be unread. The listener learns of the fault after them.
+            sent = sent.thenCompose(socket -> socket.sendText(request, true));
+        }
+        if (closed) {
+            close();
+        }
+        return messages.orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS).whenComplete((received, failure) -> {
+            if (failure instanceof TimeoutException) {
+                close();
+            }
+        });
+    }
+
+    @Override
+    public void onOpen(WebSocket socket) {
+        socket.request(Long.MAX_VALUE);
+        opened.complete(socket);
+    }
+
+    @Override
+    public @Nullable CompletionStage<?> onBinary(WebSocket socket, ByteBuffer part, boolean last) {
+        int end = length + part.remaining();
+        if (end > response.length) {
+            response = Arrays.copyOf(response, end + end / 2);
+        }
+        part.get(response, length, part.remaining());
+        length = last ? 0 : end;
+        CompletableFuture<List<Message>> oldest = last ? pending.poll() : null;
+        if (oldest != null) {
+            complete(oldest, end);
+        }
+        return null;
+    }
+
+    private void complete(CompletableFuture<List<Message>> receive, int bytes) {
+        try {
+            List<Message> messages =
+                    Json.read(response, bytes, JsonBody.Streamed.class).messages();
+            if (messages == null) {
+                throw new IOException("the node has refused the receive");
+            }
+            receive.complete(messages);
+        } catch (IOException e) {
+            receive.completeExceptionally(e);
+        }
+    }
+
+    @Override
+    public @Nullable CompletionStage<?> onClose(WebSocket socket, int code, String reason) {
+        close();
+        return null;
+    }
+
+    @Override
+    public void onError(WebSocket socket, Throwable error) {
+        close();
+    }
+
+    void close() {
+        closed = true;
+        CompletableFuture<Void> unused = opened.thenAccept(WebSocket::abort);
+        for (var receive = pending.poll(); receive != null; receive = pending.poll()) {
+            receive.completeExceptionally(new IOException("the connection is closed"));
+        }
+    }
+}

@@ -1,0 +1,60 @@
+package dev.penstock.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ReadAheadTest {
+
+    private static final Duration LEASE = Duration.ofSeconds(30);
+
+    private final FakeNode node = new FakeNode();
+    private final Leases leases =
+            new Leases(new PenstockClient(node.url(), "id.secret"), "work", LEASE, fault -> {}, lost -> {});
+    private final List<ReceiveSocket> sockets = new ArrayList<>();
+
+    @AfterEach
+    void close() {
+        leases.close();
+        node.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10, 10, 99, 1", "10, 10, 100, 0", "10, 9, 1, 0", "1, 1, 1, 0"})
+    void shouldConnectOnlyAfterAFullBatchOfSeveralMessagesWasHandledQuickly(
+            int batch, int received, long millis, int connections) {
+        ReadAhead ahead = new ReadAhead(this::connect, leases, batch);
+
+        ahead.received(received, 0);
+        ahead.ask(Duration.ofMillis(millis).toNanos());
+
+        assertThat(sockets).hasSize(connections);
+    }
+
+    @Test
+    void shouldLeaveReceivesToHttpAndSeldomTryAgainWhileHandshakesFail() {
+        ReadAhead ahead = new ReadAhead(this::connect, leases, 10);
+
+        for (int second = 0; second < 30; second++) {
+            long now = Duration.ofSeconds(second).toNanos();
+            ahead.received(10, now);
+            ahead.ask(now);
+            assertThat(ahead.hasNext()).isFalse();
+            sockets.forEach(ReceiveSocket::close);
+        }
+
+        assertThat(sockets).hasSize(3);
+    }
+
+    private ReceiveSocket connect() {
+        ReceiveSocket socket = new ReceiveSocket(LEASE, () -> true);
+        sockets.add(socket);
+        return socket;
+    }
+}
