@@ -21,6 +21,7 @@ import dev.penstock.broker.http.auth.Authenticator;
 import dev.penstock.broker.http.auth.KeyLookup;
 import dev.penstock.broker.http.auth.StreamTokens;
 import dev.penstock.broker.http.console.ConsoleRoutes;
+import dev.penstock.broker.http.groups.FollowerReads;
 import dev.penstock.broker.http.groups.GroupCache;
 import dev.penstock.broker.http.groups.ReaderPool;
 import dev.penstock.broker.http.groups.ReceiveResponses;
@@ -87,6 +88,7 @@ final class NodeHttp implements AutoCloseable {
                 services.ports,
                 network.urls()::of,
                 network.client(),
+                new FollowerReads(services.ports, services.events, readers),
                 network.counters(),
                 services.groups.clock());
         network.handlers().add(LeaderForward.PATH, forward::respond);

@@ -141,7 +141,8 @@ final class GrantResponder {
      * a change of the transform, when later changes of its row have been delivered.
      */
     private void respond(Grant grant, Reading reading) {
-        List<MessageReader.Read> events = reader.readAll(grant.group, grant.granted.offsets(), grant.filter);
+        List<MessageReader.Read> events =
+                reader.readAll(grant.group, grant.granted.offsets(), grant.filter, reading.request.followerIndex());
         List<Command> rejections = rejections(grant, events);
         if (rejections.isEmpty()) {
             deliver(grant, events, reading.response);

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Reads the events of granted messages. Thread-safe; blocks on the store. */
 final class MessageReader {
@@ -52,14 +53,16 @@ final class MessageReader {
      * The events of the group's messages at {@code offsets}, which must all be stored unless they are {@link Missing}. A
      * grant does not store the filter's result: the filter is evaluated again, so that an event is marked at each
      * delivery, by any leader.
+     *
+     * @param followerIndex see {@link ReceiveRequest}
      */
-    List<Read> readAll(GroupState group, long[] offsets, GroupFilter filter) {
+    List<Read> readAll(GroupState group, long[] offsets, GroupFilter filter, long followerIndex) {
         try (MachineView view = state.openView()) {
             StreamState stream = view.stream(group.streamId())
                     .orElseThrow(
                             () -> new IllegalStateException("expected stream " + group.streamId() + " of a grant"));
             List<Read> events = new ArrayList<>(offsets.length);
-            EventRenderer renderer = EventRenderer.forGroup(view, group, transforms);
+            Function<GroupEvent, RenderedEvent> renderer = renderer(view, group, followerIndex);
             for (long offset : offsets) {
                 Optional<GroupEvent> event =
                         offset < stream.earliest() ? Optional.empty() : batches.event(view, group, offset);
@@ -74,6 +77,17 @@ final class MessageReader {
             }
             return events;
         }
+    }
+
+    /** Leaves to the follower the events that it has, if no transform applies: only the leader can act on a failing one. */
+    private Function<GroupEvent, RenderedEvent> renderer(MachineView view, GroupState group, long followerIndex) {
+        EventRenderer renderer = EventRenderer.forGroup(view, group, transforms);
+        if (followerIndex < group.generation() || !transforms.of(group).isNone()) {
+            return renderer::render;
+        }
+        return event -> event.deadLetter().isEmpty() && event.batch().logIndex() <= followerIndex
+                ? EventRenderer.metadata(event)
+                : renderer.render(event);
     }
 
     /** Returns whether the group's messages take a time to make that the size of their events does not bound. */
@@ -103,13 +117,13 @@ final class MessageReader {
     }
 
     private static Read evaluated(
-            EventRenderer renderer,
+            Function<GroupEvent, RenderedEvent> renderer,
             GroupEvent event,
             GroupFilter filter,
             Optional<DeliveredMessage.DeadLetterOrigin> origin) {
         RenderedEvent rendered;
         try {
-            rendered = renderer.render(event);
+            rendered = renderer.apply(event);
         } catch (TransformFailed failed) {
             return new Failed(failed.reason());
         }

@@ -18,6 +18,8 @@ import java.util.concurrent.TimeUnit;
  * @param attempt the client's id of the attempt: repeated within five minutes it gets the same messages with the same
  *     receipts, unless one was acknowledged or had its visibility timeout changed
  * @param gate for a receiver with a budget of its own
+ * @param followerIndex Raft index up to which the node that forwards the request reads events itself, or 0. Messages may
+ *     then come without the JSON of their event
  */
 public record ReceiveRequest(
         String group,
@@ -27,7 +29,8 @@ public record ReceiveRequest(
         long maxBytes,
         boolean waitsAtLimit,
         Optional<String> attempt,
-        Optional<ReadGate> gate) {
+        Optional<ReadGate> gate,
+        long followerIndex) {
 
     /** Longest visibility timeout of a request or a group, as in SQS, and longest delay of a group or a nack. */
     public static final long MAX_VISIBILITY_MILLIS = TimeUnit.HOURS.toMillis(12);
@@ -41,12 +44,30 @@ public record ReceiveRequest(
             long maxBytes,
             boolean waitsAtLimit,
             Optional<String> attempt) {
-        this(group, max, waitMillis, visibilityMillis, maxBytes, waitsAtLimit, attempt, Optional.empty());
+        this(group, max, waitMillis, visibilityMillis, maxBytes, waitsAtLimit, attempt, Optional.empty(), 0);
     }
 
     /** A request that is refused at the in-flight limit, and cannot be repeated. */
     public ReceiveRequest(String group, int max, long waitMillis, OptionalLong visibilityMillis, long maxBytes) {
         this(group, max, waitMillis, visibilityMillis, maxBytes, false, Optional.empty());
+    }
+
+    public ReceiveRequest withGate(ReadGate own) {
+        return new ReceiveRequest(
+                group,
+                max,
+                waitMillis,
+                visibilityMillis,
+                maxBytes,
+                waitsAtLimit,
+                attempt,
+                Optional.of(own),
+                followerIndex);
+    }
+
+    public ReceiveRequest withFollowerIndex(long index) {
+        return new ReceiveRequest(
+                group, max, waitMillis, visibilityMillis, maxBytes, waitsAtLimit, attempt, gate, index);
     }
 
     /** The request's visibility timeout, else the group's. */

@@ -65,6 +65,22 @@ public final class EventReader {
         }
     }
 
+    /** Returns the JSON of the events at these offsets of a group's stream. Throws if this node lacks the group or an event. */
+    public List<byte[]> untransformed(int groupId, long[] offsets) {
+        try (MachineView view = state.openView()) {
+            StreamState stream = view.group(groupId)
+                    .flatMap(group -> view.stream(group.streamId()))
+                    .orElseThrow(() -> new Refused(ErrorCode.UNKNOWN_GROUP, "the group was deleted meanwhile"));
+            EventRenderer renderer = new EventRenderer(stream.name());
+            List<byte[]> events = new ArrayList<>(offsets.length);
+            for (long offset : offsets) {
+                events.add(
+                        renderer.render(batchAt(view, stream, offset), offset).json());
+            }
+            return events;
+        }
+    }
+
     private Page page(MachineView view, StreamState of, long offset, EventSelector selector, Filling page) {
         boolean readsValues = selector.evaluatesValues();
         long next = offset;

@@ -141,14 +141,14 @@ final class SinkRunner {
     private void receive(Effect.Receive receive) {
         CompletableFuture<ReceiveResult> pending = parts.groups()
                 .receive(new ReceiveRequest(
-                        group,
-                        receive.events(),
-                        receive.waitMillis(),
-                        OptionalLong.of(receive.spec().limits().timeoutMillis() + Leases.MARGIN_MILLIS),
-                        receive.bytes(),
-                        true,
-                        Optional.empty(),
-                        Optional.of(receive.memory())));
+                                group,
+                                receive.events(),
+                                receive.waitMillis(),
+                                OptionalLong.of(receive.spec().limits().timeoutMillis() + Leases.MARGIN_MILLIS),
+                                receive.bytes(),
+                                true,
+                                Optional.empty())
+                        .withGate(receive.memory()));
         receives.put(receive, pending);
         CompletableFuture<?> unused = pending.whenComplete((result, failure) -> tell(() -> {
             receives.remove(receive);

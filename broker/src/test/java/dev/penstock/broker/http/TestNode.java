@@ -24,6 +24,7 @@ import dev.penstock.broker.http.auth.KeyLookup;
 import dev.penstock.broker.http.auth.Permission;
 import dev.penstock.broker.http.auth.StreamTokens;
 import dev.penstock.broker.http.console.ConsoleRoutes;
+import dev.penstock.broker.http.groups.FollowerReads;
 import dev.penstock.broker.http.groups.GroupCache;
 import dev.penstock.broker.http.groups.ReaderPool;
 import dev.penstock.broker.http.groups.ReceiveResponses;
@@ -337,7 +338,13 @@ public final class TestNode implements AutoCloseable {
                 trail);
         routes.addAll(PulseRoutes.of(storedEvents::read, stored, readers, cursors, "main"));
         LeaderForward forward = new LeaderForward(
-                id, leader, node -> Optional.ofNullable(peers.get(node)), peerClient, counters, service.clock());
+                id,
+                leader,
+                node -> Optional.ofNullable(peers.get(node)),
+                peerClient,
+                new FollowerReads(stored, storedEvents, readers),
+                counters,
+                service.clock());
         router = new Router(
                 routes.stream().map(this::observed).toList(),
                 new ProblemForm(),

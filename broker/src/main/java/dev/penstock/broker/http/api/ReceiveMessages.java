@@ -9,6 +9,7 @@ import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.JsonMembers;
 import dev.penstock.broker.http.Response;
+import dev.penstock.broker.http.groups.PartialResponse;
 import dev.penstock.broker.http.groups.ReceiveResponses;
 import dev.penstock.broker.http.route.Exchange;
 import dev.penstock.broker.http.route.RouteHandler;
@@ -56,8 +57,9 @@ final class ReceiveMessages implements RouteHandler {
         boolean withAcks = members.any("acks").isPresent();
         List<String> acks = members.texts("acks", AcknowledgeMessages.MAX_RECEIPTS);
         members.end();
-        ReceiveRequest request =
-                new ReceiveRequest(group, max, exchange.leftOf(wait), visibility, ResponseMemory.MAX_EVENT_BYTES);
+        ReceiveRequest request = new ReceiveRequest(
+                        group, max, exchange.leftOf(wait), visibility, ResponseMemory.MAX_EVENT_BYTES)
+                .withFollowerIndex(exchange.followerIndex());
         CompletableFuture<ReceiveResult> received =
                 exchange.cancelling(acks.isEmpty() ? groups.receive(request) : groups.receive(request, acks));
         return responses.respond(exchange, request, received, messages -> render(messages, withAcks));
@@ -66,6 +68,7 @@ final class ReceiveMessages implements RouteHandler {
     private static Response render(ReceiveResult received, boolean withAcks) {
         List<byte[]> body = new ArrayList<>(2 + 3 * received.deliveries().size());
         StringBuilder text = new StringBuilder("{\"messages\":[");
+        List<Long> leftOut = new ArrayList<>();
         long firstMillis = 0;
         String firstText = Instant.EPOCH.toString();
         for (DeliveredMessage delivery : received.deliveries()) {
@@ -85,6 +88,9 @@ final class ReceiveMessages implements RouteHandler {
             text.append(",\"event\":");
             body.add(text.toString().getBytes(StandardCharsets.UTF_8));
             body.add(delivery.event().body());
+            if (delivery.event().body().length == 0) {
+                leftOut.add(delivery.event().offset());
+            }
             text.setLength(0);
             text.append("},");
         }
@@ -100,6 +106,9 @@ final class ReceiveMessages implements RouteHandler {
             body.add(Json.bytes(out -> GroupResponses.writeOutcomes(out, received.ackResults())));
         }
         body.add(CLOSE);
-        return Response.of(200, Response.JSON, body).withLogIndex(received.logIndex());
+        Response response = leftOut.isEmpty()
+                ? Response.of(200, Response.JSON, body)
+                : PartialResponse.encode(received.deliveries().get(0).lease().groupId(), leftOut, body);
+        return response.withLogIndex(received.logIndex());
     }
 }

@@ -43,6 +43,7 @@ public final class Exchange {
     private volatile @Nullable ApiKey key;
     private volatile @Nullable StreamToken token;
     private volatile long deadlineNanos = startNanos;
+    private volatile long followerIndex;
 
     /**
      * @param client the other end of the connection, or whom a trusted proxy names; empty if a node forwards
@@ -129,6 +130,15 @@ public final class Exchange {
 
     void deadlineNanos(long nanos) {
         this.deadlineNanos = nanos;
+    }
+
+    /** The {@link LocalEvents#readableIndex} of the node that forwarded the request; 0 if none did. */
+    public long followerIndex() {
+        return followerIndex;
+    }
+
+    void followerIndex(long index) {
+        this.followerIndex = index;
     }
 
     long startNanos() {

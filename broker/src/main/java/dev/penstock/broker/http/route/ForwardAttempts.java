@@ -45,6 +45,7 @@ final class ForwardAttempts {
     private int attempt;
     private boolean waiting;
     private boolean mayBeApplied;
+    private boolean readsEvents = true;
     private @Nullable CompletableFuture<PeerResponse> sent;
     private @Nullable URI sentTo;
 
@@ -124,7 +125,8 @@ final class ForwardAttempts {
     private void there(URI leader) {
         long sentNanos = forward.clock().getAsLong();
         int number = attempt;
-        CompletableFuture<PeerResponse> asked = forward.send(leader, exchange);
+        CompletableFuture<PeerResponse> asked =
+                forward.send(leader, exchange, readsEvents ? forward.events().readableIndex() : 0);
         sent = asked;
         sentTo = leader;
         Ignored.outcome(asked.whenComplete((reply, failure) ->
@@ -183,7 +185,20 @@ final class ForwardAttempts {
                 return;
             }
         }
-        complete(response);
+        Ignored.outcome(forward.events().fillIn(response).whenComplete((whole, failure) -> {
+            if (whole != null) {
+                complete(whole);
+            } else {
+                reply.unused().run();
+                onLoop(this::askForEvents);
+            }
+        }));
+    }
+
+    /** The receive may be repeated, because its messages are released and acknowledgements are idempotent. */
+    private void askForEvents() {
+        readsEvents = false;
+        again(true);
     }
 
     private Response relay(ForwardedResponse.Relayed relayed, long sentNanos, PeerResponse reply) {

@@ -19,11 +19,13 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A request on its way from the node that got it to the leader: raw, as it came, with the identity that was established.
+ * A request that a node passes to the leader: raw, as it came, with the identity that was established.
  *
  * @param remainingMillis until its deadline
+ * @param followerIndex the sender's {@link LocalEvents#readableIndex}; 0 from older nodes
  */
-record ForwardedRequest(Request request, String requestId, Identity identity, long remainingMillis) {
+record ForwardedRequest(
+        Request request, String requestId, Identity identity, long remainingMillis, long followerIndex) {
 
     /**
      * Nodes of two versions communicate during an upgrade. New fields follow the others, where older nodes do not look;
@@ -54,8 +56,18 @@ record ForwardedRequest(Request request, String requestId, Identity identity, lo
         } catch (IOException e) {
             throw new UncheckedIOException("writing to memory", e);
         }
-        byte[] mark = request.isViaTrustedProxy() ? new byte[] {VIA_TRUSTED_PROXY} : new byte[0];
-        return joined(bytes, List.of(request.body(), mark));
+        return joined(bytes, List.of(request.body(), laterFields()));
+    }
+
+    /** Absent fields are read as zeros. */
+    private byte[] laterFields() {
+        if (!request.isViaTrustedProxy() && followerIndex == 0) {
+            return new byte[0];
+        }
+        return ByteBuffer.allocate(1 + Long.BYTES)
+                .put(request.isViaTrustedProxy() ? VIA_TRUSTED_PROXY : 0)
+                .putLong(followerIndex)
+                .array();
     }
 
     /** The body behind the fields before it, copied once. */
@@ -87,7 +99,8 @@ record ForwardedRequest(Request request, String requestId, Identity identity, lo
             boolean http11 = in.readBoolean();
             RequestHead head = new RequestHead(method, target, http11, new Headers(readHeaders(in)));
             Request request = new Request(head, readBody(in), secure).viaTrustedProxy(in.read() == VIA_TRUSTED_PROXY);
-            return new ForwardedRequest(request, requestId, new Identity(keyId, permissions), remaining);
+            long followerIndex = in.available() >= Long.BYTES ? in.readLong() : 0;
+            return new ForwardedRequest(request, requestId, new Identity(keyId, permissions), remaining, followerIndex);
         } catch (IOException e) {
             throw new IllegalArgumentException("a forwarded request is cut short", e);
         }

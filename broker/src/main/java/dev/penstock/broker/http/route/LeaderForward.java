@@ -36,6 +36,7 @@ public final class LeaderForward {
     private final LeaderView leaders;
     private final Function<String, Optional<URI>> addresses;
     private final PeerClient peers;
+    private final LocalEvents events;
     private final HttpCounters counters;
     private final LongSupplier clock;
     private final NodeHeaders nodeHeaders;
@@ -51,12 +52,14 @@ public final class LeaderForward {
             LeaderView leaders,
             Function<String, Optional<URI>> addresses,
             PeerClient peers,
+            LocalEvents events,
             HttpCounters counters,
             LongSupplier clock) {
         this.nodeId = nodeId;
         this.leaders = leaders;
         this.addresses = addresses;
         this.peers = peers;
+        this.events = events;
         this.counters = counters;
         this.clock = clock;
         this.nodeHeaders = new NodeHeaders(nodeId, leaders);
@@ -80,6 +83,10 @@ public final class LeaderForward {
         return counters.responseMemory();
     }
 
+    LocalEvents events() {
+        return events;
+    }
+
     NodeHeaders nodeHeaders() {
         return nodeHeaders;
     }
@@ -97,14 +104,15 @@ public final class LeaderForward {
         return leadership.leader().filter(leader -> !leader.equals(nodeId)).flatMap(addresses);
     }
 
-    CompletableFuture<PeerResponse> send(URI leader, Exchange exchange) {
+    CompletableFuture<PeerResponse> send(URI leader, Exchange exchange, long followerIndex) {
         counters.requestForwarded();
         long remainingNanos = Math.max(0, exchange.deadlineNanos() - System.nanoTime());
         ForwardedRequest request = new ForwardedRequest(
                 exchange.request(),
                 exchange.requestId(),
                 exchange.identity(),
-                TimeUnit.NANOSECONDS.toMillis(remainingNanos));
+                TimeUnit.NANOSECONDS.toMillis(remainingNanos),
+                followerIndex);
         return peers.ask(leader, PATH, request.encode(), Duration.ofNanos(remainingNanos));
     }
 
@@ -120,6 +128,7 @@ public final class LeaderForward {
                 forwarded.request(), Optional.empty(), forwarded.requestId(), call.executor(), response -> {});
         exchange.identity(forwarded.identity());
         exchange.deadlineNanos(exchange.startNanos() + TimeUnit.MILLISECONDS.toNanos(forwarded.remainingMillis()));
+        exchange.followerIndex(forwarded.followerIndex());
         call.onCancelled(exchange::abandon);
         if (!leaders.leadership().leads()) {
             result.complete(new ForwardedResponse.NotLeader().encode());

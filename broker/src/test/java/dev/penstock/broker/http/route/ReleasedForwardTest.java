@@ -28,7 +28,8 @@ class ReleasedForwardTest {
             new Request(new RequestHead("POST", "/v1/groups/g/receive?wait=1s", true, HEADERS), BODY, true),
             "9f0c",
             new Identity("APP", Set.of(Permission.parse("consume:g*"))),
-            4_711);
+            4_711,
+            0);
     private static final ForwardedResponse.Relayed ANSWER = new ForwardedResponse.Relayed(
             new Response(200, HEADERS.fields(), List.of(BODY), Optional.empty()), 1_000_000, Long.MAX_VALUE);
 
@@ -63,5 +64,22 @@ class ReleasedForwardTest {
         assertThat(ForwardedResponse.decode(Arrays.copyOf(answer, answer.length + 9)))
                 .usingRecursiveComparison()
                 .isEqualTo(ANSWER);
+    }
+
+    @Test
+    void shouldPutTheFollowersIndexWhereTheReleaseDoesNotLook() {
+        for (boolean viaProxy : List.of(false, true)) {
+            ForwardedRequest request = new ForwardedRequest(
+                    REQUEST.request().viaTrustedProxy(viaProxy),
+                    REQUEST.requestId(),
+                    REQUEST.identity(),
+                    REQUEST.remainingMillis(),
+                    42);
+
+            assertThat(request.encode()).startsWith(REQUEST.encode());
+            assertThat(ForwardedRequest.decode(request.encode()))
+                    .usingRecursiveComparison()
+                    .isEqualTo(request);
+        }
     }
 }
