@@ -34,6 +34,11 @@ public interface Broker {
     /** Connects a consumer to a queue or a captured table. */
     Receiver receiver(String name, int batch) throws Exception;
 
+    /** Returns a receiver that need not keep the caller's pace: it may run on between steps, on threads of its own. */
+    default Receiver consumer(String name, int batch) throws Exception {
+        return receiver(name, batch);
+    }
+
     /** Returns how many messages the servers count as not acknowledged. */
     long unacknowledged(String name) throws Exception;
 

@@ -19,7 +19,7 @@ final class Consumers implements AutoCloseable {
 
     Consumers(Broker broker, String queue, Work work) throws Exception {
         for (int i = 0; i < work.consumers; i++) {
-            receivers.add(broker.receiver(queue, work.batch));
+            receivers.add(broker.consumer(queue, work.batch));
         }
     }
 

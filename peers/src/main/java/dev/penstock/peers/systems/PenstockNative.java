@@ -40,7 +40,16 @@ final class PenstockNative extends PenstockCluster implements Broker.Capturing, 
 
     @Override
     public Receiver receiver(String name, int batch) {
-        return new PenstockReceiver(client, name, batch, tables.contains(name) ? "body" : "content");
+        return new PenstockReceiver(client, name, batch, bodyMember(name));
+    }
+
+    @Override
+    public Receiver consumer(String name, int batch) {
+        return new PenstockConsumer(client, name, batch, bodyMember(name));
+    }
+
+    private String bodyMember(String name) {
+        return tables.contains(name) ? "body" : "content";
     }
 
     @Override
