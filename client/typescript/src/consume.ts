@@ -14,7 +14,7 @@ const MAX_ERROR_CHARACTERS = 1_024;
 const FINISH_MILLIS = 8_000;
 
 export interface ReceiveOptions {
-    /** How many messages a receive leases at most; 10 by default. */
+    /** How many messages a receive leases at most; 10 by default. A consumer that handles a full batch within 100 ms may lease one ahead. */
     batch?: number | undefined;
     /** Stops the consumer. */
     signal?: AbortSignal | undefined;
@@ -38,7 +38,7 @@ export async function consume<E>(
     options: ConsumeOptions<E>,
 ): Promise<void> {
     const {signal, batch = DEFAULT_BATCH, concurrency = 1, onRetry, onError = printed} = options;
-    const leases = await Leases.open(requests, signal, onRetry);
+    const leases = await Leases.open<E>(requests, batch, signal, onRetry);
     if (leases === undefined) {
         return;
     }
@@ -58,8 +58,9 @@ export async function consume<E>(
     };
 
     const receive = async (): Promise<void> => {
-        while (!end.signal.aborted) {
-            for (const message of await leases.receive<E>(batch, end.signal)) {
+        // What was read ahead is handled too, because a release uses up one of a message's deliveries.
+        while (!end.signal.aborted || leases.hasReadAhead) {
+            for (const message of await leases.receive(end.signal)) {
                 if (work.isLate || failures.length > 0) {
                     return;
                 }
@@ -91,10 +92,10 @@ export async function* messages<E>(
     requests: GroupRequests,
     {batch = DEFAULT_BATCH, signal, onRetry}: ReceiveOptions,
 ): AsyncGenerator<Message<E>, void, undefined> {
-    const leases = await Leases.open(requests, signal, onRetry);
+    const leases = await Leases.open<E>(requests, batch, signal, onRetry);
     try {
         while (leases !== undefined && !isAborted(signal)) {
-            for (const message of await leases.receive<E>(batch, signal)) {
+            for (const message of await leases.receive(signal)) {
                 yield message;
                 leases.ack(message.receipt);
                 if (isAborted(signal)) {

@@ -1,10 +1,17 @@
 import {PenstockError} from './errors.js';
 import type {Action, ChangeEvent} from './events.js';
+import type {RequestSocket} from './socket.js';
 import type {Transform} from './transforms.js';
 import type {RequestOptions, Transport} from './transport.js';
 
 /** How an old node, and a cluster that is being upgraded, refuse the member `error`. */
 const ERROR_REFUSED = ['INVALID_REQUEST', 'UPGRADE_UNFINISHED'];
+
+/** The most receipts that a request takes. */
+export const MAX_RECEIPTS = 10_000;
+
+/** This many receipts fit into the 64 KiB that a node takes in one message of a socket. */
+export const MAX_SOCKET_RECEIPTS = 1_000;
 
 /** A duration such as `30s`, `5m` or `250ms`, or a number of seconds. */
 export type Duration = string | number;
@@ -78,6 +85,17 @@ export class GroupRequests {
         const body = {max, wait: millis(options.holdMillis ?? 0), visibility_timeout: millis(leaseMillis)};
         const {messages} = await this.#post<{messages: Leased<E>[]}>('receive', body, options);
         return messages;
+    }
+
+    /** Begins to connect a socket for `receiveOver`. */
+    connect(): RequestSocket {
+        return this.#transport.connect(`${this.#path}/receive`);
+    }
+
+    /** Acknowledges, and receives without waiting for messages. Undefined if the node refuses it or does not respond. */
+    async receiveOver<E>(socket: RequestSocket, max: number, leaseMillis: number, acks: readonly string[]): Promise<Leased<E>[] | undefined> {
+        const response = await socket.request({max, visibility_timeout: millis(leaseMillis), acks});
+        return (response as {messages?: Leased<E>[]} | undefined)?.messages;
     }
 
     ack(receipts: readonly string[], options: RequestOptions): Promise<Outcome[]> {

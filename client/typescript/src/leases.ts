@@ -1,7 +1,10 @@
+import {Acks} from './acks.js';
 import type {ChangeEvent} from './events.js';
-import type {Group, GroupRequests, Leased} from './groups.js';
+import {MAX_RECEIPTS, MAX_SOCKET_RECEIPTS, type Group, type GroupRequests, type Leased} from './groups.js';
+import {ReadAhead} from './read-ahead.js';
+import type {RequestSocket} from './socket.js';
 import type {OnRetry, RequestOptions} from './transport.js';
-import {sleep} from './watchdog.js';
+import {isAborted, sleep} from './watchdog.js';
 
 const DEFAULT_LEASE_MILLIS = 30_000;
 
@@ -10,8 +13,6 @@ const WAIT_MILLIS = 20_000;
 
 /** How long a consumer that stops tries to reach the cluster. What it could not release comes again after its lease. */
 const CLOSE_MILLIS = 5_000;
-
-const MAX_RECEIPTS = 10_000;
 
 /** An event under a lease. */
 export interface Message<E = ChangeEvent> {
@@ -25,9 +26,10 @@ export interface Message<E = ChangeEvent> {
 }
 
 /** Receives messages, and extends their leases until they are acknowledged or released. */
-export class Leases {
+export class Leases<E> {
     readonly #requests: GroupRequests;
     readonly #leaseMillis: number;
+    readonly #batch: number;
 
     /** Whether a later change of a row has to wait for the earlier ones. */
     readonly isOrdered: boolean;
@@ -36,34 +38,59 @@ export class Leases {
     readonly #closed = new AbortController();
     readonly #options: RequestOptions;
     readonly #releases = new Set<Promise<unknown>>();
-    #toAck: string[] = [];
-    #acking: Promise<void> | undefined;
+    readonly #acks = new Acks((receipts) => this.#acknowledge(receipts));
+    readonly #ahead: ReadAhead<Message<E>>;
 
-    private constructor(requests: GroupRequests, group: Group, onRetry: OnRetry | undefined) {
+    private constructor(requests: GroupRequests, group: Group, batch: number, onRetry: OnRetry | undefined) {
         this.#requests = requests;
         this.#leaseMillis = leaseMillis(group.visibility_timeout);
         this.isOrdered = group.ordering === 'key';
+        this.#batch = this.isOrdered ? 1 : batch;
+        this.#ahead = new ReadAhead(this.#batch, () => requests.connect(), (socket) => this.#receiveOver(socket));
         this.#options = {signal: this.#closed.signal, onRetry, retryMillis: Infinity};
         void this.#extend();
     }
 
     /** Takes the visibility timeout of the group. Undefined if the signal is aborted first. */
-    static async open(requests: GroupRequests, signal?: AbortSignal, onRetry?: OnRetry): Promise<Leases | undefined> {
+    static async open<E>(requests: GroupRequests, batch: number, signal?: AbortSignal, onRetry?: OnRetry): Promise<Leases<E> | undefined> {
         const group = await untilAborted(signal, requests.describe({signal, onRetry, retryMillis: Infinity}));
-        return group && new Leases(requests, group, onRetry);
+        return group && new Leases<E>(requests, group, batch, onRetry);
     }
 
     /**
-     * Waits for messages; returns none if none came, or if the signal is aborted. In an ordered group it returns one at most: a
-     * response can have several changes of a row, of which the later ones must wait if the first fails.
+     * Waits for messages; returns none if none came, and after an abort only those that were read ahead. In an ordered group it returns
+     * one at most: a response can have several changes of a row, of which the later ones must wait if the first fails.
      */
-    async receive<E>(max: number, signal?: AbortSignal): Promise<Message<E>[]> {
+    async receive(signal?: AbortSignal): Promise<Message<E>[]> {
+        this.#acks.expectReceive(!isAborted(signal) && this.#ahead.ask(performance.now()));
+        const messages = await (this.#ahead.hasNext ? this.#ahead.next(signal) : this.#poll(signal));
+        this.#ahead.received(messages.length, performance.now());
+        return messages;
+    }
+
+    /** Whether the next batch has been asked for already. */
+    get hasReadAhead(): boolean {
+        return this.#ahead.hasNext;
+    }
+
+    async #poll(signal: AbortSignal | undefined): Promise<Message<E>[]> {
         const options = {...this.#options, signal, holdMillis: WAIT_MILLIS};
-        const received = await untilAborted(signal, this.#requests.receive<E>(this.isOrdered ? 1 : max, this.#leaseMillis, options));
+        const received = await untilAborted(signal, this.#requests.receive<E>(this.#batch, this.#leaseMillis, options));
         return (received ?? []).map((leased) => this.#hold(leased));
     }
 
-    #hold<E>(leased: Leased<E>): Message<E> {
+    async #receiveOver(socket: RequestSocket): Promise<Message<E>[] | undefined> {
+        const acks = this.#acks.take(MAX_SOCKET_RECEIPTS);
+        const received = await this.#requests.receiveOver<E>(socket, this.#batch, this.#leaseMillis, acks);
+        if (received === undefined) {
+            acks.forEach((receipt) => { this.ack(receipt); });
+            return undefined;
+        }
+        acks.forEach((receipt) => this.#held.delete(receipt));
+        return received.map((leased) => this.#hold(leased));
+    }
+
+    #hold(leased: Leased<E>): Message<E> {
         const lost = new AbortController();
         this.#held.set(leased.receipt, lost);
         return {
@@ -71,23 +98,18 @@ export class Leases {
             receipt: leased.receipt,
             deliveryCount: leased.delivery_count,
             firstDeliveredAt: new Date(leased.first_delivered_at),
-            signal: lost.signal,
+            // Node.js makes a signal when it is first read, which is costly, and few handlers read it.
+            get signal() { return lost.signal; },
         };
     }
 
-    /** Acknowledges a message, together with others that are finished while a request is under way. */
     ack(receipt: string): void {
-        this.#toAck.push(receipt);
-        this.#acking ??= this.#acknowledge();
+        this.#acks.add(receipt);
     }
 
-    async #acknowledge(): Promise<void> {
-        while (this.#toAck.length > 0) {
-            const receipts = this.#toAck.splice(0, MAX_RECEIPTS);
-            await this.#attempt(this.#requests.ack(receipts, this.#options));
-            receipts.forEach((receipt) => this.#held.delete(receipt));
-        }
-        this.#acking = undefined;
+    async #acknowledge(receipts: readonly string[]): Promise<void> {
+        await this.#attempt(this.#requests.ack(receipts, this.#options));
+        receipts.forEach((receipt) => this.#held.delete(receipt));
     }
 
     /** Releases messages, to be delivered again after the delay. */
@@ -129,7 +151,8 @@ export class Leases {
         const timer = setTimeout(() => {
             this.#closed.abort();
         }, CLOSE_MILLIS);
-        await this.#acking;
+        await this.#ahead.finish();
+        await this.#acks.finish();
         const left = [...this.#held.keys()];
         if (left.length > 0) {
             this.release(left, 0);

@@ -1,6 +1,7 @@
 import {retryMillis} from './backoff.js';
 import {noAnswer, PenstockError, refusal, unexpectedAnswer} from './errors.js';
 import type {Nodes} from './nodes.js';
+import {RequestSocket} from './socket.js';
 import {sleep, Watchdog} from './watchdog.js';
 
 /** Longer than a node needs for any answer. */
@@ -53,12 +54,7 @@ export class Transport {
     /** Sends a request to one node, once. Resolves to a response with success whose body is to be read. */
     async open(node: string, call: Call, watchdog: Watchdog, holdMillis = 0): Promise<Response> {
         const accept = call.accept ?? 'application/json';
-        // From a file or an environment it often ends with a line end.
-        const token = (await this.token()).trim();
-        if (!/^[\x21-\x7e]+$/.test(token)) {
-            const seen = token === '' ? 'got none: set PENSTOCK_TOKEN, or pass token' : 'it has a blank or a character that no key has';
-            throw new PenstockError(0, {code: 'UNAUTHENTICATED', detail: `expected a key such as <id>.<secret>, but ${seen}`});
-        }
+        const token = await this.#checkedToken();
         const url = new URL(node + call.path);
         const headers: Record<string, string> = {accept, ...call.headers};
         if (isStreamToken(token)) {
@@ -102,6 +98,28 @@ export class Transport {
                 watchdog.close();
             }
         }
+    }
+
+    /** Begins to connect to the node that gets the requests for the leader. */
+    connect(path: string): RequestSocket {
+        const node = this.nodes.leader;
+        return new RequestSocket({
+            url: node.replace(/^http/, 'ws') + path,
+            token: () => this.#checkedToken(),
+            isCurrent: () => this.nodes.leader === node,
+            answerMillis: ANSWER_MILLIS,
+            onSilence: () => { this.nodes.failed(node); },
+        });
+    }
+
+    async #checkedToken(): Promise<string> {
+        // From a file or an environment it often ends with a line end.
+        const token = (await this.token()).trim();
+        if (!/^[\x21-\x7e]+$/.test(token)) {
+            const seen = token === '' ? 'got none: set PENSTOCK_TOKEN, or pass token' : 'it has a blank or a character that no key has';
+            throw new PenstockError(0, {code: 'UNAUTHENTICATED', detail: `expected a key such as <id>.<secret>, but ${seen}`});
+        }
+        return token;
     }
 
     /** Learns which node this is. In the background: no request waits for a node that may be down. */

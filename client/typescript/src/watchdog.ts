@@ -2,7 +2,7 @@
 const followers = new WeakMap<AbortSignal, Set<() => void>>();
 
 /** Calls back when the signal is aborted, at once if it is. Returns a function that prevents the call. */
-function onAbort(signal: AbortSignal | undefined, callback: () => void): () => void {
+export function onAbort(signal: AbortSignal | undefined, callback: () => void): () => void {
     if (signal === undefined || signal.aborted) {
         if (signal?.aborted === true) {
             callback();

@@ -175,6 +175,21 @@ test('a loop acknowledges a message when it asks for the next, and releases the 
     assert.deepEqual(log.sort(), ['ack r1', 'nack r2 r3 0ms']);
 });
 
+test('aborts the signal of a message whose lease is lost, also if it is first read afterwards', async (context) => {
+    const url = await serve(context, (_, response) => {
+        const messages = ['r1', 'r2'].map((receipt) => ({receipt, event: {}}));
+        json(response, {visibility_timeout: '60ms', messages, results: messages.map(() => ({ok: false, error: 'LEASE_LOST'}))});
+    });
+
+    for await (const message of new PenstockClient({url, token: 'id.secret'}).messages('work')) {
+        if (message.receipt === 'r2') {
+            assert.ok({...message}.signal.aborted);
+            break;
+        }
+        await once(message.signal, 'abort');
+    }
+});
+
 test('rejects when the group is unknown', async (context) => {
     const url = await serve(context, (_, response) => { problem(response, 404, 'UNKNOWN_GROUP'); });
     await assert.rejects(

@@ -1,0 +1,235 @@
+// Tests against real nodes, which TypeScriptReadAheadClusterIT runs. Environment: PENSTOCK_URL, PENSTOCK_TOKEN, and PENSTOCK_FROM and
+// PENSTOCK_ROWS, the first offset and the number of the last events of `public.orders`.
+import assert from 'node:assert/strict';
+import {randomUUID} from 'node:crypto';
+import {EventEmitter, once} from 'node:events';
+import {connect, createServer, type AddressInfo} from 'node:net';
+import {test, type TestContext} from 'node:test';
+import {PenstockClient, type ConsumeOptions, type GroupSettings, type Message} from '../src/index.js';
+import {problem, serve} from './server.js';
+
+const {PENSTOCK_URL: NODE = '', PENSTOCK_TOKEN: TOKEN = '', PENSTOCK_FROM: FROM = ''} = process.env;
+const ALL = Array.from({length: Number(process.env.PENSTOCK_ROWS)}, (_, i) => Number(FROM) + i);
+const BATCH = 10;
+const PATIENCE = {timeout: 60_000};
+
+/** A message that stays leased fails its test. The leader does not prefetch for leases this long, so batches are full. */
+const LEASE_MILLIS = 7_200_000;
+
+const {fetch: realFetch, setTimeout: realSetTimeout, WebSocket: RealWebSocket} = globalThis;
+
+/** A group with a backlog, and a record of what its consumers send. Their clock moves only if the test moves it. */
+class Backlog {
+    readonly client = new PenstockClient();
+    readonly group = `ahead-${randomUUID()}`;
+    readonly handled: number[] = [];
+    readonly socketAcks: string[] = [];
+    readonly httpAcks: string[] = [];
+    readonly handshakes: Promise<unknown>[] = [];
+    /** Emits the last segment of the path, with the receipts. */
+    readonly requests = new EventEmitter();
+    /** Resolves when the last receive over a socket has its response. */
+    responded = Promise.resolve();
+    socketsTo = NODE;
+    alter = (request: string): string => request;
+    now = 0;
+
+    private constructor(private readonly testEnd: AbortSignal) {}
+
+    static async create(context: TestContext, settings: Partial<GroupSettings> = {}): Promise<Backlog> {
+        const backlog = new Backlog(context.signal);
+        await backlog.client.createGroup({
+            name: backlog.group,
+            start: {offset: FROM},
+            filter: {tables: ['public.orders']},
+            visibility_timeout: `${LEASE_MILLIS}ms`,
+            ...settings,
+        });
+        context.mock.method(performance, 'now', () => backlog.now);
+        globalThis.fetch = (url, init) => {
+            const {receipts = []} = JSON.parse((init?.body ?? '{}') as string) as {receipts?: string[]};
+            const request = (url as URL).pathname.split('/').at(-1) ?? '';
+            backlog.httpAcks.push(...(request === 'ack' ? receipts : []));
+            backlog.requests.emit(request, receipts);
+            return realFetch(url, init);
+        };
+        globalThis.WebSocket = class extends RealWebSocket {
+            readonly #waiting: (() => void)[] = [];
+
+            constructor(url: string | URL, options?: string | string[]) {
+                super(String(url).replace(new URL(NODE).host, new URL(backlog.socketsTo).host), options);
+                backlog.handshakes.push(Promise.race([once(this, 'open'), once(this, 'error')]));
+                this.addEventListener('message', () => { this.#waiting.shift()?.(); });
+            }
+
+            override send(request: string): void {
+                backlog.socketAcks.push(...(JSON.parse(request) as {acks: string[]}).acks);
+                backlog.responded = new Promise((resolve) => { this.#waiting.push(resolve); });
+                super.send(backlog.alter(request));
+            }
+        };
+        return backlog;
+    }
+
+    /** Waits for a handshake that has begun, so that the next receive finds its outcome. */
+    async handle({event}: Message): Promise<void> {
+        await this.handshakes.at(-1);
+        this.handled.push(Number(event.offset));
+    }
+
+    /** Stops when that many different messages are handled. */
+    async consume(count: number, afterEach?: (message: Message) => unknown, options: ConsumeOptions = {}): Promise<void> {
+        const stop = new AbortController();
+        this.testEnd.onabort = () => { stop.abort(); };
+        await this.client.consume(this.group, async (_, message) => {
+            await this.handle(message);
+            await afterEach?.(message);
+            if (new Set(this.handled).size === count) {
+                stop.abort();
+            }
+        }, {batch: BATCH, signal: stop.signal, onError: (error) => { throw error; }, ...options});
+    }
+
+    async assertAllAcknowledged(): Promise<void> {
+        const response = await realFetch(`${NODE}/v1/groups/${this.group}/messages`, {headers: {authorization: `Bearer ${TOKEN}`}});
+        assert.deepEqual(((await response.json()) as {messages: unknown}).messages, []);
+        assert.deepEqual(new Set(this.handled), new Set(ALL));
+    }
+
+    async assertAllHandledOnce(): Promise<void> {
+        await this.assertAllAcknowledged();
+        assert.equal(this.handled.length, ALL.length);
+    }
+}
+
+/** Passes connections on to the node. Returns its URL, and a function that breaks those that exist. */
+async function proxy(context: TestContext): Promise<{url: string; cut: () => void}> {
+    const cuts: (() => void)[] = [];
+    const server = createServer({noDelay: true}, (client) => {
+        const node = connect({host: new URL(NODE).hostname, port: Number(new URL(NODE).port), noDelay: true});
+        const cut = (): void => { [client, node].forEach((side) => side.destroy()); };
+        cuts.push(cut);
+        client.on('error', cut).pipe(node).on('error', cut).pipe(client);
+    });
+    await once(server.listen(0, '127.0.0.1'), 'listening');
+    context.after(() => server.close());
+    return {url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`, cut: () => { cuts.forEach((cut) => { cut(); }); }};
+}
+
+for (const concurrency of [1, 4]) {
+    test(`handles a backlog once, and acknowledges it over one socket (concurrency ${concurrency})`, PATIENCE, async (context) => {
+        const backlog = await Backlog.create(context);
+
+        await backlog.consume(ALL.length, undefined, {concurrency});
+
+        await backlog.assertAllHandledOnce();
+        assert.equal(backlog.handshakes.length, 1);
+        assert.equal(backlog.socketAcks.length + backlog.httpAcks.length, ALL.length);
+        assert.ok(backlog.socketAcks.length > (concurrency === 1 ? ALL.length / 2 : 0), `${backlog.socketAcks.length} over the socket`);
+    });
+}
+
+test('loses no message and no acknowledgement when the socket is cut, and connects again', PATIENCE, async (context) => {
+    const backlog = await Backlog.create(context);
+    const {url, cut} = await proxy(context);
+    backlog.socketsTo = url;
+
+    await backlog.consume(ALL.length, async () => {
+        if (backlog.handled.length === 4 * BATCH) {
+            await backlog.responded;
+            cut();
+        }
+    });
+
+    await backlog.assertAllHandledOnce();
+    assert.ok(backlog.socketAcks.some((receipt) => backlog.httpAcks.includes(receipt)));
+    assert.equal(backlog.handshakes.length, 2);
+});
+
+test('sends the acknowledgements of a refused receive again', PATIENCE, async (context) => {
+    const backlog = await Backlog.create(context);
+    backlog.alter = (request) => (backlog.handled.length === 5 * BATCH ? request.replace('"max":', '"max":-') : request);
+
+    await backlog.consume(ALL.length);
+
+    await backlog.assertAllHandledOnce();
+    assert.equal(backlog.handshakes.length, 2);
+});
+
+test('stays on HTTP if the handshake is refused, and tries it again after 10 seconds', PATIENCE, async (context) => {
+    const backlog = await Backlog.create(context);
+    backlog.socketsTo = await serve(context, (_, response) => { problem(response, 405, 'METHOD_NOT_ALLOWED'); });
+    const faults: unknown[] = [];
+
+    await backlog.consume(ALL.length, () => {
+        backlog.now = backlog.handled.length < 5 * BATCH ? 0 : 10_000;
+    }, {onRetry: (fault) => faults.push(fault.status)});
+
+    await backlog.assertAllHandledOnce();
+    assert.equal(backlog.handshakes.length, 2);
+    assert.ok(!faults.includes(405));
+});
+
+test('stays on HTTP if WebSockets take no header fields', PATIENCE, async (context) => {
+    const backlog = await Backlog.create(context);
+    globalThis.WebSocket = class extends RealWebSocket {
+        constructor(url: string | URL, protocol?: string | string[]) {
+            super(url, String(protocol));
+        }
+    };
+
+    await backlog.consume(3 * BATCH);
+
+    assert.equal(backlog.httpAcks.length, 3 * BATCH);
+});
+
+test('does not read ahead for slow handlers, or in an ordered group', PATIENCE, async (context) => {
+    const slow = await Backlog.create(context);
+    await slow.consume(3 * BATCH, () => (slow.now += 10));
+    context.mock.reset();
+    const ordered = await Backlog.create(context, {ordering: 'key'});
+    await ordered.consume(3);
+
+    assert.deepEqual([slow.handshakes.length, ordered.handshakes.length], [0, 0]);
+});
+
+test('acknowledges, and extends what it has read ahead, while a handler hangs', PATIENCE, async (context) => {
+    const backlog = await Backlog.create(context);
+    context.mock.method(globalThis, 'setTimeout', (call: () => void, millis: number, ...rest: []) =>
+        realSetTimeout(call, millis === LEASE_MILLIS / 3 ? 50 : millis, ...rest));
+    let previous = '';
+
+    await backlog.consume(4 * BATCH, async ({receipt}) => {
+        let extended: string[] = [];
+        while (backlog.handled.length === 4 * BATCH && !(extended.length > BATCH && backlog.httpAcks.includes(previous))) {
+            [extended] = (await once(backlog.requests, 'extend')) as [string[]];
+        }
+        previous = receipt;
+    });
+});
+
+test('handles what it has read ahead when it is stopped, and leaves nothing leased', PATIENCE, async (context) => {
+    const backlog = await Backlog.create(context);
+
+    await backlog.consume(4 * BATCH + 1);
+    assert.equal(backlog.handled.length, 6 * BATCH);
+
+    await backlog.consume(ALL.length);
+    await backlog.assertAllHandledOnce();
+});
+
+test('a loop that is left releases what it has read ahead', PATIENCE, async (context) => {
+    const backlog = await Backlog.create(context);
+    const released = once(backlog.requests, 'nack') as Promise<[string[]]>;
+
+    for await (const message of backlog.client.messages(backlog.group, {batch: BATCH})) {
+        if (backlog.handled.length === 4 * BATCH) {
+            break;
+        }
+        await backlog.handle(message);
+    }
+    assert.equal((await released)[0].length, 2 * BATCH);
+
+    await backlog.consume(ALL.length);
+    await backlog.assertAllHandledOnce();
+});

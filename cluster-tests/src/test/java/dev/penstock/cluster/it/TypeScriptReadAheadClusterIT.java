@@ -1,0 +1,39 @@
+package dev.penstock.cluster.it;
+
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.penstock.cluster.rig.ClusterRig;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Test;
+
+/** Runs {@code client/typescript/test/read-ahead.cluster.ts}, the tests of the consumer's WebSocket. */
+@OnSharedCluster
+class TypeScriptReadAheadClusterIT {
+    private static final int ROWS = 120;
+
+    /** Node.js 20 needs it, later versions accept it. */
+    private static final String WEBSOCKETS = "--experimental-websocket";
+
+    @Test
+    void shouldPassTheTestsThatNeedACluster(TestPostgres postgres, ClusterRig rig) throws Exception {
+        NpmProject.missing().ifPresent(reason -> Assumptions.abort(reason));
+        assumeTrue(
+                new ProcessBuilder("node", WEBSOCKETS, "-e", "WebSocket")
+                                .start()
+                                .waitFor()
+                        == 0,
+                "this version of Node.js has no WebSocket");
+        NpmProject.TYPESCRIPT_CLIENT.install();
+        long from = Rows.insert(rig, postgres, ROWS);
+
+        NpmProject.TYPESCRIPT_CLIENT.run(
+                "env",
+                "PENSTOCK_URL=" + rig.nodes().get(0).url(),
+                "PENSTOCK_TOKEN=" + rig.plan().key().token(),
+                "PENSTOCK_FROM=" + from,
+                "PENSTOCK_ROWS=" + ROWS,
+                "node",
+                WEBSOCKETS,
+                "build/test/read-ahead.cluster.js");
+    }
+}
