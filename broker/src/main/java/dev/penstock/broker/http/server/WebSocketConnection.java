@@ -208,6 +208,9 @@ final class WebSocketConnection extends SimpleChannelInboundHandler<WebSocketFra
     @Override
     protected void channelRead0(ChannelHandlerContext context, WebSocketFrame frame) {
         if (closing) {
+            if (frame instanceof CloseWebSocketFrame) {
+                Ignored.outcome(context.close());
+            }
             return;
         }
         lastReadNanos = System.nanoTime();
