@@ -5,14 +5,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Messages of a consumer. Extends their leases until they are acknowledged or released. Thread-safe. */
 final class Leases {
@@ -34,6 +37,9 @@ final class Leases {
     private final Retries retries;
     private final Consumer<Message> onLost;
     private final Map<String, Message> held = new ConcurrentHashMap<>();
+
+    /** Acknowledgements that travel with a receive. Their leases are extended too, because its connection may be dead. */
+    private final Queue<List<String>> carried = new ConcurrentLinkedQueue<>();
 
     /** Receipts that are to be acknowledged. Guarded by this, as are the next three fields. */
     private final List<String> finished = new ArrayList<>();
@@ -82,7 +88,7 @@ final class Leases {
         }
     }
 
-    /** Says whether a receive will soon call {@link #takeFinished}, which saves the acknowledgements a request of their own. */
+    /** Says whether a receive will soon call {@link #carry}, which saves the acknowledgements a request of their own. */
     synchronized void expectReceive(boolean soon) {
         if (expectsReceive && !soon) {
             schedule(0);
@@ -122,8 +128,22 @@ final class Leases {
         }
     }
 
-    /** Returns the oldest receipts to acknowledge. If the caller fails to do so, it passes them to {@link #ack} again. */
-    synchronized List<String> takeFinished(int max) {
+    /** Sends the oldest acknowledgements with a receive. If that fails, they are sent again, and it yields no messages. */
+    CompletableFuture<List<Message>> carry(ReceiveSocket socket, ReceiveOptions wanted) {
+        List<String> acks = takeFinished(ReceiveSocket.MAX_ACKS);
+        carried.add(acks);
+        return socket.receive(wanted.acking(acks)).handle((messages, failure) -> {
+            carried.remove(acks);
+            if (messages == null) {
+                acks.forEach(this::ack);
+                return List.of();
+            }
+            hold(messages);
+            return messages;
+        });
+    }
+
+    private synchronized List<String> takeFinished(int max) {
         List<String> oldest = finished.subList(0, Math.min(max, finished.size()));
         List<String> taken = List.copyOf(oldest);
         oldest.clear();
@@ -148,7 +168,10 @@ final class Leases {
     }
 
     private void extend() {
-        List<String> receipts = someHeld();
+        List<String> receipts = Stream.concat(
+                        held.keySet().stream(), carried.stream().flatMap(List::stream))
+                .limit(MAX_RECEIPTS)
+                .toList();
         if (receipts.isEmpty()) {
             return;
         }
@@ -161,10 +184,6 @@ final class Leases {
                 onLost.accept(lost);
             }
         }
-    }
-
-    private List<String> someHeld() {
-        return held.keySet().stream().limit(MAX_RECEIPTS).toList();
     }
 
     /** Ignores permanent faults, such as a deleted group: the next receive fails too, and reports them. */
@@ -180,7 +199,7 @@ final class Leases {
     void close() {
         requests.execute(() -> {
             acknowledge();
-            List<String> left = someHeld();
+            List<String> left = held.keySet().stream().limit(MAX_RECEIPTS).toList();
             if (!left.isEmpty()) {
                 release(left, Duration.ZERO);
             }

@@ -54,15 +54,7 @@ final class ReadAhead {
         ReceiveSocket open = hasBacklog && nowNanos - receivedNanos < QUICK_NANOS ? openSocket(nowNanos) : null;
         leases.expectReceive(open != null);
         while (open != null && pending.size() < CREDIT) {
-            List<String> acks = leases.takeFinished(ReceiveSocket.MAX_ACKS);
-            pending.add(open.receive(wanted.acking(acks)).handle((messages, failure) -> {
-                if (messages == null) {
-                    acks.forEach(leases::ack);
-                    return List.of();
-                }
-                leases.hold(messages);
-                return messages;
-            }));
+            pending.add(leases.carry(open, wanted));
         }
     }
 

@@ -26,6 +26,7 @@ final class ReceiveSocket implements WebSocket.Listener {
 
     private final Duration timeout;
     private final BooleanSupplier isAtLeader;
+    private final Runnable onSilence;
     private final Queue<CompletableFuture<List<Message>>> pending = new ConcurrentLinkedQueue<>();
     private final CompletableFuture<WebSocket> opened = new CompletableFuture<>();
     private volatile boolean closed;
@@ -38,10 +39,14 @@ final class ReceiveSocket implements WebSocket.Listener {
 
     private int length;
 
-    /** @param isAtLeader whether receives still belong to the URL of this socket */
-    ReceiveSocket(Duration timeout, BooleanSupplier isAtLeader) {
+    /**
+     * @param isAtLeader whether receives still belong to the URL of this socket
+     * @param onSilence called when a receive has no response within the timeout
+     */
+    ReceiveSocket(Duration timeout, BooleanSupplier isAtLeader, Runnable onSilence) {
         this.timeout = timeout;
         this.isAtLeader = isAtLeader;
+        this.onSilence = onSilence;
     }
 
     boolean wasOpened() {
@@ -66,6 +71,7 @@ final class ReceiveSocket implements WebSocket.Listener {
         }
         return messages.orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS).whenComplete((received, failure) -> {
             if (failure instanceof TimeoutException) {
+                onSilence.run();
                 close();
             }
         });

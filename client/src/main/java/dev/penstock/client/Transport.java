@@ -112,7 +112,8 @@ final class Transport {
     /** Begins to connect to the node that gets the receives. */
     ReceiveSocket connect(String path) {
         int url = nodes.leader();
-        ReceiveSocket socket = new ReceiveSocket(options.answerTimeout(), () -> nodes.leader() == url);
+        ReceiveSocket socket =
+                new ReceiveSocket(options.answerTimeout(), () -> nodes.leader() == url, () -> nodes.failed(url));
         CompletableFuture<?> unused = http.newWebSocketBuilder()
                 .header("Authorization", "Bearer " + token)
                 .connectTimeout(options.answerTimeout())

@@ -5,8 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -52,8 +57,45 @@ class ReadAheadTest {
         assertThat(sockets).hasSize(3);
     }
 
+    @Test
+    @Timeout(60)
+    void shouldExtendCarriedAcknowledgementsAndSendThemAgainIfTheSocketIsSilent() throws InterruptedException {
+        BlockingQueue<String> requests = new LinkedBlockingQueue<>();
+        node.otherwise(request -> {
+            requests.add(request);
+            return new FakeNode.Response(200, "{\"results\":[]}", List.of());
+        });
+        Leases brief = new Leases(
+                new PenstockClient(node.url(), "id.secret"), "work", Duration.ofMillis(90), fault -> {}, lost -> {});
+        ReceiveSocket silent = connect();
+        CompletableFuture<List<Message>> received;
+        // The lock keeps the acknowledgement from leaving in a request of its own.
+        synchronized (brief) {
+            brief.ack("r1");
+            received = brief.carry(silent, ReceiveOptions.upTo(10));
+        }
+
+        assertThat(requests.take()).contains("/extend", "r1");
+        silent.close();
+        brief.close();
+
+        assertThat(received.join()).isEmpty();
+        assertThat(requests).contains("POST /v1/groups/work/ack {\"receipts\":[\"r1\"]}");
+    }
+
+    @Test
+    void shouldLeaveANodeWhoseSocketIsSilent() {
+        AtomicBoolean left = new AtomicBoolean();
+        ReceiveSocket silent = new ReceiveSocket(Duration.ofMillis(1), () -> true, () -> left.set(true));
+
+        assertThat(leases.carry(silent, ReceiveOptions.upTo(10)).join()).isEmpty();
+
+        assertThat(left).isTrue();
+        assertThat(silent.isOver()).isTrue();
+    }
+
     private ReceiveSocket connect() {
-        ReceiveSocket socket = new ReceiveSocket(LEASE, () -> true);
+        ReceiveSocket socket = new ReceiveSocket(LEASE, () -> true, () -> {});
         sockets.add(socket);
         return socket;
     }
