@@ -1,29 +1,18 @@
 package dev.penstock.broker.boot;
 
 import dev.penstock.broker.ports.CommandExecutor;
-import dev.penstock.broker.ports.CommandSubmitter.SubmitResult;
 import dev.penstock.broker.raft.RaftNode;
-import dev.penstock.storage.codec.BatchCodec;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.MachineView;
-import dev.penstock.storage.model.Action;
-import dev.penstock.storage.model.ChangeEvent;
-import dev.penstock.storage.model.EventBatch;
-import dev.penstock.storage.model.EventSubject;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.KeyPlan;
 import dev.penstock.storage.model.LeaseRef;
-import dev.penstock.storage.model.Lsn;
-import dev.penstock.storage.model.SourcePosition;
-import dev.penstock.storage.model.SourceState;
 import dev.penstock.storage.model.StartPosition;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -38,25 +27,21 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 public final class LightTraffic {
     private static final String STREAM = "soak";
-    private static final EventSubject SUBJECT = EventSubject.table("public", STREAM, List.of("id"));
     private static final int GROUPS = 32;
     private static final long LEASE_MILLIS = 30_000;
 
     private final RaftNode raft;
     private final long untilIndex;
-    private final int streamId;
+    private final SyntheticSource source;
     private final AtomicLong end;
-    /** Guarded by this. */
-    private SourcePosition last;
 
     private LightTraffic(RaftNode raft, long untilIndex) {
         this.raft = raft;
         this.untilIndex = untilIndex;
-        SourceState source = source();
-        this.streamId = source.streamId();
-        this.last = source.last();
+        this.source = new SyntheticSource(raft, STREAM);
         try (MachineView view = raft.openView()) {
-            this.end = new AtomicLong(view.stream(streamId).orElseThrow().end());
+            this.end =
+                    new AtomicLong(view.stream(source.streamId()).orElseThrow().end());
         }
     }
 
@@ -81,23 +66,11 @@ public final class LightTraffic {
         }
     }
 
-    private SourceState source() {
-        try (MachineView view = raft.openView()) {
-            if (view.source(STREAM).isPresent()) {
-                return view.source(STREAM).orElseThrow();
-            }
-        }
-        Reply.SourceOpened opened =
-                execute(Reply.SourceOpened.class, new Command.SourceIntent(STREAM, STREAM, STREAM, STREAM));
-        execute(Reply.Done.class, new Command.SourceReady(opened.streamId(), "1", 1, new Lsn(1)));
-        return source();
-    }
-
     private GroupState group(String name) {
         execute(
                 Reply.GroupCreated.class,
                 new GroupCommand.CreateGroup(
-                        name, streamId, new StartPosition.Earliest(), new GroupConfig.Builder().build()));
+                        name, source.streamId(), new StartPosition.Earliest(), new GroupConfig.Builder().build()));
         try (MachineView view = raft.openView()) {
             return view.group(name).orElseThrow();
         }
@@ -111,7 +84,7 @@ public final class LightTraffic {
                 receiveAndAck(group, readPosition);
                 readPosition++;
             } else {
-                append();
+                end.accumulateAndGet(source.insert(1), Math::max);
             }
         }
     }
@@ -133,36 +106,8 @@ public final class LightTraffic {
         execute(Reply.LeasesChanged.class, new Command.Ack(group.id(), group.generation(), List.of(lease)));
     }
 
-    private void append() {
-        CompletableFuture<SubmitResult> stored;
-        synchronized (this) {
-            EventBatch batch = transaction(last);
-            last = batch.header().last();
-            stored = raft.submitter().append(new Command.Append(streamId, BatchCodec.encode(batch)));
-        }
-        long newEnd = reply(Reply.Appended.class, stored).endOffset();
-        end.accumulateAndGet(newEnd, Math::max);
-    }
-
-    private static EventBatch transaction(SourcePosition previous) {
-        long id = previous.commitLsn().value() + 8;
-        byte[] key = ("{\"id\":" + id + "}").getBytes(StandardCharsets.UTF_8);
-        EventBatch.Builder builder = new EventBatch.Builder(STREAM, STREAM, previous);
-        builder.add(new ChangeEvent.Builder(new SourcePosition(1, new Lsn(id), 0), Action.INSERT, SUBJECT)
-                .commitMicros(id)
-                .keyHash(id)
-                .record(key)
-                .key(key)
-                .build());
-        builder.endTransaction(new Lsn(id + 4));
-        return builder.build();
-    }
-
     private <T extends Reply> T execute(Class<T> type, Command command) {
-        return reply(type, raft.submitter().append(command));
-    }
-
-    private static <T extends Reply> T reply(Class<T> type, CompletableFuture<SubmitResult> result) {
-        return CommandExecutor.expect(type, result.join().replies().get(0));
+        return CommandExecutor.expect(
+                type, raft.submitter().append(command).join().replies().get(0));
     }
 }
