@@ -18,8 +18,10 @@ RUN apt-get update \
 ADD target/penstock-$VERSION.tar.gz /opt/
 RUN ln -s penstock-$VERSION /opt/penstock \
  && ln -s /opt/penstock/penstock /usr/local/bin/penstock \
- && cp /opt/penstock/deploy/single-node.yaml /etc/penstock/penstock.yaml \
- && penstock --record-classes
+ && cp /opt/penstock/deploy/single-node.yaml /etc/penstock/penstock.yaml
+
+# A node cannot write beside the program. It also runs without these records, so a builder that is too slow does no harm.
+RUN penstock --train || true
 
 USER penstock
 WORKDIR /var/lib/penstock

@@ -16,7 +16,7 @@ penstock init --dir cluster
 install -m 0640 -g penstock cluster/localhost/* /etc/penstock/
 echo PENSTOCK_DB_PASSWORD=mine >/etc/penstock/environment
 cp -a /etc/penstock configured
-touch /var/lib/penstock/log /usr/share/penstock/penstock-17.jsa
+touch /var/lib/penstock/log /usr/share/penstock/penstock-17.jsa /usr/share/penstock/penstock-25.aot
 
 # In place of systemd: the node runs while the file /run/node exists.
 mkdir -p /run/systemd/system
@@ -42,6 +42,7 @@ touch /run/node
 dpkg --no-triggers -i /run/next.deb
 grep started /run/node
 test ! -e /usr/share/penstock/penstock-17.jsa
+test ! -e /usr/share/penstock/penstock-25.aot
 diff -r configured /etc/penstock
 
 dpkg --no-triggers --remove penstock

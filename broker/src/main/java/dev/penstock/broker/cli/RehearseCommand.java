@@ -5,6 +5,7 @@ import dev.penstock.broker.config.Address;
 import dev.penstock.broker.config.ConfigLoader;
 import dev.penstock.broker.config.ConfigRefused;
 import dev.penstock.broker.config.NodeConfig;
+import dev.penstock.broker.raft.RaftNode;
 import dev.penstock.broker.raft.disk.StartRefused;
 import dev.penstock.client.ClientOptions;
 import dev.penstock.client.PenstockClient;
@@ -36,11 +37,12 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /**
  * Starts a cluster of three nodes in this process, without Postgres, sends some requests, and ends. The launcher runs
  * it once for each build with {@code -XX:ArchiveClassesAtExit}, to record the classes of a node: loading them from jars
- * takes more than half of the time of a start.
+ * takes more than half of the time of a start. For {@code --train} the nodes also get a {@link TrainingLoad}.
  */
 @Command(
         name = "rehearse",
@@ -65,6 +67,12 @@ final class RehearseCommand implements Callable<Integer> {
     private static final String OWN_JARS = "penstock-";
 
     private final SecureRandom random = new SecureRandom();
+
+    @Option(
+            names = "--messages",
+            paramLabel = "N",
+            description = "Messages to deliver, to record the profile of a busy node.")
+    private int messages;
 
     @Override
     public Integer call() throws Exception {
@@ -118,8 +126,11 @@ final class RehearseCommand implements Callable<Integer> {
                 }
                 ended.get();
             }
-            for (Address http : plan.http()) {
-                consume(http, plan.keyId() + "." + plan.keySecret());
+            List<PenstockClient> clients =
+                    plan.http().stream().map(http -> client(http, plan)).toList();
+            clients.forEach(RehearseCommand::askForStatus);
+            if (messages > 0) {
+                TrainingLoad.run(leader(nodes), clients, messages);
             }
             return true;
         } catch (ExecutionException e) {
@@ -135,12 +146,23 @@ final class RehearseCommand implements Callable<Integer> {
         }
     }
 
-    /** Called for each node, so that followers forward requests too. */
-    private static void consume(Address http, String token) {
-        PenstockClient client = new PenstockClient(
+    private static RaftNode leader(Queue<Node> nodes) {
+        return nodes.stream()
+                .map(Node::raft)
+                .filter(raft -> raft.leaderView().leadership().leads())
+                .findAny()
+                .orElseThrow(() -> new CommandFailed(ExitCode.FAILURE, "the cluster has lost its leader", ""));
+    }
+
+    private static PenstockClient client(Address http, ClusterPlan plan) {
+        return new PenstockClient(
                 List.of(URI.create("http://" + http)),
-                token,
+                plan.keyId() + "." + plan.keySecret(),
                 ClientOptions.defaults().withRetryFor(PATIENCE));
+    }
+
+    /** Called for each node, so that followers forward requests too. */
+    private static void askForStatus(PenstockClient client) {
         client.cluster();
         client.streams();
         client.groups();

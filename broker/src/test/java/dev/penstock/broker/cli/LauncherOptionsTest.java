@@ -5,8 +5,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
@@ -209,5 +212,43 @@ class LauncherOptionsTest {
         assertThat(launch("start", "JAVA_TOOL_OPTIONS", "-XX:ArchiveClassesAtExit=own.jsa -Xlog:disable")
                         .flags())
                 .noneMatch(flag -> flag.startsWith("-XX:SharedArchiveFile"));
+    }
+
+    @Test
+    void shouldStartANodeWithItsProfileWhileThatFitsTheOptionsAndTheJar() throws Exception {
+        trainWithNewestJava();
+        String profile = "-XX:AOTCache=";
+
+        assertThat(launch("start", "PENSTOCK_JAVA_OPTS", "-Xmx1g").flags()).anyMatch(flag -> flag.startsWith(profile));
+        assertThat(launch("status", "PENSTOCK_JAVA_OPTS", "").flags()).noneMatch(flag -> flag.startsWith(profile));
+        environment.put("PENSTOCK_JAVA_OPTS", "-javaagent:penstock.jar=runs");
+        assertThat(shell("sh ./penstock start").out()).isEqualTo("started\n");
+
+        // An unpacked upgrade can be older than the profile.
+        try (FileSystem jar = FileSystems.newFileSystem(home.resolve("penstock.jar"))) {
+            Files.writeString(jar.getPath("version"), "2");
+        }
+        Files.setLastModifiedTime(home.resolve("penstock.jar"), FileTime.fromMillis(0));
+        assertThat(launch("start", "PENSTOCK_JAVA_OPTS", "").flags()).noneMatch(flag -> flag.startsWith(profile));
+    }
+
+    @Test
+    void shouldReportAFailedTraining() throws Exception {
+        Files.writeString(home.resolve("penstock.jar"), "no jar");
+
+        Run run = trainWithNewestJava();
+
+        assertThat(run.exitCode()).isEqualTo(1);
+        assertThat(run.err()).contains("the recording failed", ".aot.log");
+        assertThat(home).isDirectoryNotContaining("glob:**{.aot,.aot.new,.aot.run,launcher-lock}");
+    }
+
+    private Run trainWithNewestJava() throws Exception {
+        environment.put("JAVA_HOME", "");
+        environment.put("PATH", JAVA_HOME + "/bin:/usr/bin:/bin");
+        environment.put("PENSTOCK_NO_RECORDING", "1");
+        Run run = shell("sh ./penstock --train");
+        assumeTrue(!run.err().contains("records only classes"), "no Java 25 is installed");
+        return run;
     }
 }

@@ -236,7 +236,7 @@ class LauncherTest {
         assertThat(recordings()).isEmpty();
 
         environment.remove("PENSTOCK_NO_RECORDING");
-        assertThat(run("--record-classes")).extracting(Run::exitCode, Run::out).containsExactly(0, "");
+        assertThat(run("--train")).extracting(Run::exitCode, Run::out).containsExactly(0, "");
         assertThat(recordings()).hasSize(1);
     }
 

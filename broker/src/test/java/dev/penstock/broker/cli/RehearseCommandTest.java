@@ -12,8 +12,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
 
 class RehearseCommandTest {
 
@@ -35,6 +37,15 @@ class RehearseCommandTest {
         for (Path node : nodesIn(directory)) {
             DataDirectory.open(node.resolve("data")).close();
         }
+    }
+
+    /** The load ends only when its consumers have had the messages. */
+    @Test
+    @Timeout(120)
+    void shouldDeliverMessagesWithoutAPostgres() throws Exception {
+        RehearseCommand command = CommandLine.populateCommand(new RehearseCommand(), "--messages", "300");
+
+        assertThat(command.rehearse(command.freePorts(), directory)).isTrue();
     }
 
     private static List<Path> nodesIn(Path directory) throws IOException {
