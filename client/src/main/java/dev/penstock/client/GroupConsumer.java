@@ -162,11 +162,7 @@ public final class GroupConsumer implements Runnable, AutoCloseable {
         }
 
         private List<Message> receive() {
-            List<Message> messages = retries.answer(() -> client.receiveAsync(group, wanted))
-                    .map(Received::messages)
-                    .orElse(List.of());
-            leases.hold(messages);
-            return messages;
+            return leases.poll(acks -> retries.answer(() -> client.receiveAsync(group, wanted.acking(acks))));
         }
     }
 

@@ -14,6 +14,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -74,7 +75,7 @@ final class Leases {
         return length;
     }
 
-    void hold(List<Message> messages) {
+    private void hold(List<Message> messages) {
         messages.forEach(message -> held.put(message.receipt(), message));
     }
 
@@ -88,12 +89,9 @@ final class Leases {
         }
     }
 
-    /** Says whether a receive will soon call {@link #carry}, which saves the acknowledgements a request of their own. */
-    synchronized void expectReceive(boolean soon) {
-        if (expectsReceive && !soon) {
-            schedule(0);
-        }
-        expectsReceive = soon;
+    /** Lets acknowledgements wait for the next receive, which saves them a request of their own. */
+    synchronized void expectReceive() {
+        expectsReceive = true;
     }
 
     private synchronized long lingerNanos() {
@@ -141,6 +139,35 @@ final class Leases {
             hold(messages);
             return messages;
         });
+    }
+
+    /**
+     * Makes a receive that may wait, with the acknowledgements so far. Later ones cannot wait for its end.
+     *
+     * @param receive returns nothing if it was given up
+     */
+    List<Message> poll(Function<List<String>, Optional<Received>> receive) {
+        List<String> acks = endLinger();
+        Optional<Received> received = Optional.empty();
+        try {
+            received = receive.apply(acks);
+        } finally {
+            if (received.isEmpty()) {
+                acks.forEach(this::ack);
+            }
+        }
+        List<Message> messages = received.map(Received::messages).orElse(List.of());
+        hold(messages);
+        return messages;
+    }
+
+    private synchronized List<String> endLinger() {
+        List<String> acks = expectsReceive ? takeFinished(MAX_RECEIPTS) : List.of();
+        expectsReceive = false;
+        if (isScheduled) {
+            schedule(0);
+        }
+        return acks;
     }
 
     private synchronized List<String> takeFinished(int max) {

@@ -33,7 +33,8 @@ final class ReadAhead {
     private final Queue<CompletableFuture<List<Message>>> pending = new ArrayDeque<>();
     private volatile @Nullable ReceiveSocket socket;
     private long connectedNanos;
-    private boolean hasBacklog;
+    private int lastBatch;
+    private boolean isQuick;
     private long receivedNanos;
 
     ReadAhead(Supplier<ReceiveSocket> connect, Leases leases, int batch) {
@@ -44,15 +45,18 @@ final class ReadAhead {
 
     /** Reports the batch that the handlers get next, wherever it came from. */
     void received(int messages, long nowNanos) {
-        // Whoever asks for single messages wants none to wait.
-        hasBacklog = messages == wanted.max() && messages > 1;
+        lastBatch = messages;
         receivedNanos = nowNanos;
+        if (isQuick) {
+            leases.expectReceive();
+        }
     }
 
     /** Sends as many receives as the credit allows, if the last batch was full and was handled quickly. */
     void ask(long nowNanos) {
-        ReceiveSocket open = hasBacklog && nowNanos - receivedNanos < QUICK_NANOS ? openSocket(nowNanos) : null;
-        leases.expectReceive(open != null);
+        // Whoever asks for single messages wants none to wait.
+        isQuick = lastBatch > 0 && wanted.max() > 1 && nowNanos - receivedNanos < QUICK_NANOS;
+        ReceiveSocket open = isQuick && lastBatch == wanted.max() ? openSocket(nowNanos) : null;
         while (open != null && pending.size() < CREDIT) {
             pending.add(leases.carry(open, wanted));
         }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -92,6 +93,25 @@ class ReadAheadTest {
 
         assertThat(left).isTrue();
         assertThat(silent.isOver()).isTrue();
+    }
+
+    @Test
+    void shouldSendAcknowledgementsWithALongPollAndAgainIfThatIsGivenUp() {
+        node.responses(200, "{\"results\":[]}");
+        List<String> carried = new ArrayList<>();
+
+        synchronized (leases) {
+            leases.expectReceive();
+            leases.ack("r1");
+            leases.poll(acks -> {
+                carried.addAll(acks);
+                return Optional.empty();
+            });
+        }
+        leases.close();
+
+        assertThat(carried).containsExactly("r1");
+        assertThat(node.asked()).containsExactly("POST /v1/groups/work/ack {\"receipts\":[\"r1\"]}");
     }
 
     private ReceiveSocket connect() {
