@@ -4,17 +4,26 @@ import dev.penstock.broker.plan.GroupFilter;
 import dev.penstock.broker.plan.LogBatch;
 import dev.penstock.storage.model.GroupState;
 
-/** The number of messages whose own delay is not over, in a queue where each may have another. Stateless. */
+/** The number of messages whose own delay is not over, in a queue where each may have another. One thread at a time. */
 final class DelayedMessageCount {
 
-    private DelayedMessageCount() {}
+    /** No message before this offset is delayed any more, so a backlog is read only once. */
+    private long dueUntil;
+
+    /** The delay of the queue for which that holds. */
+    private long queueDelayMillis;
 
     /**
      * Estimated from the share among those that there was time for, if not for all.
      *
-     * @param start offset of the first message that is young enough
+     * @param young offset of the first message that is young enough
      */
-    static long of(WantedEvents.Log log, GroupState group, GroupFilter filter, long start, long nowMillis) {
+    long of(WantedEvents.Log log, GroupState group, GroupFilter filter, long young, long nowMillis) {
+        if (queueDelayMillis != group.config().delayMillis()) {
+            queueDelayMillis = group.config().delayMillis();
+            dueUntil = 0;
+        }
+        long start = Math.max(young, dueUntil);
         long end = log.stream().end();
         long delayed = 0;
         long at = start;
@@ -26,10 +35,12 @@ final class DelayedMessageCount {
             boolean[] wanted = filter.subjects(batch.header());
             for (; at < batch.endOffset(); at++) {
                 int i = Math.toIntExact(at - batch.baseOffset());
-                if (filter.matches(wanted, batch, i)
-                        && filter.dueMillis(batch, i, group.config().delayMillis()) > nowMillis) {
+                if (filter.matches(wanted, batch, i) && filter.dueMillis(batch, i, queueDelayMillis) > nowMillis) {
                     delayed++;
                 }
+            }
+            if (delayed == 0) {
+                dueUntil = at;
             }
             if (log.isTimeOver().getAsBoolean()) {
                 return Math.round((double) delayed / (at - start) * (end - start));

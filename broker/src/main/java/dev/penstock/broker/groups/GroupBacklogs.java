@@ -40,7 +40,8 @@ final class GroupBacklogs {
     record Backlog(long events, long delayed, OptionalLong first) {}
 
     /** The counts of a group under one filter. */
-    private record Counts(long generation, long planVersion, WantedEvents all, WantedEvents delayed) {
+    private record Counts(
+            long generation, long planVersion, WantedEvents all, WantedEvents delayed, DelayedMessageCount ownDelays) {
 
         boolean isOf(GroupState group) {
             return generation == group.generation() && planVersion == group.planVersion();
@@ -71,7 +72,11 @@ final class GroupBacklogs {
         Counts count = counts.get(group.id());
         if (count == null || !count.isOf(group)) {
             count = new Counts(
-                    group.generation(), group.planVersion(), new WantedEvents(filter), new WantedEvents(filter));
+                    group.generation(),
+                    group.planVersion(),
+                    new WantedEvents(filter),
+                    new WantedEvents(filter),
+                    new DelayedMessageCount());
             counts.put(group.id(), count);
         }
         var log = new WantedEvents.Log(view, stream, batches, () -> nanoTime.getAsLong() - untilNanos >= 0);
@@ -97,6 +102,6 @@ final class GroupBacklogs {
             return count.delayed.events(log.stream().end());
         }
         OptionalLong first = count.delayed.first();
-        return first.isEmpty() ? 0 : DelayedMessageCount.of(log, group, filter, first.getAsLong(), nowMillis);
+        return first.isEmpty() ? 0 : count.ownDelays.of(log, group, filter, first.getAsLong(), nowMillis);
     }
 }

@@ -155,4 +155,29 @@ class GroupBacklogsTest {
 
         assertThat(groups.describe("g").backlog()).isEqualTo(3);
     }
+
+    @Test
+    void shouldReadDueMessagesOfAQueueAgainOnlyForAnotherDelay() {
+        GroupConfig queue = new GroupConfig.Builder()
+                .delayMillis(5_000)
+                .queue(QueueConfig.defaults())
+                .build();
+        groups.create("jobs", "main", new StartPosition.Earliest(), queue).join();
+        for (int i = 0; i < 50; i++) {
+            events.message("penstock:m:jobs", "due", 7, i, SendOptions.NONE);
+        }
+        log.advanceOnly(10_000);
+        events.message("penstock:m:jobs", "delayed", 8, 0, SendOptions.NONE);
+        long[] nanos = {0};
+        GroupBacklogs backlogs = new GroupBacklogs(new BatchCache(1 << 20), () -> nanos[0]++);
+        assertThat(counted(backlogs, "jobs", WITHOUT_LIMIT).delayed()).isEqualTo(1);
+
+        assertThat(counted(backlogs, "jobs", nanos[0] + 10).delayed())
+                .as("with time for ten batches")
+                .isEqualTo(1);
+
+        groups.update("jobs", new GroupChange.Builder().delayMillis(60_000).build())
+                .join();
+        assertThat(counted(backlogs, "jobs", WITHOUT_LIMIT).delayed()).isEqualTo(51);
+    }
 }
