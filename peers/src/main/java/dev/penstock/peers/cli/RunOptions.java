@@ -53,7 +53,7 @@ final class RunOptions {
             names = "--warmup-seconds",
             paramLabel = "N",
             description = "Length of the warm-up. Default: ${DEFAULT-VALUE}.")
-    int warmupSeconds = 50;
+    int warmupSeconds = 90;
 
     @Option(
             names = "--rounds",
