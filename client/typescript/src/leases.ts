@@ -46,7 +46,9 @@ export class Leases<E> {
         this.#leaseMillis = leaseMillis(group.visibility_timeout);
         this.isOrdered = group.ordering === 'key';
         this.#batch = this.isOrdered ? 1 : batch;
-        this.#ahead = new ReadAhead(this.#batch, () => requests.connect(), (socket) => this.#receiveOver(socket));
+        // With only one delivery, a batch that is read ahead and released would become dead letters.
+        const batchAhead = group.max_deliveries === 1 ? 0 : this.#batch;
+        this.#ahead = new ReadAhead(batchAhead, () => requests.connect(), (socket) => this.#receiveOver(socket));
         this.#options = {signal: this.#closed.signal, onRetry, retryMillis: Infinity};
         void this.#extend();
     }

@@ -233,3 +233,11 @@ test('a loop that is left releases what it has read ahead', PATIENCE, async (con
     await backlog.consume(ALL.length);
     await backlog.assertAllHandledOnce();
 });
+
+test('reads nothing ahead in a group that delivers a message only once', PATIENCE, async (context) => {
+    const backlog = await Backlog.create(context, {max_deliveries: 1});
+
+    await backlog.consume(3 * BATCH);
+
+    assert.equal(backlog.handshakes.length, 0);
+});

@@ -69,7 +69,7 @@ public final class GroupConsumer implements Runnable, AutoCloseable {
                     .ifPresent(found -> handleAll(
                             new Leases(
                                     client, group, leaseOf(found.visibilityTimeout()), options.onRetry(), this::lost),
-                            found.ordering().equals("key")));
+                            found));
         } finally {
             ended.countDown();
         }
@@ -81,13 +81,14 @@ public final class GroupConsumer implements Runnable, AutoCloseable {
         }
     }
 
-    private void handleAll(Leases leases, boolean ordered) {
+    private void handleAll(Leases leases, GroupInfo settings) {
+        boolean ordered = settings.ordering().equals("key");
         ExecutorService handlers =
                 Executors.newFixedThreadPool(options.concurrency(), task -> thread("penstock-" + group, task));
-        Inbox shared = new Inbox(options.batch(), leases);
+        Inbox shared = new Inbox(options.batch(), leases, settings);
         for (int i = 0; i < options.concurrency(); i++) {
             // A response can have several changes of a row, of which none may overtake another.
-            Inbox inbox = ordered ? new Inbox(1, leases) : shared;
+            Inbox inbox = ordered ? new Inbox(1, leases, settings) : shared;
             handlers.execute(() -> work(inbox, leases));
         }
         handlers.shutdown();
@@ -143,9 +144,9 @@ public final class GroupConsumer implements Runnable, AutoCloseable {
         private final ReceiveOptions wanted;
         private final ReadAhead ahead;
 
-        Inbox(int batch, Leases leases) {
+        Inbox(int batch, Leases leases, GroupInfo settings) {
             this.leases = leases;
-            this.ahead = new ReadAhead(connect, leases, batch);
+            this.ahead = new ReadAhead(connect, leases, batch, settings.maxDeliveries());
             this.wanted = ReceiveOptions.upTo(batch).waiting(WAIT).visibleAfter(leases.length());
         }
 

@@ -32,6 +32,9 @@ final class Leases {
     /** Longest wait of an acknowledgement for a receive that takes it along. */
     private static final long LINGER_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
+    /** A long poll that takes longer may be stuck, so its acknowledgements are repeated in a request of their own. */
+    private static final long UNCONFIRMED_MILLIS = 1_000;
+
     private final PenstockClient client;
     private final String group;
     private final Duration length;
@@ -65,6 +68,7 @@ final class Leases {
         this.length = length;
         this.retries = new Retries(onRetry);
         this.onLost = onLost;
+        requests.setRemoveOnCancelPolicy(true);
         requests.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         // Three times within a lease, so that one attempt may fail.
         long pause = length.toMillis() / 3 + 1;
@@ -148,12 +152,15 @@ final class Leases {
      */
     List<Message> poll(Function<List<String>, Optional<Received>> receive) {
         List<String> acks = endLinger();
+        Runnable repeat = () -> acks.forEach(this::ack);
+        ScheduledFuture<?> overdue =
+                requests.schedule(repeat, Math.min(UNCONFIRMED_MILLIS, length.toMillis() / 3), TimeUnit.MILLISECONDS);
         Optional<Received> received = Optional.empty();
         try {
             received = receive.apply(acks);
         } finally {
-            if (received.isEmpty()) {
-                acks.forEach(this::ack);
+            if (overdue.cancel(false) && received.isEmpty()) {
+                repeat.run();
             }
         }
         List<Message> messages = received.map(Received::messages).orElse(List.of());

@@ -29,6 +29,7 @@ final class ReadAhead {
 
     private final Supplier<ReceiveSocket> connect;
     private final Leases leases;
+    private final boolean isAllowed;
     private final ReceiveOptions wanted;
     private final Queue<CompletableFuture<List<Message>>> pending = new ArrayDeque<>();
     private volatile @Nullable ReceiveSocket socket;
@@ -37,7 +38,10 @@ final class ReadAhead {
     private boolean isQuick;
     private long receivedNanos;
 
-    ReadAhead(Supplier<ReceiveSocket> connect, Leases leases, int batch) {
+    /** @param maxDeliveries of the group. With only one, a batch that is leased ahead and released would become dead letters */
+    ReadAhead(Supplier<ReceiveSocket> connect, Leases leases, int batch, int maxDeliveries) {
+        // Whoever asks for single messages wants none to wait.
+        this.isAllowed = batch > 1 && maxDeliveries != 1;
         this.connect = connect;
         this.leases = leases;
         this.wanted = ReceiveOptions.upTo(batch).visibleAfter(leases.length());
@@ -54,8 +58,7 @@ final class ReadAhead {
 
     /** Sends as many receives as the credit allows, if the last batch was full and was handled quickly. */
     void ask(long nowNanos) {
-        // Whoever asks for single messages wants none to wait.
-        isQuick = lastBatch > 0 && wanted.max() > 1 && nowNanos - receivedNanos < QUICK_NANOS;
+        isQuick = isAllowed && lastBatch > 0 && nowNanos - receivedNanos < QUICK_NANOS;
         ReceiveSocket open = isQuick && lastBatch == wanted.max() ? openSocket(nowNanos) : null;
         while (open != null && pending.size() < CREDIT) {
             pending.add(leases.carry(open, wanted));

@@ -174,7 +174,7 @@ class GroupConsumerTest {
                         consumer[0].stop();
                     }
                 },
-                ConsumeOptions.defaults().concurrency(2));
+                ConsumeOptions.defaults().concurrency(2).batch(1));
 
         // when
         consumer[0].run();

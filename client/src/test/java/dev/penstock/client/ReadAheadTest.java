@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -32,10 +33,10 @@ class ReadAheadTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"10, 10, 99, 1", "10, 10, 100, 0", "10, 9, 1, 0", "1, 1, 1, 0"})
+    @CsvSource({"0, 10, 10, 99, 1", "0, 10, 10, 100, 0", "0, 10, 9, 1, 0", "0, 1, 1, 1, 0", "1, 10, 10, 1, 0"})
     void shouldConnectOnlyAfterAFullBatchOfSeveralMessagesWasHandledQuickly(
-            int batch, int received, long millis, int connections) {
-        ReadAhead ahead = new ReadAhead(this::connect, leases, batch);
+            int maxDeliveries, int batch, int received, long millis, int connections) {
+        ReadAhead ahead = new ReadAhead(this::connect, leases, batch, maxDeliveries);
 
         ahead.received(received, 0);
         ahead.ask(Duration.ofMillis(millis).toNanos());
@@ -45,7 +46,7 @@ class ReadAheadTest {
 
     @Test
     void shouldLeaveReceivesToHttpAndSeldomTryAgainWhileHandshakesFail() {
-        ReadAhead ahead = new ReadAhead(this::connect, leases, 10);
+        ReadAhead ahead = new ReadAhead(this::connect, leases, 10, 0);
 
         for (int second = 0; second < 30; second++) {
             long now = Duration.ofSeconds(second).toNanos();
@@ -112,6 +113,22 @@ class ReadAheadTest {
 
         assertThat(carried).containsExactly("r1");
         assertThat(node.asked()).containsExactly("POST /v1/groups/work/ack {\"receipts\":[\"r1\"]}");
+    }
+
+    @Test
+    void shouldNotLeaveAcknowledgementsInALongPollThatHangs() {
+        CompletableFuture<String> request = new CompletableFuture<String>().orTimeout(60, TimeUnit.SECONDS);
+        node.otherwise(asked -> {
+            request.complete(asked);
+            return new FakeNode.Response(200, "{\"results\":[]}", List.of());
+        });
+        leases.expectReceive();
+        leases.ack("r1");
+
+        leases.poll(acks -> {
+            assertThat(request.join()).contains("/ack", "r1");
+            return Optional.empty();
+        });
     }
 
     private ReceiveSocket connect() {

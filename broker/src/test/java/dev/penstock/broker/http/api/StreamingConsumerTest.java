@@ -33,6 +33,7 @@ class StreamingConsumerTest {
     private GroupConsumer consumer;
 
     @BeforeEach
+    @Timeout(60)
     void start() throws Exception {
         node = TestNode.start("n1", groups);
         node.leader.leads("n1");

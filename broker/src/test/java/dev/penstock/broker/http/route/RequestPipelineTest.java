@@ -42,6 +42,7 @@ class RequestPipelineTest {
     private static final class Client implements WebSocket.Listener {
         final BlockingQueue<byte[]> responses = new LinkedBlockingQueue<>();
         final CompletableFuture<Integer> closed = new CompletableFuture<>();
+        final CompletableFuture<Void> ponged = new CompletableFuture<>();
         final ByteArrayOutputStream parts = new ByteArrayOutputStream();
         final WebSocket socket;
 
@@ -72,6 +73,13 @@ class RequestPipelineTest {
                 responses.add(parts.toByteArray());
                 parts.reset();
             }
+            from.request(1);
+            return null;
+        }
+
+        @Override
+        public CompletionStage<?> onPong(WebSocket from, ByteBuffer payload) {
+            ponged.complete(null);
             from.request(1);
             return null;
         }
@@ -176,8 +184,11 @@ class RequestPipelineTest {
 
     @Test
     void shouldTakeNoMoreThanFourRequestsAtATime() throws Exception {
-        String brief = "{\"wait\":\"1s\"}";
-        Client client = new Client(leader, TestNode.CONSUMER).send(brief, "{}", "{}", "{}", "{}");
+        Client client = new Client(leader, TestNode.CONSUMER).send(WAITING, WAITING, WAITING, WAITING, WAITING);
+        client.socket.sendPing(ByteBuffer.allocate(0)).join();
+        client.ponged.get();
+
+        groups.insert(5);
 
         assertThat(client.closed.get()).isEqualTo(1008);
         assertThat(client.responses).hasSize(RequestPipeline.MAX_PENDING);
