@@ -12,7 +12,7 @@ final class RecentResponses {
 
     static final int MAX_RESPONSES = 1_024;
 
-    /** Only the leases of a response are kept, which take less than a twentieth of its size. */
+    /** Only the leases of a response are kept, which take a small part of its size. */
     static final int MAX_SENT_BYTES = 128 << 20;
 
     private record Sent(int bytes, Runnable whenUnused) {}

@@ -185,7 +185,10 @@ final class ForwardAttempts {
                 return;
             }
         }
+        // It may have to wait for a reader.
+        forward.responseMemory().add(response.bodyBytes());
         Ignored.outcome(forward.events().fillIn(response).whenComplete((whole, failure) -> {
+            forward.responseMemory().add(-response.bodyBytes());
             if (whole != null) {
                 complete(whole);
             } else {

@@ -8,10 +8,12 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.penstock.broker.http.InMemoryGroups;
 import dev.penstock.broker.http.RawClient;
 import dev.penstock.broker.http.TestNode;
+import dev.penstock.broker.http.peer.Ignored;
 import dev.penstock.broker.leader.LeaderSteps;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -108,6 +110,24 @@ class FollowerReadsTest {
             assertThat(client.response().text()).contains("ANSWER_TOO_LATE");
         }
         await().until(() -> leader.groups.state("plain").ready() == 2);
+    }
+
+    @Test
+    void shouldCountTheMemoryOfAResponseThatWaitsForAReader() throws IOException {
+        CompletableFuture<Boolean> disk = new CompletableFuture<>();
+        Ignored.outcome(follower.readers.read(disk::join));
+        Ignored.outcome(follower.readers.read(disk::join));
+        await().until(() -> follower.readers.waiting() == 0);
+        try (RawClient client = follower.connect()) {
+            client.send(RawClient.request("POST", "/v1/groups/plain/receive", TestNode.ADMIN, TEN));
+            await().until(() -> follower.readers.waiting() == 1);
+            long whileWaiting = follower.counters.unsentResponseBytes();
+            disk.complete(true);
+
+            assertThat(whileWaiting).isPositive();
+            assertThat(contents(client.response())).hasSize(2);
+        }
+        await().until(() -> follower.counters.unsentResponseBytes() == 0);
     }
 
     private static void create(TestNode node, String group, String settings) throws IOException {
