@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionService;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
@@ -81,7 +82,7 @@ final class RehearseCommand implements Callable<Integer> {
             loadOwnClasses();
             for (int attempt = 1; !rehearse(freePorts(), scratch.resolve("" + attempt)); attempt++) {
                 if (attempt == MAX_ATTEMPTS) {
-                    throw new CommandFailed(ExitCode.FAILURE, "the cluster did not start; the log says why", "");
+                    throw new CommandFailed(ExitCode.FAILURE, "the cluster did not run; the log says why", "");
                 }
             }
         } finally {
@@ -106,7 +107,7 @@ final class RehearseCommand implements Callable<Integer> {
         return configs;
     }
 
-    /** False if a node did not start, for example because another program has taken its port meanwhile. */
+    /** False if a node did not start, for example because another program has taken its port, or if the leader changed. */
     boolean rehearse(List<Address> ports, Path directory)
             throws IOException, ConfigRefused, InterruptedException, StartRefused {
         ClusterPlan plan = ClusterPlan.create(ports, "", Optional.empty(), random);
@@ -135,6 +136,9 @@ final class RehearseCommand implements Callable<Integer> {
             return true;
         } catch (ExecutionException e) {
             LOG.warn("A node did not start", e);
+            return false;
+        } catch (CompletionException e) {
+            LOG.warn("The leader did not take the rows of the training", e);
             return false;
         } finally {
             // An interrupted start still closes what it opened. Libraries can swallow an interrupt, so it is repeated.

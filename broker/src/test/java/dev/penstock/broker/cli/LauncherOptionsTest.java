@@ -221,8 +221,9 @@ class LauncherOptionsTest {
 
         assertThat(launch("start", "PENSTOCK_JAVA_OPTS", "-Xmx1g").flags()).anyMatch(flag -> flag.startsWith(profile));
         assertThat(launch("status", "PENSTOCK_JAVA_OPTS", "").flags()).noneMatch(flag -> flag.startsWith(profile));
-        environment.put("PENSTOCK_JAVA_OPTS", "-javaagent:penstock.jar=runs");
-        assertThat(shell("sh ./penstock start").out()).isEqualTo("started\n");
+        assertThat(launch("start", "PENSTOCK_JAVA_OPTS", "-javaagent:penstock.jar=runs")
+                        .flags())
+                .noneMatch(flag -> flag.startsWith(profile));
 
         // An unpacked upgrade can be older than the profile.
         try (FileSystem jar = FileSystems.newFileSystem(home.resolve("penstock.jar"))) {

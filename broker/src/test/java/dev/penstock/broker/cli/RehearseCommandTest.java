@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,6 +42,7 @@ class RehearseCommandTest {
 
     /** The load ends only when its consumers have had the messages. */
     @Test
+    @Tag("slow")
     @Timeout(120)
     void shouldDeliverMessagesWithoutAPostgres() throws Exception {
         RehearseCommand command = CommandLine.populateCommand(new RehearseCommand(), "--messages", "300");
