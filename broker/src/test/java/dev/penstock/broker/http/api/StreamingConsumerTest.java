@@ -8,6 +8,7 @@ import dev.penstock.broker.http.TestNode;
 import dev.penstock.client.ConsumeOptions;
 import dev.penstock.client.GroupConsumer;
 import dev.penstock.client.PenstockClient;
+import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -37,6 +38,12 @@ class StreamingConsumerTest {
     void start() throws Exception {
         node = TestNode.start("n1", groups);
         node.leader.leads("n1");
+        // The leader does not prefetch for leases this long.
+        groups.service
+                .update(
+                        "orders",
+                        new GroupChange.Builder().visibilityMillis(7_200_000).build())
+                .join();
         groups.insert(BACKLOG);
         consumer = new PenstockClient(node.uri(), "CONSUMER." + TestNode.SECRET)
                 .consumer(
