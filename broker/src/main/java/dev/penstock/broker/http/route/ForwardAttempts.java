@@ -16,6 +16,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Forwards one request to the leader, with all retries. Its state belongs to the exchange's event loop.
@@ -24,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  * that.
  */
 final class ForwardAttempts {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ForwardAttempts.class);
 
     /** The refusal of a route that the leader's version handles on any node. Released nodes send this text. */
     static final String NOT_FORWARDED = "this request is answered on any node; it is not forwarded";
@@ -193,13 +197,19 @@ final class ForwardAttempts {
                 complete(whole);
             } else {
                 reply.unused().run();
-                onLoop(this::askForEvents);
+                onLoop(() -> askForEvents(Router.cause(failure)));
             }
         }));
     }
 
     /** The receive may be repeated, because its messages are released and acknowledgements are idempotent. */
-    private void askForEvents() {
+    private void askForEvents(Throwable cause) {
+        if (!route.form().knows(cause)) {
+            LOG.warn(
+                    "request {} gets its events from the leader, because this node cannot read them",
+                    exchange.requestId(),
+                    cause);
+        }
         readsEvents = false;
         again(true);
     }
