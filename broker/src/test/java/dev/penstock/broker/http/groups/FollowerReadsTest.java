@@ -5,12 +5,14 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.penstock.broker.events.Events;
 import dev.penstock.broker.http.InMemoryGroups;
 import dev.penstock.broker.http.RawClient;
 import dev.penstock.broker.http.TestNode;
 import dev.penstock.broker.http.peer.Ignored;
 import dev.penstock.broker.leader.LeaderSteps;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -59,6 +61,22 @@ class FollowerReadsTest {
         assertThat(response.header("penstock-log-index")).isEqualTo("" + leader.stored.appliedIndex());
         post(follower, "/plain/ack", "{\"receipts\":" + json(response).findValues("receipt") + "}");
         assertThat(leader.groups.unsettled("plain")).isZero();
+    }
+
+    @Test
+    void shouldReadEachGroupFromItsOwnStream() throws IOException {
+        for (TestNode node : List.of(leader, follower)) {
+            node.leader.leads(node.id);
+            Events.open(node.stored, "crm").message("app", ("Kiel " + node.id).getBytes(StandardCharsets.UTF_8), 0);
+            create(node, "other", ",\"stream\":\"crm\"");
+        }
+        follower.leader.follows("n1");
+
+        RawClient.RawResponse response = post(follower, "/other/receive", TEN);
+
+        assertThat(contents(response)).containsExactly("Kiel n2");
+        assertThat(json(response).findValuesAsText("stream")).containsExactly("crm");
+        assertThat(contents(post(follower, "/plain/receive", TEN))).containsExactly("Köln n2", "\"Bonn\" n2");
     }
 
     @Test
