@@ -267,7 +267,8 @@ public final class Node implements AutoCloseable {
         watch.watchDigests();
         watch.watchRoom(services.report);
         watch.watchUpgrade(services.ports, services.upgrade);
-        watch.watchSources(services.sources, services.readers, network.client(), network.handlers());
+        watch.watchSources(
+                services.sources, services.readers, services.unreachableSources, network.client(), network.handlers());
     }
 
     /**

@@ -5,6 +5,7 @@ import dev.penstock.broker.cluster.MemberChanges;
 import dev.penstock.broker.cluster.NodeReport;
 import dev.penstock.broker.cluster.OwnStatus;
 import dev.penstock.broker.cluster.StateSurveyor;
+import dev.penstock.broker.cluster.UnreachableSources;
 import dev.penstock.broker.cluster.UpgradeTask;
 import dev.penstock.broker.config.NodeConfig;
 import dev.penstock.broker.deliver.DeliveryPolicies;
@@ -87,6 +88,7 @@ final class NodeServices {
     final NodeSinks sinks;
     final NodeWebhooks webhooks;
     final SendService sending;
+    final UnreachableSources unreachableSources = new UnreachableSources(OwnStatus::nowMillis);
     private final NodeSamples samples;
     private final OwnStatus status;
 
@@ -168,6 +170,7 @@ final class NodeServices {
                         network.members(),
                         sources,
                         readers,
+                        unreachableSources,
                         disk,
                         network.counters(),
                         keyRing::problem,

@@ -57,9 +57,15 @@ public final class ClusterWatch implements AutoCloseable {
         });
     }
 
-    public void watchSources(ClusterSources sources, SourceReaders readers, PeerClient client, PeerHandlers handlers) {
+    public void watchSources(
+            ClusterSources sources,
+            SourceReaders readers,
+            UnreachableSources unreachable,
+            PeerClient client,
+            PeerHandlers handlers) {
         SourceReach reach = new SourceReach(
                 sources::toRead,
+                unreachable,
                 () -> !disk.isFull() && !raft.condition().isStalled(),
                 connecting,
                 client,
@@ -68,6 +74,11 @@ public final class ClusterWatch implements AutoCloseable {
         SourceReachTransfer reaching =
                 new SourceReachTransfer(readers::status, reach::own, reach::others, handover::to, System::nanoTime);
         every(1, reaching::look);
+        every(1, () -> {
+            if (!raft.leaderView().leadership().leads() && unreachable.beginAttempt()) {
+                var unused = reach.own();
+            }
+        });
     }
 
     /** Also as soon as this node leads: a new cluster has nothing to wait for. */

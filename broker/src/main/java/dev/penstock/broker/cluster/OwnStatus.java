@@ -58,6 +58,7 @@ public final class OwnStatus implements AutoCloseable {
             MemberBook members,
             ClusterSources sources,
             SourceReaders readers,
+            UnreachableSources unreachableSources,
             DiskGuard disk,
             HttpCounters counters,
             Supplier<Optional<String>> keyProblem,
@@ -141,7 +142,8 @@ public final class OwnStatus implements AutoCloseable {
                 speed,
                 http.report(nowMillis()),
                 node == null ? 0 : node.tlsExpirySeconds(),
-                new MemberView(view.isMember, peers, parts.members.moved(), view.voters, view.silent, unreachable));
+                new MemberView(view.isMember, peers, parts.members.moved(), view.voters, view.silent, unreachable),
+                parts.unreachableSources.names());
         return new NodeStatus(
                 withLatestIndex(view.progress),
                 new Program(Optional.of(build), CommandCodec.FEATURE_LEVEL, formedAtLevel, nowMillis() - startMillis),

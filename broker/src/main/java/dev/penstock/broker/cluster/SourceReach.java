@@ -21,8 +21,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Which sources' databases accept a connection from which node. Followers do not read sources, so they look only when the
- * leader asks: one TCP connection to each, closed at once. Thread-safe.
+ * Which sources' databases accept a connection from which node. Followers do not read sources, so they try when the
+ * leader asks, and now and then for their status: one TCP connection to each, closed at once. Thread-safe.
  */
 final class SourceReach {
 
@@ -33,6 +33,7 @@ final class SourceReach {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private final Supplier<List<SourceConfig>> sources;
+    private final UnreachableSources unreachable;
     private final BooleanSupplier room;
     private final Executor executor;
     private final PeerClient client;
@@ -40,17 +41,20 @@ final class SourceReach {
 
     /**
      * @param sources that are to be read; may read the store
+     * @param unreachable gets the result of each attempt
      * @param room whether this node's disk takes events: it is neither full nor stalled
      * @param executor has a thread for each source
      * @param peers HTTP addresses of the other nodes by node id
      */
     SourceReach(
             Supplier<List<SourceConfig>> sources,
+            UnreachableSources unreachable,
             BooleanSupplier room,
             Executor executor,
             PeerClient client,
             Supplier<Map<String, URI>> peers) {
         this.sources = sources;
+        this.unreachable = unreachable;
         this.room = room;
         this.executor = executor;
         this.client = client;
@@ -68,13 +72,18 @@ final class SourceReach {
             all.forEach(
                     source -> tried.put(source.name(), CompletableFuture.supplyAsync(() -> accepts(source), executor)));
             return CompletableFuture.allOf(tried.values().toArray(CompletableFuture[]::new))
-                    .thenApply(done -> new Reach(
-                            room.getAsBoolean(),
-                            tried.entrySet().stream()
-                                    .filter(source -> source.getValue().join())
-                                    .map(Map.Entry::getKey)
-                                    .collect(Collectors.toSet())));
+                    .thenApply(done -> {
+                        unreachable.record(withResult(tried, false));
+                        return new Reach(room.getAsBoolean(), Set.copyOf(withResult(tried, true)));
+                    });
         });
+    }
+
+    private static List<String> withResult(Map<String, CompletableFuture<Boolean>> tried, boolean accepted) {
+        return tried.entrySet().stream()
+                .filter(source -> source.getValue().join() == accepted)
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     private static boolean accepts(SourceConfig source) {

@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * A {@link NodeStatus} as the lines that nodes exchange ({@link KeyValueLines}). The lines of both releases are written and read
+ * A {@link NodeStatus} as the lines that nodes exchange ({@link KeyValueLines}). The lines of all releases are written and read
  * unchanged; their nodes ignore the others. Pure.
  */
 final class StatusLines {
@@ -113,6 +113,7 @@ final class StatusLines {
         lines.put("voters", KeyValueLines.joined(members.voters()));
         lines.put("silent", KeyValueLines.joined(members.silent()));
         lines.put("unreachable", KeyValueLines.joined(members.unreachable()));
+        lines.put("unreachable_sources", KeyValueLines.joined(details.unreachableSources()));
     }
 
     // ---- reading ----
@@ -193,7 +194,8 @@ final class StatusLines {
                         names(lines, "moved"),
                         names(lines, "voters"),
                         names(lines, "silent"),
-                        names(lines, "unreachable")));
+                        names(lines, "unreachable")),
+                names(lines, "unreachable_sources"));
     }
 
     private static long number(Map<String, String> lines, String key) {

@@ -1,6 +1,7 @@
 package dev.penstock.broker.status;
 
 import dev.penstock.broker.ports.DiskReport;
+import java.util.List;
 
 /**
  * The part of a node's status that version 0.1.0 lacks.
@@ -9,6 +10,7 @@ import dev.penstock.broker.ports.DiskReport;
  * @param caughtUp whether it has applied all that was committed before its start
  * @param keysReadable whether its master key opens the cluster's keys
  * @param raftCertificateExpirySeconds since 1970; 0 without a certificate
+ * @param unreachableSources the sources whose databases did not accept its last connection
  */
 public record Details(
         long wallMillis,
@@ -18,4 +20,10 @@ public record Details(
         DiskSpeed speed,
         HttpReport http,
         long raftCertificateExpirySeconds,
-        MemberView membership) {}
+        MemberView membership,
+        List<String> unreachableSources) {
+
+    public Details {
+        unreachableSources = List.copyOf(unreachableSources);
+    }
+}

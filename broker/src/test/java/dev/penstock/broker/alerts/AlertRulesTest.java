@@ -56,6 +56,15 @@ class AlertRulesTest {
     }
 
     @Test
+    void shouldBlameANodeForASourceOnlyIfAnotherNodeReadsIt() {
+        Scene down = Scenes.of(AlertCode.SOURCE_RETRYING).with("n3", follower().unreachableSources("shop", "removed"));
+        Scene back = new Scene().with("n1", leader().unreachableSources("shop"));
+
+        assertThat(down.found()).containsExactly("source_retrying shop");
+        assertThat(back.found()).isEmpty();
+    }
+
+    @Test
     void shouldSayHowMuchAFullDiskHasAndHowMuchItNeeds() {
         assertThat(Scenes.of(AlertCode.DISK_FULL).findings())
                 .singleElement()

@@ -75,8 +75,10 @@ class SkipPeersIT {
     @Test
     void shouldReportWhichSourcesAcceptAConnection() throws Exception {
         try (ServerSocket database = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            UnreachableSources unreachable = new UnreachableSources(() -> 0);
             SourceReach reach = new SourceReach(
                     () -> List.of(source("main", database.getLocalPort()), source("crm", FreePorts.one())),
+                    unreachable,
                     () -> true,
                     Runnable::run,
                     node.peerClient,
@@ -86,6 +88,7 @@ class SkipPeersIT {
             reach.serve(node.peerHandlers);
 
             assertThat(reach.others().join()).isEqualTo(Map.of("n2", new Reach(true, Set.of("main"))));
+            assertThat(unreachable.names()).containsExactly("crm");
         }
     }
 

@@ -38,6 +38,7 @@ public final class Statuses {
     private List<String> moved = List.of();
     private List<String> silent = List.of();
     private List<String> unreachable = List.of();
+    private List<String> unreachableSources = List.of();
     private final Map<String, SourceReport> sources = new TreeMap<>();
     private final Map<String, LogSummary.SourcePosition> positions =
             new TreeMap<>(Map.of("main", POSITION, "shop", POSITION));
@@ -152,6 +153,11 @@ public final class Statuses {
         return this;
     }
 
+    public Statuses unreachableSources(String... names) {
+        unreachableSources = List.of(names);
+        return this;
+    }
+
     public Statuses source(String name, String state, String code) {
         return source(name, new SourceReport(progress(state, code, 0, List.of()), SourceMeasures.UNKNOWN, Map.of()));
     }
@@ -183,7 +189,8 @@ public final class Statuses {
                 speed,
                 http,
                 raftExpirySeconds,
-                new MemberView(member, peers, moved, THREE, silent, unreachable));
+                new MemberView(member, peers, moved, THREE, silent, unreachable),
+                unreachableSources);
         return new NodeStatus(
                 new Progress(role, term, leader, applied, applied),
                 program,
