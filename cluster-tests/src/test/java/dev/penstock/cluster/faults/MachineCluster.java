@@ -2,6 +2,7 @@ package dev.penstock.cluster.faults;
 
 import dev.penstock.client.ClientOptions;
 import dev.penstock.client.PenstockClient;
+import dev.penstock.cluster.api.BrokerApi;
 import dev.penstock.cluster.it.TestPostgres;
 import dev.penstock.cluster.load.Tables;
 import dev.penstock.cluster.machines.LoopDisk;
@@ -25,6 +26,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -158,6 +160,26 @@ final class MachineCluster implements AutoCloseable {
             return rig.node(machine.id()).health(probe).ok();
         } catch (IOException e) {
             return false; // It does not listen yet.
+        }
+    }
+
+    /** Returns how far each member says that it has applied the Raft log; empty for one that is not ready. */
+    List<OptionalLong> appliedIndexes() throws InterruptedException {
+        List<OptionalLong> indexes = new ArrayList<>();
+        for (Machine machine : members()) {
+            indexes.add(isHealthy(machine, "ready") ? appliedIndex(machine) : OptionalLong.empty());
+        }
+        return indexes;
+    }
+
+    private OptionalLong appliedIndex(Machine machine) throws InterruptedException {
+        try {
+            return rig.node(machine.id()).cluster().nodes().stream()
+                    .filter(node -> node.id().equals(machine.id()))
+                    .mapToLong(BrokerApi.Node::appliedIndex)
+                    .findFirst();
+        } catch (IOException e) {
+            return OptionalLong.empty();
         }
     }
 

@@ -8,6 +8,7 @@ import dev.penstock.cluster.faults.MatrixReport.Run;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Properties;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -29,6 +30,26 @@ class MatrixTest {
         Properties properties = new Properties();
         properties.setProperty(name, value);
         return MatrixOptions.of(properties, 5);
+    }
+
+    @Test
+    void shouldCountTheTimeOfAnAlertFromWhenAllNodesAreInStep() {
+        Recovery recovery = new Recovery();
+
+        assertThat(recovery.observe(Duration.ofSeconds(5), List.of(OptionalLong.of(500), OptionalLong.empty())))
+                .isZero();
+        assertThat(recovery.observe(Duration.ofSeconds(20), applied(2_000, 499)))
+                .isZero();
+        assertThat(recovery.observe(Duration.ofSeconds(30), applied(3_000, 1_999)))
+                .isZero();
+        assertThat(recovery.observe(Duration.ofSeconds(32), applied(3_200, 2_900)))
+                .hasSeconds(2);
+        assertThat(recovery.observe(Duration.ofSeconds(46), applied(4_600, 4_590)))
+                .hasSeconds(16);
+    }
+
+    private static List<OptionalLong> applied(long... indexes) {
+        return LongStream.of(indexes).mapToObj(OptionalLong::of).toList();
     }
 
     @Test

@@ -120,6 +120,7 @@ final class NetworkFaults {
                 Duration.ofSeconds(10),
                 "the source continued",
                 () -> scene.cluster().rig().logEnd() > end);
+        scene.expect(alert("node_without_source").about(scene.leader()).at(scene.all()));
         scene.network().heal();
     }
 }

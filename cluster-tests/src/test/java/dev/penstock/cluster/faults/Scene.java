@@ -176,26 +176,30 @@ final class Scene {
         LOG.info("the fault has ended");
         long start = System.nanoTime();
         Machine asked = all().get(random.nextInt(all().size()));
+        Recovery recovery = new Recovery();
         List<String> late = List.of();
         while (true) {
             for (Machine machine : all()) {
                 supervise(machine);
             }
             Duration waited = StatusCheck.since(start);
+            Duration withoutCause = recovery.observe(waited, cluster.appliedIndexes());
             List<String> complaints = status.complaints();
             complaints = complaints.isEmpty() ? status.complaintsOfCommand(asked) : complaints;
             if (complaints.isEmpty()) {
                 LOG.info("all nodes are content after {}", MatrixReport.seconds(waited));
                 if (!late.isEmpty()) {
                     report(new Finding(
-                            Kind.STATUS, "content only " + MatrixReport.seconds(waited) + " after the end: " + late));
+                            Kind.STATUS,
+                            "content only " + MatrixReport.seconds(withoutCause) + " after all nodes were in step: "
+                                    + late));
                 }
                 return;
             }
             if (waited.compareTo(RECOVERY_TIMEOUT) > 0) {
                 throw new AssertionError("the cluster has not recovered: " + complaints);
             }
-            late = waited.compareTo(StatusCheck.LIMIT) > 0 ? complaints : late;
+            late = withoutCause.compareTo(StatusCheck.LIMIT) > 0 ? complaints : late;
             hold(StatusCheck.POLL);
         }
     }

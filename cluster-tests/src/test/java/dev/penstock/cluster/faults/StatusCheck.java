@@ -16,7 +16,7 @@ import java.util.function.Predicate;
  * random one, because each call starts a JVM. Confined to one thread.
  */
 final class StatusCheck {
-    /** For an alert to appear after a fault, and to go away after its end. */
+    /** For an alert to appear after a fault, and to go away after the end of its cause. */
     static final Duration LIMIT = Duration.ofSeconds(15);
 
     static final Duration POLL = Duration.ofMillis(250);
