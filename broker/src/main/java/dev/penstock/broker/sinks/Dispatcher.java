@@ -31,6 +31,7 @@ final class Dispatcher {
     private final ConnectionLimit connections;
     private final Intake intake;
     private final Health health;
+    private final LastDeliveries lastDeliveries = new LastDeliveries();
     private SinkSpec spec;
     private Pace pace = Pace.full(1);
     private BatchLimit limit = BatchLimit.full(1);
@@ -123,7 +124,9 @@ final class Dispatcher {
         int i = 0;
         for (DeliveredMessage message : batch.messages) {
             Outcome outcome = i < outcomes.size() ? outcomes.get(i) : Outcome.unavailable("");
-            if (outcome.fault() == Fault.INVALID_EVENT && current) {
+            if (lastDeliveries.spares(message, outcome, batch.messages.size())) {
+                uncounted.add(message);
+            } else if (outcome.fault() == Fault.INVALID_EVENT && current) {
                 // After a change of the settings it only counts as a delivery, because the change may have been the
                 // repair.
                 invalid.computeIfAbsent(outcome.reason(), reason -> new ArrayList<>())
@@ -171,6 +174,7 @@ final class Dispatcher {
      * @param lostLeasesCount whether the leases of a leader that fails count as deliveries, as they do during an upgrade
      */
     List<Effect> step(Now now, Optional<GroupState> group, boolean lostLeasesCount) {
+        group.ifPresent(lastDeliveries::follow);
         if (open) {
             health.look(spec, now.wallMillis);
             if (pace.isPaused(now.millis)) {
@@ -190,7 +194,7 @@ final class Dispatcher {
 
     private void sendAndReceive(Now now, boolean mayLeaseAhead) {
         int window = Math.min(pace.window(), inFlight + connections.free(inFlight));
-        while (inFlight < window && intake.sendNext(limit.bytes())) {
+        while (inFlight < window && intake.sendNext(limit.bytes(), lastDeliveries)) {
             inFlight++;
             connections.add(1);
         }

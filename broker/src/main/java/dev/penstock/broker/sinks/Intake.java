@@ -69,12 +69,12 @@ final class Intake {
     }
 
     /** Sends the next batch, and returns false if there is none. */
-    boolean sendNext(long maxBytes) {
+    boolean sendNext(long maxBytes, LastDeliveries last) {
         Leases first = ready.poll();
         if (first == null) {
             return false;
         }
-        Leases batch = first.take(maxBytes);
+        Leases batch = first.take(maxBytes, last);
         eventsPerTarget = Math.min(MAX_RECEIVED, 2 * (first.hasOtherTargets ? batch.messages.size() : eventsPerTarget));
         effects.add(new Effect.Send(batch.handOver(), batch));
         if (first.spec.ordered() || first.messages.isEmpty()) {

@@ -27,7 +27,7 @@ final class Leases {
     /** For a batch in flight, this is its size as the sink measures it. */
     long batchBytes;
 
-    /** Whether the last batch that was taken had to leave out a message because of its target. */
+    /** Whether the last batch that was taken had to leave out a message because of its target or a last delivery. */
     boolean hasOtherTargets;
 
     private final Map<Long, Object> targetsByOffset = new HashMap<>();
@@ -45,13 +45,13 @@ final class Leases {
      * Takes the first message, and as many more with its target as fit. In an ordered group none may pass another. Each
      * takes its JSON and an even part of the other memory along.
      */
-    Leases take(long maxBytes) {
+    Leases take(long maxBytes, LastDeliveries last) {
         SinkSpec.Limits limits = spec.limits();
         List<DeliveredMessage> taken = new ArrayList<>();
         long bytes = 0;
         ArrayDeque<DeliveredMessage> passed = new ArrayDeque<>();
         while (taken.size() < limits.events() && !messages.isEmpty() && (passed.isEmpty() || !spec.ordered())) {
-            if (!taken.isEmpty() && !target(messages.element()).equals(target(taken.get(0)))) {
+            if (!taken.isEmpty() && !goTogether(taken.get(0), messages.element(), last)) {
                 passed.push(messages.remove());
                 continue;
             }
@@ -79,6 +79,10 @@ final class Leases {
         all.forEach(message -> messages.add(message.withoutJson()));
         List<SinkEvent> events = all.stream().map(Leases::sinkEvent).toList();
         return new SinkBatch(events, all.get(0).lease().generation(), all.get(0).deliveryCount());
+    }
+
+    private boolean goTogether(DeliveredMessage first, DeliveredMessage next, LastDeliveries last) {
+        return !last.goesAlone(first) && !last.goesAlone(next) && target(next).equals(target(first));
     }
 
     private Object target(DeliveredMessage message) {

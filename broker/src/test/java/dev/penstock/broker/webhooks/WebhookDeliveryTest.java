@@ -18,6 +18,8 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Requests of one webhook in virtual time; the test responds to each. */
 class WebhookDeliveryTest {
@@ -185,6 +187,25 @@ class WebhookDeliveryTest {
 
         assertThat(group().exhausted()).isEqualTo(1);
         assertThat(group().unsettledRows()).as("not acknowledged").isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"NONE, 1, 500", "NONE, 3, 500", "NONE, 2, 504", "KEY, 1, 400", "KEY, 3, 500"})
+    void shouldMakeADeadLetterOnlyOfTheEventThatFailsItsBatch(GroupConfig.Ordering ordering, int max, int status) {
+        create(new GroupConfig.Builder().ordering(ordering).maxDeliveries(max).build(), 10, 1);
+        insert(5);
+        String bad = sent.element().ids().get(2);
+
+        for (int i = 0; i < 20; i++) {
+            while (!sent.isEmpty()) {
+                Sent next = sent.remove();
+                respond(next, next.ids().contains(bad) ? status : 200, "");
+            }
+            pass(5_000);
+        }
+
+        assertThat(group().exhausted()).isOne();
+        assertThat(group().unsettledRows()).as("not acknowledged").isOne();
     }
 
     @Test
