@@ -20,9 +20,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
 /**
@@ -55,6 +60,18 @@ final class KafkaDestination implements SinkDestination {
         return List.of(
                 new Sink(FOLDED, "kafka", Map.of("brokers", brokers, "create_topics", true)),
                 new Sink(SPREAD, "kafka", Map.of("brokers", brokers, "create_topics", true, "partitions", 3)));
+    }
+
+    /** Raises the broker's limit of 1 MiB above the largest record that a sink writes. */
+    void allowLargestRecords() throws ExecutionException, InterruptedException {
+        ConfigEntry limit = new ConfigEntry("message.max.bytes", Integer.toString(32 << 20));
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", kafka.address()))) {
+            admin.incrementalAlterConfigs(Map.of(
+                            new ConfigResource(ConfigResource.Type.BROKER, ""),
+                            List.of(new AlterConfigOp(limit, AlterConfigOp.OpType.SET))))
+                    .all()
+                    .get();
+        }
     }
 
     @Override
