@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  * A WebSocket whose messages are the bodies of requests to one path. The client need not wait for a response before it sends
  * the next request, and gets the bodies of the responses in the order of the requests. Each request passes the router like any
  * other, so it is authenticated, limited, counted and forwarded in the same way. Used on the connection's event loop.
+ *
+ * <p>Forwarded requests can overtake each other, so a follower starts a request when the one before has its response. A long poll
+ * holds back nothing, because it may be waiting for the acknowledgements of the next request.
  */
 public final class RequestPipeline implements Response.Feed, Response.Listener {
 
@@ -36,6 +39,8 @@ public final class RequestPipeline implements Response.Feed, Response.Listener {
 
         private final Exchange exchange;
         private @Nullable Response response;
+        private boolean started;
+        private boolean holdsBackNext;
 
         Pending(Exchange exchange) {
             this.exchange = exchange;
@@ -44,7 +49,7 @@ public final class RequestPipeline implements Response.Feed, Response.Listener {
 
     private final Exchange handshake;
     private final RequestHead head;
-    private final RequestHandler router;
+    private final Router router;
     private final HttpLimits limits;
     private final HttpCounters counters;
     private final Deque<Pending> pending = new ArrayDeque<>();
@@ -54,7 +59,7 @@ public final class RequestPipeline implements Response.Feed, Response.Listener {
     private int closeCode = WebSocketHandshake.COME_AGAIN;
     private boolean draining;
 
-    RequestPipeline(Exchange handshake, RequestHandler router, HttpLimits limits, HttpCounters counters) {
+    RequestPipeline(Exchange handshake, Router router, HttpLimits limits, HttpCounters counters) {
         List<Headers.Header> key = handshake.request().headers().all("Authorization").stream()
                 .map(value -> new Headers.Header("Authorization", value))
                 .toList();
@@ -104,11 +109,27 @@ public final class RequestPipeline implements Response.Feed, Response.Listener {
         String id = Exchange.newRequestId();
         Exchange exchange = new Exchange(
                 request, handshake.client(), id, handshake.executor(), response -> respondSoon(id, response));
-        pending.add(new Pending(exchange));
+        Pending added = new Pending(exchange);
+        pending.add(added);
         if (counters.addBufferedBodyBytes(request.body().length) > limits.maxBufferedBodyBytes()) {
+            added.started = true;
             exchange.reply(refusal(new HttpFailure(ErrorCode.OVERLOADED, "the node holds too many bytes of requests")));
         } else {
-            router.handle(exchange);
+            startNext();
+        }
+    }
+
+    private void startNext() {
+        // A copy, because a request that is refused at once can leave the queue meanwhile.
+        for (Pending request : List.copyOf(pending)) {
+            if (!request.started) {
+                request.started = true;
+                request.holdsBackNext = router.forwardsWithoutWait(request.exchange);
+                router.handle(request.exchange);
+            }
+            if (request.holdsBackNext && request.response == null) {
+                return;
+            }
         }
     }
 
@@ -127,6 +148,7 @@ public final class RequestPipeline implements Response.Feed, Response.Listener {
                 request.response = response;
                 counters.responseMemory().add(response.bodyBytes());
                 handOn();
+                startNext();
                 return;
             }
         }

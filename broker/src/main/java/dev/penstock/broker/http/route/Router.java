@@ -180,6 +180,14 @@ public final class Router implements RequestHandler {
         }
     }
 
+    /** Returns whether a request for the leader has to go to another node, and is no long poll. */
+    boolean forwardsWithoutWait(Exchange exchange) {
+        return !forward.leadership().leads()
+                && match(exchange.request().head())
+                        .filter(found -> found.route().named().millis(exchange) <= 0)
+                        .isPresent();
+    }
+
     void handleAuthenticated(Exchange exchange) {
         respond(exchange, match(exchange.request().head()), nativeForm);
     }

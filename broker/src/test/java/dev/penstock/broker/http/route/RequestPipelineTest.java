@@ -17,6 +17,7 @@ import java.net.http.HttpClient;
 import java.net.http.WebSocket;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -122,6 +123,31 @@ class RequestPipelineTest {
             assertThat(client.closed.get()).isEqualTo(WebSocketHandshake.COME_AGAIN);
         }
         assertThat(groups.leased("orders")).isEqualTo(2);
+    }
+
+    @Test
+    void shouldForwardOneReceiveAtATimeUnlessItIsALongPoll() throws Exception {
+        groups.insert(200);
+        try (TestNode follower = TestNode.start("n2", new InMemoryGroups())) {
+            follower.leader.follows("n1");
+            follower.peers.put("n1", leader.uri());
+            Client client = new Client(follower, TestNode.CONSUMER);
+            List<String> offsets = new ArrayList<>();
+
+            while (offsets.size() < 200) {
+                client.send("{}", "{}", "{}", "{}");
+                for (int i = 0; i < 4; i++) {
+                    offsets.add(client.next().at("/messages/0/event/offset").asText());
+                }
+            }
+            assertThat(offsets).doesNotHaveDuplicates().isSorted();
+
+            client.send(WAITING, "{\"acks\":[\"" + groups.receipt("orders", 0) + "\"]}");
+            await().until(() -> groups.leased("orders") == 199);
+            groups.insert(2);
+            assertThat(client.next().path("messages")).hasSize(1);
+            assertThat(client.next().path("ack_results")).hasSize(1);
+        }
     }
 
     @Test
