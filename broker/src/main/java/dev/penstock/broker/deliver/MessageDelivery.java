@@ -178,6 +178,12 @@ public final class MessageDelivery implements AutoCloseable {
         });
     }
 
+    /** Ends the leases of messages that were not handled. Their deliveries do not count. */
+    public CompletableFuture<ReceiptResults> release(String group, List<String> receipts) {
+        return acknowledgements.nack(
+                group, receipts, (state, leases) -> new Command.Release(state.id(), state.generation(), leases));
+    }
+
     /**
      * Makes dead letters of messages that no further delivery can help.
      *

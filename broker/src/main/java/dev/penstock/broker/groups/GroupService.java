@@ -309,6 +309,11 @@ public final class GroupService implements AutoCloseable {
         return delivery.nack(group, receipts, delayMillis, error);
     }
 
+    /** See {@link MessageDelivery#release}. */
+    public CompletableFuture<ReceiptResults> release(String group, List<String> receipts) {
+        return delivery.release(group, receipts);
+    }
+
     public CompletableFuture<ReceiptResults> extend(
             String group, List<String> receipts, long visibilityMillis, ExtensionRule rule) {
         return delivery.extend(group, receipts, visibilityMillis, rule);

@@ -272,7 +272,7 @@ public sealed interface Command
             implements Command {}
 
     /**
-     * Releases leases whose response did not reach the client. The delivery does not count.
+     * Releases messages that no consumer has handled. The delivery does not count.
      * Repeated: changes nothing, because the lease has ended.
      */
     record Release(int groupId, long generation, List<LeaseRef> leases) implements Command {}

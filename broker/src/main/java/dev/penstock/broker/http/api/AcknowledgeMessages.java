@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
-/** {@code POST /v1/groups/{group}/ack}, {@code …/nack} and {@code …/extend}: one result per receipt, in order. */
+/** {@code POST /v1/groups/{group}/ack}, {@code …/nack}, {@code …/release} and {@code …/extend}: one result per receipt, in order. */
 final class AcknowledgeMessages implements RouteHandler {
 
     /** Limit of one request. A receive returns a tenth of it at most. */
@@ -42,6 +42,11 @@ final class AcknowledgeMessages implements RouteHandler {
 
     static RouteHandler nack(GroupService groups) {
         return new AcknowledgeMessages(groups::nack, new Time("delay", false), true);
+    }
+
+    static RouteHandler release(GroupService groups) {
+        return new AcknowledgeMessages(
+                (group, receipts, millis, error) -> groups.release(group, receipts), new Time("", false), false);
     }
 
     static RouteHandler extend(GroupService groups) {

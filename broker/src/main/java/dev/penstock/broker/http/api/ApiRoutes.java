@@ -168,14 +168,22 @@ public final class ApiRoutes {
                                 guard.around(AcknowledgeMessages.ack(groups)))
                         .onLeader(Repeat.SAFE)
                         .withBatchBody(),
-                // A nack, and an extension to 0, respond LEASE_LOST when they are repeated: clients may repeat them,
-                // the server must not.
+                // A nack, a release and an extension to 0 respond LEASE_LOST when they are repeated: clients may
+                // repeat them, the server must not.
                 route(
                                 "POST",
                                 "/v1/groups/{group}/nack",
                                 Access.group(),
                                 form,
                                 guard.around(AcknowledgeMessages.nack(groups)))
+                        .onLeader(Repeat.NEVER)
+                        .withBatchBody(),
+                route(
+                                "POST",
+                                "/v1/groups/{group}/release",
+                                Access.group(),
+                                form,
+                                guard.around(AcknowledgeMessages.release(groups)))
                         .onLeader(Repeat.NEVER)
                         .withBatchBody(),
                 route(

@@ -56,12 +56,19 @@ final class ReceiveMessages implements RouteHandler {
         var visibility = members.durationMillis("visibility_timeout", ReceiveRequest.MAX_VISIBILITY_MILLIS);
         boolean withAcks = members.any("acks").isPresent();
         List<String> acks = members.texts("acks", AcknowledgeMessages.MAX_RECEIPTS);
+        var maxDeliveryCount = members.integer("max_delivery_count", 1, Integer.MAX_VALUE);
         members.end();
+        if (maxDeliveryCount.isPresent() && visibility.orElse(0) == 0) {
+            throw HttpFailure.invalid("expected a 'visibility_timeout' above 0 with 'max_delivery_count'");
+        }
         ReceiveRequest request = new ReceiveRequest(
                         group, max, exchange.leftOf(wait), visibility, ResponseMemory.MAX_EVENT_BYTES)
                 .withFollowerIndex(exchange.followerIndex());
         CompletableFuture<ReceiveResult> received =
                 exchange.cancelling(acks.isEmpty() ? groups.receive(request) : groups.receive(request, acks));
+        if (maxDeliveryCount.isPresent()) {
+            received = received.thenCompose(all -> responses.withhold(group, all, maxDeliveryCount.getAsLong()));
+        }
         return responses.respond(exchange, request, received, messages -> render(messages, withAcks));
     }
 
@@ -98,6 +105,9 @@ final class ReceiveMessages implements RouteHandler {
             text.setLength(1);
         }
         text.append(']');
+        if (received.withheld() > 0) {
+            text.append(",\"withheld\":").append(received.withheld());
+        }
         if (withAcks) {
             text.append(",\"ack_results\":");
         }

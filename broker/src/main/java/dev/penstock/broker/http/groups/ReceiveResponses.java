@@ -1,13 +1,18 @@
 package dev.penstock.broker.http.groups;
 
+import dev.penstock.broker.deliver.DeliveredMessage;
 import dev.penstock.broker.deliver.ReceiveRequest;
 import dev.penstock.broker.deliver.ReceiveResult;
 import dev.penstock.broker.events.ResponseMemory;
 import dev.penstock.broker.groups.GroupService;
 import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.route.Exchange;
+import dev.penstock.broker.ports.ErrorCode;
+import dev.penstock.broker.ports.Refused;
 import dev.penstock.storage.model.GroupConfig;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -48,9 +53,7 @@ public final class ReceiveResponses {
             Runnable releaseMessages = groups.releaseMessages(messages);
             long plannedNanos = messages.plannedNanos();
             // Messages that were read wait for the event loop, which may be slower than the readers.
-            long bytes = messages.deliveries().stream()
-                    .mapToLong(delivery -> delivery.event().bytes())
-                    .sum();
+            long bytes = bytes(messages);
             responseMemory.add(bytes);
             return visibilityMillis(request)
                     .thenApplyAsync(
@@ -67,6 +70,35 @@ public final class ReceiveResponses {
                         }
                     });
         });
+    }
+
+    /**
+     * Releases the first message with a higher delivery count, and all after it, because they may be later changes of its row.
+     * Completes after the release, so that the client's next receive finds them.
+     */
+    public CompletableFuture<ReceiveResult> withhold(String group, ReceiveResult messages, long maxDeliveryCount) {
+        List<String> receipts = messages.deliveries().stream()
+                .dropWhile(delivery -> delivery.deliveryCount() <= maxDeliveryCount)
+                .map(DeliveredMessage::receipt)
+                .toList();
+        if (receipts.isEmpty()) {
+            return CompletableFuture.completedFuture(messages);
+        }
+        long bytes = bytes(messages);
+        responseMemory.add(bytes);
+        return groups.release(group, receipts).handle((released, failure) -> {
+            responseMemory.add(-bytes);
+            Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+            // Messages that certainly stay leased, as in a handover, would use up their delivery unseen.
+            boolean stayLeased = cause instanceof Refused refused && refused.code() != ErrorCode.OUTCOME_UNKNOWN;
+            return stayLeased ? messages : messages.withholding(receipts.size());
+        });
+    }
+
+    private static long bytes(ReceiveResult messages) {
+        return messages.deliveries().stream()
+                .mapToLong(delivery -> delivery.event().bytes())
+                .sum();
     }
 
     private CompletableFuture<Long> visibilityMillis(ReceiveRequest request) {

@@ -478,6 +478,8 @@ paths:
                 wait: { $ref: '#/components/schemas/DurationInput', description: 'Longest wait for the first message, 0 (the default) to 60s.' }
                 visibility_timeout: { $ref: '#/components/schemas/DurationInput', description: 'Visibility timeout of these messages, 0 to 12h. Default: that of the group.' }
                 acks: { type: array, maxItems: 10000, items: { type: string }, description: Receipts to acknowledge before the receive begins. }
+                max_delivery_count: { type: integer, minimum: 1, maximum: 2147483647,
+                    description: 'The response ends before the first message with a higher `delivery_count`, unless the leader cannot release that message. Needs a `visibility_timeout` above 0.' }
             examples:
               one:
                 value: { wait: 20s }
@@ -497,6 +499,7 @@ paths:
                 properties:
                   messages: { type: array, items: { $ref: '#/components/schemas/Message' } }
                   ack_results: { type: array, items: { $ref: '#/components/schemas/Outcome' }, description: 'One result for each receipt in `acks`, in the same order.' }
+                  withheld: { type: integer, description: 'Number of messages that `max_delivery_count` has kept out. They are available, and no delivery is counted. Missing if there are none.' }
               examples:
                 one:
                   value: { messages: [{ receipt: receipt-of-a-lease, delivery_count: 1, first_delivered_at: '2026-11-21T10:00:01.5Z',
@@ -580,7 +583,7 @@ paths:
     post:
       operationId: nackMessages
       tags: [messages]
-      summary: Release messages, to be delivered again now or after a delay.
+      summary: Release messages that have failed, to be delivered again now or after a delay.
       security: [{ bearer: [consume] }]
       requestBody:
         required: true
@@ -606,6 +609,44 @@ paths:
               schema: { $ref: '#/components/schemas/Results' }
               examples:
                 later:
+                  value: { results: [{ ok: true }] }
+        '400': { $ref: '#/components/responses/Invalid' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '404': { $ref: '#/components/responses/UnknownGroup' }
+        '409': { $ref: '#/components/responses/Changed' }
+        '413': { $ref: '#/components/responses/TooLarge' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+
+  /v1/groups/{group}/release:
+    parameters: [{ $ref: '#/components/parameters/Group' }]
+    post:
+      operationId: releaseMessages
+      tags: [messages]
+      summary: Release messages that were not handled. Their deliveries do not count.
+      security: [{ bearer: [consume] }]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [receipts]
+              properties:
+                receipts: { type: array, maxItems: 10000, items: { type: string } }
+            examples:
+              unhandled:
+                value: { receipts: [receipt-of-a-lease] }
+      responses:
+        '200':
+          description: One result for each receipt, in the same order.
+          headers: { penstock-log-index: { $ref: '#/components/headers/LogIndex' } }
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/Results' }
+              examples:
+                unhandled:
                   value: { results: [{ ok: true }] }
         '400': { $ref: '#/components/responses/Invalid' }
         '401': { $ref: '#/components/responses/Unauthenticated' }
