@@ -125,7 +125,7 @@ export class PenstockClient<T extends object = Record<string, Row>> {
         return consume(this.#group(group), handler, options);
     }
 
-    /** The messages of a group. One is acknowledged when the loop asks for the next; `break` releases it. */
+    /** The messages of a group. One is acknowledged when the loop asks for the next; `break` counts as its failure. */
     messages<P extends TablePattern<T> = keyof T & string>(
         group: string,
         options: ReceiveOptions = {},

@@ -22,7 +22,7 @@ export interface ReceiveOptions {
 }
 
 export interface ConsumeOptions<E = ChangeEvent> extends ReceiveOptions {
-    /** How many messages are handled at once; 1 by default. */
+    /** How many messages are handled at once; 1 by default. The last delivery that the group allows a message is handled alone. */
     concurrency?: number | undefined;
     /** Learns why a handler failed. By default the error goes to the console. */
     onError?: ((error: unknown, message: Message<E>) => void) | undefined;
@@ -50,19 +50,22 @@ export async function consume<E>(
     const handle = async (message: Message<E>): Promise<void> => {
         try {
             await handler(message.event, message);
-            leases.ack(message.receipt);
+            leases.ack(message);
         } catch (error) {
-            leases.release([message.receipt], redeliveryMillis(message.deliveryCount), described(error));
+            leases.fail(message, redeliveryMillis(message.deliveryCount), described(error));
             onError(error, message);
         }
     };
 
     const receive = async (): Promise<void> => {
-        // What was read ahead is handled too, because a release uses up one of a message's deliveries.
+        // What was read ahead is handled too, because an older node counts a release as a failed delivery.
         while (!end.signal.aborted || leases.hasReadAhead) {
             for (const message of await leases.receive(end.signal)) {
                 if (work.isLate || failures.length > 0) {
                     return;
+                }
+                if (!leases.begin(message)) {
+                    continue;
                 }
                 work.begin(message, handle(message).catch((error: unknown) => {
                     failures.push(error);
@@ -87,23 +90,33 @@ export async function consume<E>(
     }
 }
 
-/** Yields messages until the signal is aborted. One is acknowledged when the next is asked for; `break` releases it. */
+/** Yields messages until the signal is aborted. One is acknowledged when the next is asked for; `break` fails it. */
 export async function* messages<E>(
     requests: GroupRequests,
     {batch = DEFAULT_BATCH, signal, onRetry}: ReceiveOptions,
 ): AsyncGenerator<Message<E>, void, undefined> {
     const leases = await Leases.open<E>(requests, batch, signal, onRetry);
+    let yielded: Message<E> | undefined;
     try {
         while (leases !== undefined && !isAborted(signal)) {
             for (const message of await leases.receive(signal)) {
+                if (!leases.begin(message)) {
+                    continue;
+                }
+                yielded = message;
                 yield message;
-                leases.ack(message.receipt);
+                yielded = undefined;
+                leases.ack(message);
                 if (isAborted(signal)) {
                     return;
                 }
             }
         }
     } finally {
+        if (yielded !== undefined) {
+            // A generator cannot tell `break` from an exception, and a message that always throws has to reach its limit.
+            leases?.fail(yielded, 0);
+        }
         await leases?.close();
     }
 }

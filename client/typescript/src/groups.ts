@@ -61,6 +61,20 @@ export interface Leased<E = ChangeEvent> {
     event: E;
 }
 
+/** What a receive asks for. */
+export interface Wanted {
+    max: number;
+    leaseMillis: number;
+    /** The response ends before the first message with a higher delivery count. */
+    maxDeliveryCount?: number | undefined;
+}
+
+export interface Received<E> {
+    messages: Leased<E>[];
+    /** How many messages `maxDeliveryCount` has kept out. */
+    withheld?: number;
+}
+
 /** What became of one receipt. */
 export interface Outcome {
     ok: boolean;
@@ -81,10 +95,8 @@ export class GroupRequests {
         return this.#transport.json({method: 'GET', path: this.#path}, options);
     }
 
-    async receive<E>(max: number, leaseMillis: number, options: RequestOptions): Promise<Leased<E>[]> {
-        const body = {max, wait: millis(options.holdMillis ?? 0), visibility_timeout: millis(leaseMillis)};
-        const {messages} = await this.#post<{messages: Leased<E>[]}>('receive', body, options);
-        return messages;
+    receive<E>(wanted: Wanted, options: RequestOptions): Promise<Received<E>> {
+        return this.#post('receive', {...receiveBody(wanted), wait: millis(options.holdMillis ?? 0)}, options);
     }
 
     /** Begins to connect a socket for `receiveOver`. */
@@ -93,22 +105,34 @@ export class GroupRequests {
     }
 
     /** Acknowledges, and receives without waiting for messages. Undefined if the node refuses it or does not respond. */
-    async receiveOver<E>(socket: RequestSocket, max: number, leaseMillis: number, acks: readonly string[]): Promise<Leased<E>[] | undefined> {
-        const response = await socket.request({max, visibility_timeout: millis(leaseMillis), acks});
-        return (response as {messages?: Leased<E>[]} | undefined)?.messages;
+    async receiveOver<E>(socket: RequestSocket, wanted: Wanted, acks: readonly string[]): Promise<Received<E> | undefined> {
+        const response = await socket.request({...receiveBody(wanted), acks}) as Partial<Received<E>> | undefined;
+        return response?.messages && {...response, messages: response.messages};
     }
 
     ack(receipts: readonly string[], options: RequestOptions): Promise<Outcome[]> {
         return this.#settle('ack', {receipts}, options);
     }
 
-    /** Releases messages, to be delivered again after the delay; without the error if the cluster is too old to store it. */
+    /** Releases failed messages, to be delivered again after the delay; without the error if the cluster is too old to store it. */
     async nack(receipts: readonly string[], delayMillis: number, options: RequestOptions, error?: string): Promise<Outcome[]> {
         try {
             return await this.#settle('nack', {receipts, delay: millis(delayMillis), error}, options);
         } catch (failure) {
             if (error !== undefined && failure instanceof PenstockError && ERROR_REFUSED.includes(failure.code)) {
                 return this.nack(receipts, delayMillis, options);
+            }
+            throw failure;
+        }
+    }
+
+    /** Releases messages uncounted. A node that is too old for that gets a `nack`, which counts as the end of the lease would. */
+    async release(receipts: readonly string[], options: RequestOptions): Promise<Outcome[]> {
+        try {
+            return await this.#settle('release', {receipts}, options);
+        } catch (failure) {
+            if (failure instanceof PenstockError && failure.code === 'NOT_FOUND') {
+                return this.nack(receipts, 0, options);
             }
             throw failure;
         }
@@ -126,6 +150,10 @@ export class GroupRequests {
     #post<T>(request: string, body: object, options: RequestOptions): Promise<T> {
         return this.#transport.json({method: 'POST', path: `${this.#path}/${request}`, body}, options);
     }
+}
+
+function receiveBody({max, leaseMillis, maxDeliveryCount}: Wanted): object {
+    return {max, visibility_timeout: millis(leaseMillis), max_delivery_count: maxDeliveryCount};
 }
 
 function millis(duration: number): string {

@@ -1,10 +1,12 @@
 import {Acks} from './acks.js';
+import {PenstockError} from './errors.js';
 import type {ChangeEvent} from './events.js';
-import {MAX_RECEIPTS, MAX_SOCKET_RECEIPTS, type Group, type GroupRequests, type Leased} from './groups.js';
+import {MAX_RECEIPTS, MAX_SOCKET_RECEIPTS, type Group, type GroupRequests, type Leased, type Received, type Wanted} from './groups.js';
+import {LastDeliveries} from './last-deliveries.js';
 import {ReadAhead} from './read-ahead.js';
 import type {RequestSocket} from './socket.js';
 import type {OnRetry, RequestOptions} from './transport.js';
-import {isAborted, sleep} from './watchdog.js';
+import {isAborted, onAbort, sleep} from './watchdog.js';
 
 const DEFAULT_LEASE_MILLIS = 30_000;
 
@@ -13,6 +15,9 @@ const WAIT_MILLIS = 20_000;
 
 /** How long a consumer that stops tries to reach the cluster. What it could not release comes again after its lease. */
 const CLOSE_MILLIS = 5_000;
+
+/** A stop leaves a receive of a last delivery this time, because a response that nobody reads makes a dead letter. */
+const GRACE_MILLIS = 1_000;
 
 /** An event under a lease. */
 export interface Message<E = ChangeEvent> {
@@ -37,18 +42,18 @@ export class Leases<E> {
     readonly #held = new Map<string, AbortController>();
     readonly #closed = new AbortController();
     readonly #options: RequestOptions;
-    readonly #releases = new Set<Promise<unknown>>();
+    readonly #settling = new Set<Promise<unknown>>();
     readonly #acks = new Acks((receipts) => this.#acknowledge(receipts));
     readonly #ahead: ReadAhead<Message<E>>;
+    readonly #last: LastDeliveries;
 
     private constructor(requests: GroupRequests, group: Group, batch: number, onRetry: OnRetry | undefined) {
         this.#requests = requests;
         this.#leaseMillis = leaseMillis(group.visibility_timeout);
         this.isOrdered = group.ordering === 'key';
         this.#batch = this.isOrdered ? 1 : batch;
-        // With only one delivery, a batch that is read ahead and released would become dead letters.
-        const batchAhead = group.max_deliveries === 1 ? 0 : this.#batch;
-        this.#ahead = new ReadAhead(batchAhead, () => requests.connect(), (socket) => this.#receiveOver(socket));
+        this.#last = new LastDeliveries(group.max_deliveries ?? 0);
+        this.#ahead = new ReadAhead(this.#batch, () => requests.connect(), (socket) => this.#receiveOver(socket));
         this.#options = {signal: this.#closed.signal, onRetry, retryMillis: Infinity};
         void this.#extend();
     }
@@ -64,7 +69,7 @@ export class Leases<E> {
      * one at most: a response can have several changes of a row, of which the later ones must wait if the first fails.
      */
     async receive(signal?: AbortSignal): Promise<Message<E>[]> {
-        this.#acks.expectReceive(!isAborted(signal) && this.#ahead.ask(performance.now()));
+        this.#acks.expectReceive(!isAborted(signal) && !this.#last.isAlone && this.#ahead.ask(performance.now()));
         const messages = await (this.#ahead.hasNext ? this.#ahead.next(signal) : this.#poll(signal));
         this.#ahead.received(messages.length, performance.now());
         return messages;
@@ -76,20 +81,62 @@ export class Leases<E> {
     }
 
     async #poll(signal: AbortSignal | undefined): Promise<Message<E>[]> {
-        const options = {...this.#options, signal, holdMillis: WAIT_MILLIS};
-        const received = await untilAborted(signal, this.#requests.receive<E>(this.#batch, this.#leaseMillis, options));
-        return (received ?? []).map((leased) => this.#hold(leased));
+        const alone = await this.#last.beginReceive(signal);
+        try {
+            if (isAborted(signal)) {
+                return [];
+            }
+            const received = await untilAborted(signal, alone ? this.#receiveOne(signal) : this.#receiveBatch(signal));
+            return received === undefined ? [] : this.#holdAll(received, alone);
+        } finally {
+            this.#last.end();
+        }
+    }
+
+    async #receiveOne(signal: AbortSignal | undefined): Promise<Received<E>> {
+        const cancel = new AbortController();
+        let leave = (): void => undefined;
+        const grace = setTimeout(() => { leave = onAbort(signal, () => { cancel.abort(); }); }, GRACE_MILLIS);
+        try {
+            const options = {...this.#options, signal: cancel.signal, holdMillis: WAIT_MILLIS};
+            return await this.#requests.receive<E>({max: 1, leaseMillis: this.#leaseMillis}, options);
+        } finally {
+            clearTimeout(grace);
+            leave();
+        }
+    }
+
+    async #receiveBatch(signal: AbortSignal | undefined): Promise<Received<E>> {
+        const wanted = this.#wanted();
+        try {
+            return await this.#requests.receive<E>(wanted, {...this.#options, signal, holdMillis: WAIT_MILLIS});
+        } catch (failure) {
+            if (wanted.maxDeliveryCount !== undefined && failure instanceof PenstockError && failure.code === 'INVALID_REQUEST') {
+                this.#last.refused();
+                return this.#receiveBatch(signal);
+            }
+            throw failure;
+        }
+    }
+
+    #wanted(): Wanted {
+        return {max: this.#batch, leaseMillis: this.#leaseMillis, maxDeliveryCount: this.#last.maxDeliveryCount};
     }
 
     async #receiveOver(socket: RequestSocket): Promise<Message<E>[] | undefined> {
         const acks = this.#acks.take(MAX_SOCKET_RECEIPTS);
-        const received = await this.#requests.receiveOver<E>(socket, this.#batch, this.#leaseMillis, acks);
+        const received = await this.#requests.receiveOver<E>(socket, this.#wanted(), acks);
         if (received === undefined) {
-            acks.forEach((receipt) => { this.ack(receipt); });
+            acks.forEach((receipt) => { this.#acks.add(receipt); });
             return undefined;
         }
         acks.forEach((receipt) => this.#held.delete(receipt));
-        return received.map((leased) => this.#hold(leased));
+        return this.#holdAll(received, false);
+    }
+
+    #holdAll(received: Received<E>, alone: boolean): Message<E>[] {
+        this.#last.received(received, alone);
+        return received.messages.map((leased) => this.#hold(leased));
     }
 
     #hold(leased: Leased<E>): Message<E> {
@@ -105,8 +152,23 @@ export class Leases<E> {
         };
     }
 
-    ack(receipt: string): void {
-        this.#acks.add(receipt);
+    /** Returns false, and drops the message, if its lease is known to be lost. Otherwise `ack` or `fail` finishes it. */
+    begin({receipt}: Message<E>): boolean {
+        const isHeld = this.#held.has(receipt);
+        if (!isHeld) {
+            this.#last.end();
+        }
+        return isHeld;
+    }
+
+    ack({receipt, deliveryCount}: Message<E>): void {
+        if (this.#last.isLast(deliveryCount)) {
+            // The next handler may crash the process, so it has to wait for the response.
+            this.#finishAfter(this.#acknowledge([receipt]));
+        } else {
+            this.#acks.add(receipt);
+            this.#last.end();
+        }
     }
 
     async #acknowledge(receipts: readonly string[]): Promise<void> {
@@ -114,13 +176,18 @@ export class Leases<E> {
         receipts.forEach((receipt) => this.#held.delete(receipt));
     }
 
-    /** Releases messages, to be delivered again after the delay. */
-    release(receipts: readonly string[], delayMillis: number, error?: string): void {
-        receipts.forEach((receipt) => this.#held.delete(receipt));
-        const release = this.#attempt(this.#requests.nack(receipts, delayMillis, this.#options, error)).finally(() => {
-            this.#releases.delete(release);
+    /** Counts the delivery as failed. The message is delivered again after the delay. */
+    fail({receipt}: Message<E>, delayMillis: number, error?: string): void {
+        this.#held.delete(receipt);
+        this.#finishAfter(this.#requests.nack([receipt], delayMillis, this.#options, error));
+    }
+
+    #finishAfter(request: Promise<unknown>): void {
+        const settling = this.#attempt(request).finally(() => {
+            this.#settling.delete(settling);
+            this.#last.end();
         });
-        this.#releases.add(release);
+        this.#settling.add(settling);
     }
 
     /** Three times within a lease, so that one attempt may fail. */
@@ -148,18 +215,18 @@ export class Leases<E> {
         return request.catch(() => undefined);
     }
 
-    /** Sends what is acknowledged, and releases the rest. */
+    /** Sends what is acknowledged, and releases the rest uncounted. */
     async close(): Promise<void> {
         const timer = setTimeout(() => {
             this.#closed.abort();
         }, CLOSE_MILLIS);
         await this.#ahead.finish();
         await this.#acks.finish();
+        await Promise.all(this.#settling);
         const left = [...this.#held.keys()];
         if (left.length > 0) {
-            this.release(left, 0);
+            await this.#attempt(this.#requests.release(left, this.#options));
         }
-        await Promise.all(this.#releases);
         clearTimeout(timer);
         this.#closed.abort();
     }

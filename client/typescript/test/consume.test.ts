@@ -4,7 +4,7 @@ import type {ServerResponse} from 'node:http';
 import {test, type TestContext} from 'node:test';
 import {setFlagsFromString} from 'node:v8';
 import {runInNewContext} from 'node:vm';
-import {PenstockClient, PenstockError} from '../src/index.js';
+import {PenstockClient, PenstockError, type Message} from '../src/index.js';
 import {json, problem, serve} from './server.js';
 
 /** A group with these messages; the receive after the last one waits. Emits what is asked of it. */
@@ -163,7 +163,7 @@ test('keeps nothing of the messages that are finished', async (context) => {
     assert.ok(second - first < 4_000_000, `${second - first} more bytes for 20,000 messages`);
 });
 
-test('a loop acknowledges a message when it asks for the next, and releases the rest when it is left', async (context) => {
+test('a loop acknowledges a message when it asks for the next, and fails only the one at which it is left', async (context) => {
     const {client, log} = await group(context, [1, 2, 3]);
 
     for await (const {event} of client.messages('work')) {
@@ -172,22 +172,63 @@ test('a loop acknowledges a message when it asks for the next, and releases the 
         }
     }
 
-    assert.deepEqual(log.sort(), ['ack r1', 'nack r2 r3 0ms']);
+    assert.deepEqual(log.sort(), ['ack r1', 'nack r2 0ms', 'release r3']);
 });
 
-test('aborts the signal of a message whose lease is lost, also if it is first read afterwards', async (context) => {
-    const url = await serve(context, (_, response) => {
-        const messages = ['r1', 'r2'].map((receipt) => ({receipt, event: {}}));
-        json(response, {visibility_timeout: '60ms', messages, results: messages.map(() => ({ok: false, error: 'LEASE_LOST'}))});
-    });
+for (const form of ['consume', 'messages']) {
+    test(`${form} aborts the signal of a lost lease, also if it is first read afterwards, and begins no lost message`, async (context) => {
+        const asked = new EventEmitter();
+        const batches = [['lost1', 'lost2', 'kept']];
+        const url = await serve(context, ({url: {pathname}, body: {receipts = []}}, response) => {
+            const messages = pathname.endsWith('/receive') ? batches.shift()?.map((receipt) => ({receipt, event: {}})) : [];
+            json(response, {visibility_timeout: '60ms', messages, results: (receipts as string[]).map((receipt) => ({ok: receipt === 'kept'}))});
+            asked.emit(String(receipts));
+        });
+        const client = new PenstockClient({url, token: 'id.secret'});
+        const stop = new AbortController();
+        const begun: unknown[] = [];
+        const handle = async (message: Message): Promise<void> => {
+            // The second extension has only this receipt.
+            await once(asked, 'kept');
+            begun.push([message.receipt, {...message}.signal.aborted]);
+            if (message.receipt === 'kept') {
+                stop.abort();
+            }
+        };
 
-    for await (const message of new PenstockClient({url, token: 'id.secret'}).messages('work')) {
-        if (message.receipt === 'r2') {
-            assert.ok({...message}.signal.aborted);
-            break;
+        if (form === 'consume') {
+            await client.consume('work', (_, message) => handle(message), {signal: stop.signal});
+        } else {
+            for await (const message of client.messages('work', {signal: stop.signal})) {
+                await handle(message);
+            }
         }
-        await once(message.signal, 'abort');
+
+        assert.deepEqual(begun, [['lost1', true], ['kept', false]]);
+    });
+}
+
+test('works with a node that can neither withhold nor release uncounted', async (context) => {
+    const nacked: unknown[] = [];
+    const url = await serve(context, ({url: {pathname}, body}, response) => {
+        if ('max_delivery_count' in body) {
+            problem(response, 400, 'INVALID_REQUEST');
+        } else if (pathname.endsWith('/release')) {
+            problem(response, 404, 'NOT_FOUND');
+        } else {
+            nacked.push(...(pathname.endsWith('/nack') ? [body.receipts] : []));
+            const messages = ['r1', 'r2'].map((receipt) => ({receipt, delivery_count: 1, event: {}}));
+            json(response, {visibility_timeout: '30s', max_deliveries: 2, messages, results: []});
+        }
+    });
+    const stop = new AbortController();
+
+    for await (const {receipt} of new PenstockClient({url, token: 'id.secret'}).messages('work', {signal: stop.signal})) {
+        assert.equal(receipt, 'r1');
+        stop.abort();
     }
+
+    assert.deepEqual(nacked, [['r2']]);
 });
 
 test('rejects when the group is unknown', async (context) => {

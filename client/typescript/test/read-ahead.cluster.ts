@@ -5,6 +5,7 @@ import {randomUUID} from 'node:crypto';
 import {EventEmitter, once} from 'node:events';
 import {connect, createServer, type AddressInfo} from 'node:net';
 import {test, type TestContext} from 'node:test';
+import type {Leased} from '../src/groups.js';
 import {PenstockClient, type ConsumeOptions, type GroupSettings, type Message} from '../src/index.js';
 import {problem, serve} from './server.js';
 
@@ -90,9 +91,15 @@ class Backlog {
         }, {batch: BATCH, signal: stop.signal, onError: (error) => { throw error; }, ...options});
     }
 
+    /** Asks the node about the group, past the client. */
+    async ask(path: string, body?: object): Promise<Leased[]> {
+        const headers = {authorization: `Bearer ${TOKEN}`, 'content-type': 'application/json'};
+        const response = await realFetch(`${NODE}/v1/groups/${this.group}/${path}`, {headers, ...(body && {method: 'POST', body: JSON.stringify(body)})});
+        return ((await response.json()) as {messages: Leased[]}).messages;
+    }
+
     async assertAllAcknowledged(): Promise<void> {
-        const response = await realFetch(`${NODE}/v1/groups/${this.group}/messages`, {headers: {authorization: `Bearer ${TOKEN}`}});
-        assert.deepEqual(((await response.json()) as {messages: unknown}).messages, []);
+        assert.deepEqual(await this.ask('messages'), []);
         assert.deepEqual(new Set(this.handled), new Set(ALL));
     }
 
@@ -220,7 +227,7 @@ test('handles what it has read ahead when it is stopped, and leaves nothing leas
 
 test('a loop that is left releases what it has read ahead', PATIENCE, async (context) => {
     const backlog = await Backlog.create(context);
-    const released = once(backlog.requests, 'nack') as Promise<[string[]]>;
+    const released = once(backlog.requests, 'release') as Promise<[string[]]>;
 
     for await (const message of backlog.client.messages(backlog.group, {batch: BATCH})) {
         if (backlog.handled.length === 4 * BATCH) {
@@ -228,11 +235,36 @@ test('a loop that is left releases what it has read ahead', PATIENCE, async (con
         }
         await backlog.handle(message);
     }
-    assert.equal((await released)[0].length, 2 * BATCH);
+    assert.equal((await released)[0].length, 2 * BATCH - 1);
 
     await backlog.consume(ALL.length);
     await backlog.assertAllHandledOnce();
 });
+
+for (const [ordering, limit, concurrency] of [['none', 1, 4], ['none', 2, 1], ['none', 2, 4], ['key', 2, 4]] as const) {
+    test(`takes each last delivery alone (ordering ${ordering}, limit ${limit}, concurrency ${concurrency})`, PATIENCE, async (context) => {
+        const backlog = await Backlog.create(context, {ordering, max_deliveries: limit});
+        const receipts = (await backlog.ask('receive', {max: BATCH})).map(({receipt}) => receipt);
+        const seen: string[] = [];
+        let begun = 0;
+        let running = 0;
+
+        await backlog.consume(ALL.length, async ({deliveryCount}) => {
+            running++;
+            if (++begun === 4 * BATCH) {
+                await backlog.ask(limit === 1 ? 'release' : 'nack', {receipts});
+            }
+            if (begun >= 4 * BATCH && deliveryCount === limit) {
+                const atRisk = (await backlog.ask('messages')).filter((message) => message.delivery_count === limit);
+                seen.push(`${atRisk.length} at risk, ${running} running`);
+            }
+            running--;
+        }, {concurrency});
+
+        await backlog.assertAllHandledOnce();
+        assert.deepEqual(new Set(seen), new Set(['1 at risk, 1 running']));
+    });
+}
 
 test('reads nothing ahead in a group that delivers a message only once', PATIENCE, async (context) => {
     const backlog = await Backlog.create(context, {max_deliveries: 1});

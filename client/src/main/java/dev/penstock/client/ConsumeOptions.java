@@ -6,13 +6,14 @@ import java.util.function.Consumer;
 /**
  * Options of a consumer. Immutable.
  *
- * @param concurrency number of messages that are handled at the same time
+ * @param concurrency number of messages that are handled at the same time. The last delivery that the group allows a
+ *     message is handled alone
  * @param batch number of messages that one request leases, up to 1,000; in an ordered group always 1. A consumer that
  *     handles a full batch of several messages within 100 ms leases one batch ahead
  * @param onError called when a handler fails; by default the error is logged
  * @param onRetry called for each temporary fault, such as a node that stops
  * @param onLost called when the lease of a message ends before it is acknowledged, for example by a seek: another
- *     consumer can have the message. Must return soon, because other leases wait to be extended
+ *     consumer can have the message, so no handler starts for it. Must return soon, because other leases wait to be extended
  */
 public record ConsumeOptions(
         int concurrency,

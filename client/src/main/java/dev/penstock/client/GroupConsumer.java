@@ -3,6 +3,7 @@ package dev.penstock.client;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -29,6 +30,9 @@ public final class GroupConsumer implements Runnable, AutoCloseable {
     private static final Duration DEFAULT_LEASE = Duration.ofSeconds(30);
 
     private static final long LAST_REDELIVERY_SECONDS = 300;
+
+    /** A stop leaves a receive of a last delivery this time, because a response that nobody reads makes a dead letter. */
+    private static final long GRACE_MILLIS = 1_000;
 
     private final PenstockClient client;
     private final Supplier<ReceiveSocket> connect;
@@ -85,10 +89,11 @@ public final class GroupConsumer implements Runnable, AutoCloseable {
         boolean ordered = settings.ordering().equals("key");
         ExecutorService handlers =
                 Executors.newFixedThreadPool(options.concurrency(), task -> thread("penstock-" + group, task));
-        Inbox shared = new Inbox(options.batch(), leases, settings);
+        LastDeliveries lastDeliveries = new LastDeliveries(settings.maxDeliveries());
+        Inbox shared = new Inbox(options.batch(), leases, lastDeliveries);
         for (int i = 0; i < options.concurrency(); i++) {
             // A response can have several changes of a row, of which none may overtake another.
-            Inbox inbox = ordered ? new Inbox(1, leases, settings) : shared;
+            Inbox inbox = ordered ? new Inbox(1, leases, lastDeliveries) : shared;
             handlers.execute(() -> work(inbox, leases));
         }
         handlers.shutdown();
@@ -117,8 +122,16 @@ public final class GroupConsumer implements Runnable, AutoCloseable {
         workers.add(Thread.currentThread());
         try {
             for (Message message = inbox.next(); message != null; message = inbox.next()) {
-                handle(message, leases);
+                try {
+                    if (leases.holds(message.receipt())) {
+                        handle(message, leases, inbox.lastDeliveries.isLast(message));
+                    }
+                } finally {
+                    inbox.lastDeliveries.end();
+                }
             }
+        } catch (InterruptedException e) {
+            stop();
         } catch (RuntimeException | Error e) {
             fail(e);
         }
@@ -143,15 +156,17 @@ public final class GroupConsumer implements Runnable, AutoCloseable {
         private final Leases leases;
         private final ReceiveOptions wanted;
         private final ReadAhead ahead;
+        private final LastDeliveries lastDeliveries;
 
-        Inbox(int batch, Leases leases, GroupInfo settings) {
+        Inbox(int batch, Leases leases, LastDeliveries lastDeliveries) {
+            this.lastDeliveries = lastDeliveries;
             this.leases = leases;
-            this.ahead = new ReadAhead(connect, leases, batch, settings.maxDeliveries());
+            this.ahead = new ReadAhead(connect, leases, batch, lastDeliveries);
             this.wanted = ReceiveOptions.upTo(batch).waiting(WAIT).visibleAfter(leases.length());
         }
 
         /** Next message; null at the end. When none is left one thread receives, and the others wait. */
-        synchronized @Nullable Message next() {
+        synchronized @Nullable Message next() throws InterruptedException {
             while (ready.isEmpty() && (!retries.isOver() || ahead.hasNext())) {
                 if (!retries.isOver()) {
                     ahead.ask(System.nanoTime());
@@ -162,16 +177,52 @@ public final class GroupConsumer implements Runnable, AutoCloseable {
             return late ? null : ready.poll();
         }
 
-        private List<Message> receive() {
-            return leases.poll(acks -> retries.answer(() -> client.receiveAsync(group, wanted.acking(acks))));
+        private List<Message> receive() throws InterruptedException {
+            boolean alone = lastDeliveries.beginReceive();
+            try {
+                return leases.poll(acks -> {
+                    Optional<Received> received = alone ? receiveOne(acks) : receiveBatch(acks);
+                    received.ifPresent(response -> lastDeliveries.received(response, alone));
+                    return received;
+                });
+            } finally {
+                lastDeliveries.end();
+            }
+        }
+
+        private Optional<Received> receiveOne(List<String> acks) {
+            ReceiveOptions one = new ReceiveOptions(1, WAIT, leases.length(), acks);
+            return retries.answer(() -> client.receiveAsync(group, one), GRACE_MILLIS);
+        }
+
+        private Optional<Received> receiveBatch(List<String> acks) {
+            ReceiveOptions batch = lastDeliveries.withholding(wanted.acking(acks));
+            try {
+                return retries.answer(() -> client.receiveAsync(group, batch));
+            } catch (PenstockException e) {
+                if (batch.maxDeliveryCount() == 0 || !e.code().equals("INVALID_REQUEST")) {
+                    throw e;
+                }
+                lastDeliveries.refused();
+                return receiveBatch(acks);
+            }
         }
     }
 
-    private void handle(Message message, Leases leases) {
+    private void handle(Message message, Leases leases, boolean isLastDelivery) {
         try {
             callHandler(message);
-            leases.ack(message.receipt());
+            if (isLastDelivery) {
+                // The next handler may crash the process before a later request is sent.
+                leases.ackNow(message.receipt());
+            } else {
+                leases.ack(message.receipt());
+            }
         } catch (Throwable e) {
+            if (late) {
+                // The stop has interrupted the handler, and releases the message uncounted.
+                return;
+            }
             leases.fail(message.receipt(), redeliveryDelay(message.deliveryCount()), e.toString());
             options.onError().accept(e, message);
         }

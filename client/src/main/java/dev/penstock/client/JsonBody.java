@@ -10,7 +10,7 @@ final class JsonBody {
 
     /** @param ackResults null if the receive had no receipts to acknowledge */
     record Received(
-            @Nullable List<Message> messages, @Nullable List<Result> ackResults) {
+            @Nullable List<Message> messages, @Nullable List<Result> ackResults, int withheld) {
         @Override
         public List<Message> messages() {
             return messages == null ? List.of() : messages;

@@ -42,7 +42,7 @@ final class Leases {
     private final Consumer<Message> onLost;
     private final Map<String, Message> held = new ConcurrentHashMap<>();
 
-    /** Acknowledgements that travel with a receive. Their leases are extended too, because its connection may be dead. */
+    /** Acknowledgements that other threads are sending. Their leases are extended too, because the connection may be dead. */
     private final Queue<List<String>> carried = new ConcurrentLinkedQueue<>();
 
     /** Receipts that are to be acknowledged. Guarded by this, as are the next three fields. */
@@ -81,6 +81,22 @@ final class Leases {
 
     private void hold(List<Message> messages) {
         messages.forEach(message -> held.put(message.receipt(), message));
+    }
+
+    /** Returns false if the lease is known to be lost. */
+    boolean holds(String receipt) {
+        return held.containsKey(receipt);
+    }
+
+    /** Acknowledges a message, and waits for the response. */
+    void ackNow(String receipt) {
+        List<String> acks = List.of(receipt);
+        carried.add(acks);
+        held.remove(receipt);
+        if (attempt(() -> client.ackAsync(group, acks)).isEmpty()) {
+            ack(receipt);
+        }
+        carried.remove(acks);
     }
 
     synchronized void ack(String receipt) {
@@ -185,19 +201,13 @@ final class Leases {
         return taken;
     }
 
-    /** Releases messages, which are delivered again after the delay. */
-    void release(List<String> receipts, Duration delay) {
-        receipts.forEach(held::remove);
-        attempt(() -> client.nackAsync(group, receipts, delay));
-    }
-
     /** Releases a message with its error, or without it if the cluster is too old to store one. */
     void fail(String receipt, Duration delay, String error) {
         held.remove(receipt);
         String beginning = error.substring(0, Math.min(error.length(), MAX_ERROR_CHARACTERS));
         if (attempt(() -> client.nackAsync(group, List.of(receipt), delay, beginning))
                 .isEmpty()) {
-            release(List.of(receipt), delay);
+            attempt(() -> client.nackAsync(group, List.of(receipt), delay));
         }
     }
 
@@ -212,12 +222,15 @@ final class Leases {
         List<ItemResult> results = attempt(() -> client.extendAsync(group, receipts, length))
                 .map(Settled::results)
                 .orElse(List.of());
+        List<Message> lost = new ArrayList<>();
         for (int i = 0; i < results.size(); i++) {
-            Message lost = results.get(i).ok() ? null : held.remove(receipts.get(i));
-            if (lost != null) {
-                onLost.accept(lost);
+            Message message = results.get(i).ok() ? null : held.remove(receipts.get(i));
+            if (message != null) {
+                lost.add(message);
             }
         }
+        // Only after all are removed, so that no handler starts for one of them while the observer runs.
+        lost.forEach(onLost);
     }
 
     /** Ignores permanent faults, such as a deleted group: the next receive fails too, and reports them. */
@@ -229,13 +242,13 @@ final class Leases {
         }
     }
 
-    /** Sends the last acknowledgements, and releases all other messages. */
+    /** Sends the last acknowledgements, and releases all other messages uncounted. */
     void close() {
         requests.execute(() -> {
             acknowledge();
             List<String> left = held.keySet().stream().limit(MAX_RECEIPTS).toList();
             if (!left.isEmpty()) {
-                release(left, Duration.ZERO);
+                attempt(() -> client.releaseAsync(group, left));
             }
         });
         requests.shutdown();

@@ -159,7 +159,7 @@ public final class PenstockClient {
         return settle(group, "/ack", Map.of("receipts", receipts));
     }
 
-    /** Releases messages, which are delivered again after the delay. */
+    /** Releases messages that have failed, which are delivered again after the delay. */
     public Settled nack(String group, List<String> receipts, Duration delay) {
         return await(nackAsync(group, receipts, delay));
     }
@@ -175,6 +175,22 @@ public final class PenstockClient {
 
     public CompletableFuture<Settled> nackAsync(String group, List<String> receipts, Duration delay, String error) {
         return settle(group, "/nack", Map.of("receipts", receipts, "delay", Json.duration(delay), "error", error));
+    }
+
+    /**
+     * Releases messages that were not handled, so that their deliveries do not count. A node that is too old for that gets a
+     * {@link #nack}, which counts as the end of the lease would.
+     */
+    public Settled release(String group, List<String> receipts) {
+        return await(releaseAsync(group, receipts));
+    }
+
+    public CompletableFuture<Settled> releaseAsync(String group, List<String> receipts) {
+        return settle(group, "/release", Map.of("receipts", receipts))
+                .exceptionallyCompose(failure -> failure.getCause() instanceof PenstockException refusal
+                                && refusal.code().equals("NOT_FOUND")
+                        ? nackAsync(group, receipts, Duration.ZERO)
+                        : CompletableFuture.failedFuture(failure));
     }
 
     /** Removes an unacknowledged message without a receipt. The client does not repeat this request. */

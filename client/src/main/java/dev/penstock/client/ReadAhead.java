@@ -31,17 +31,22 @@ final class ReadAhead {
     private final Leases leases;
     private final boolean isAllowed;
     private final ReceiveOptions wanted;
+    private final LastDeliveries lastDeliveries;
     private final Queue<CompletableFuture<List<Message>>> pending = new ArrayDeque<>();
     private volatile @Nullable ReceiveSocket socket;
     private long connectedNanos;
     private int lastBatch;
     private boolean isQuick;
+
+    /** Whether the leader may have withheld a message, which only the response to an ordinary request tells the consumer. */
+    private boolean needsPoll;
+
     private long receivedNanos;
 
-    /** @param maxDeliveries of the group. With only one, a batch that is leased ahead and released would become dead letters */
-    ReadAhead(Supplier<ReceiveSocket> connect, Leases leases, int batch, int maxDeliveries) {
+    ReadAhead(Supplier<ReceiveSocket> connect, Leases leases, int batch, LastDeliveries lastDeliveries) {
         // Whoever asks for single messages wants none to wait.
-        this.isAllowed = batch > 1 && maxDeliveries != 1;
+        this.isAllowed = batch > 1;
+        this.lastDeliveries = lastDeliveries;
         this.connect = connect;
         this.leases = leases;
         this.wanted = ReceiveOptions.upTo(batch).visibleAfter(leases.length());
@@ -59,10 +64,11 @@ final class ReadAhead {
     /** Sends as many receives as the credit allows, if the last batch was full and was handled quickly. */
     void ask(long nowNanos) {
         isQuick = isAllowed && lastBatch > 0 && nowNanos - receivedNanos < QUICK_NANOS;
-        ReceiveSocket open = isQuick && lastBatch == wanted.max() ? openSocket(nowNanos) : null;
+        ReceiveSocket open = isQuick && !needsPoll && lastBatch == wanted.max() ? openSocket(nowNanos) : null;
         while (open != null && pending.size() < CREDIT) {
-            pending.add(leases.carry(open, wanted));
+            pending.add(leases.carry(open, lastDeliveries.withholding(wanted)));
         }
+        needsPoll &= hasNext();
     }
 
     /** Returns null while there is none, and connects in the background. */
@@ -87,7 +93,10 @@ final class ReadAhead {
 
     /** Waits for the oldest receive. Returns no messages if it has failed. */
     List<Message> next() {
-        return pending.remove().join();
+        List<Message> messages = pending.remove().join();
+        needsPoll |= messages.size() < wanted.max();
+        lastDeliveries.begin(messages.size());
+        return messages;
     }
 
     void close() {

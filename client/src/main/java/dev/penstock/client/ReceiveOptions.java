@@ -13,12 +13,18 @@ import org.jspecify.annotations.Nullable;
  * @param waitTime time to wait for the first message
  * @param visibilityTimeout time for which the messages are leased; null = the group's setting
  * @param acks receipts to acknowledge in the same request
+ * @param maxDeliveryCount the response ends before the first message with a higher delivery count; 0 = no limit. Needs a
+ *     visibility timeout
  */
 public record ReceiveOptions(
-        int max, Duration waitTime, @Nullable Duration visibilityTimeout, List<String> acks) {
+        int max, Duration waitTime, @Nullable Duration visibilityTimeout, List<String> acks, int maxDeliveryCount) {
 
     public ReceiveOptions {
         acks = List.copyOf(acks);
+    }
+
+    public ReceiveOptions(int max, Duration waitTime, @Nullable Duration visibilityTimeout, List<String> acks) {
+        this(max, waitTime, visibilityTimeout, acks, 0);
     }
 
     public static ReceiveOptions upTo(int max) {
@@ -26,15 +32,19 @@ public record ReceiveOptions(
     }
 
     public ReceiveOptions waiting(Duration duration) {
-        return new ReceiveOptions(max, duration, visibilityTimeout, acks);
+        return new ReceiveOptions(max, duration, visibilityTimeout, acks, maxDeliveryCount);
     }
 
     public ReceiveOptions visibleAfter(Duration timeout) {
-        return new ReceiveOptions(max, waitTime, timeout, acks);
+        return new ReceiveOptions(max, waitTime, timeout, acks, maxDeliveryCount);
     }
 
     public ReceiveOptions acking(List<String> receipts) {
-        return new ReceiveOptions(max, waitTime, visibilityTimeout, receipts);
+        return new ReceiveOptions(max, waitTime, visibilityTimeout, receipts, maxDeliveryCount);
+    }
+
+    public ReceiveOptions withholdingAbove(int deliveryCount) {
+        return new ReceiveOptions(max, waitTime, visibilityTimeout, acks, deliveryCount);
     }
 
     Map<String, Object> toJson() {
@@ -48,6 +58,9 @@ public record ReceiveOptions(
         }
         if (!acks.isEmpty()) {
             json.put("acks", acks);
+        }
+        if (maxDeliveryCount > 0) {
+            json.put("max_delivery_count", maxDeliveryCount);
         }
         return json;
     }

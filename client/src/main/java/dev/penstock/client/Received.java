@@ -7,11 +7,16 @@ import java.util.List;
  *
  * @param ackResults one result for each receipt in {@link ReceiveOptions#acks}, in order
  * @param logIndex Raft index of the command; 0 if unknown
+ * @param withheld number of messages that {@link ReceiveOptions#maxDeliveryCount} has kept out
  */
-public record Received(List<Message> messages, List<ItemResult> ackResults, long logIndex) {
+public record Received(List<Message> messages, List<ItemResult> ackResults, long logIndex, int withheld) {
     public Received {
         messages = List.copyOf(messages);
         ackResults = List.copyOf(ackResults);
+    }
+
+    public Received(List<Message> messages, List<ItemResult> ackResults, long logIndex) {
+        this(messages, ackResults, logIndex, 0);
     }
 
     public List<String> receipts() {

@@ -37,10 +37,18 @@ final class Retries {
 
     /** Response to the request; empty if the loop is ended first. Throws permanent faults. */
     <T> Optional<T> answer(Supplier<CompletableFuture<T>> request) {
+        return answer(request, 0);
+    }
+
+    /** @param graceMillis the end of the loop does not cancel a request before it has had this time */
+    <T> Optional<T> answer(Supplier<CompletableFuture<T>> request, long graceMillis) {
         while (!isOver()) {
             CompletableFuture<T> answer = request.get();
+            long graceEndNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(graceMillis);
             try {
                 Requests.await(CompletableFuture.anyOf(answer, end));
+                Requests.await(answer.thenApply(value -> true)
+                        .completeOnTimeout(false, graceEndNanos - System.nanoTime(), TimeUnit.NANOSECONDS));
                 return answer.cancel(true) ? Optional.empty() : Optional.of(Requests.await(answer));
             } catch (PenstockException e) {
                 pauseAfter(e);

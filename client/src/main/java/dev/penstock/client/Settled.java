@@ -3,7 +3,7 @@ package dev.penstock.client;
 import java.util.List;
 
 /**
- * Result of an ack, nack or extend.
+ * Result of an ack, nack, release or extend.
  *
  * @param results one result for each receipt, in order
  * @param logIndex Raft index of the command; 0 if unknown

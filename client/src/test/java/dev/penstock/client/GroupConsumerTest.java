@@ -25,7 +25,8 @@ class GroupConsumerTest {
     private final PenstockClient client = new PenstockClient(node.url(), "id.secret");
     private final CountDownLatch drained = new CountDownLatch(1);
     private final CountDownLatch extendedTwice = new CountDownLatch(2);
-    private String extended = "";
+    private final AtomicInteger refusedExtensions = new AtomicInteger();
+    private volatile String extended = "";
 
     @AfterEach
     void close() {
@@ -50,6 +51,7 @@ class GroupConsumerTest {
             } else if (request.contains("/extend")) {
                 extendedTwice.countDown();
                 body = "{\"results\":[" + extended + "]}";
+                refusedExtensions.addAndGet(body.contains("LEASE_LOST") ? 1 : 0);
             }
             return new FakeNode.Response(200, body, List.of());
         });
@@ -195,12 +197,12 @@ class GroupConsumerTest {
     void shouldReportALostLeaseWhileTheHandlerRuns() {
         // given
         group(1, "90ms");
-        extended = "{\"ok\":false,\"error\":\"LEASE_LOST\"}";
         CompletableFuture<Message> lost = new CompletableFuture<>();
         GroupConsumer[] consumer = new GroupConsumer[1];
         consumer[0] = client.consumer(
                 "work",
                 message -> {
+                    extended = "{\"ok\":false,\"error\":\"LEASE_LOST\"}";
                     assertThat(lost.join()).isEqualTo(message);
                     consumer[0].stop();
                 },
@@ -210,7 +212,53 @@ class GroupConsumerTest {
         consumer[0].run();
 
         // then
-        assertThat(asked("extend")).hasSize(1);
+        assertThat(refusedExtensions).hasValue(1);
+    }
+
+    @Test
+    void shouldStartNoHandlerForALostLease() throws Exception {
+        group(3, "90ms");
+        extended = String.join(",", Collections.nCopies(3, "{\"ok\":false,\"error\":\"LEASE_LOST\"}"));
+        CompletableFuture<Message> lost = new CompletableFuture<>();
+        List<String> begun = Collections.synchronizedList(new ArrayList<>());
+        GroupConsumer consumer = client.consumer(
+                "work",
+                message -> {
+                    begun.add(message.receipt());
+                    lost.join();
+                },
+                ConsumeOptions.defaults().onLost(lost::complete));
+
+        new Thread(consumer).start();
+        drained.await();
+        consumer.close();
+
+        assertThat(begun).doesNotContain("r2", "r3");
+    }
+
+    @Test
+    void shouldReceiveFromALeaderThatCannotWithhold() throws Exception {
+        group(1, "30s");
+        node.responses(200, "{\"visibility_timeout\":\"30s\",\"max_deliveries\":3}")
+                .responses(400, "{\"code\":\"INVALID_REQUEST\"}");
+        GroupConsumer consumer = client.consumer("work", message -> {}, ConsumeOptions.defaults());
+
+        new Thread(consumer).start();
+        drained.await();
+        consumer.close();
+
+        assertThat(asked("receive"))
+                .extracting(request -> request.contains("\"max_delivery_count\":2"))
+                .containsExactly(true, false, false);
+    }
+
+    @Test
+    void shouldNackWhereANodeCannotReleaseUncounted() {
+        node.responses(404, "{\"code\":\"NOT_FOUND\"}").responses(200, "{\"results\":[{\"ok\":true}]}");
+
+        client.release("work", List.of("r1"));
+
+        assertThat(asked("nack")).singleElement().asString().contains("r1");
     }
 
     @Test
@@ -237,7 +285,8 @@ class GroupConsumerTest {
         thread.join();
 
         // then
-        assertThat(String.join("", asked("nack"))).contains("r2");
+        assertThat(String.join("", asked("release"))).contains("r1", "r2");
+        assertThat(asked("nack")).isEmpty();
         assertThat(asked("ack")).isEmpty();
     }
 

@@ -33,10 +33,10 @@ class ReadAheadTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, 10, 10, 99, 1", "0, 10, 10, 100, 0", "0, 10, 9, 1, 0", "0, 1, 1, 1, 0", "1, 10, 10, 1, 0"})
+    @CsvSource({"10, 10, 99, 1", "10, 10, 100, 0", "10, 9, 1, 0", "1, 1, 1, 0"})
     void shouldConnectOnlyAfterAFullBatchOfSeveralMessagesWasHandledQuickly(
-            int maxDeliveries, int batch, int received, long millis, int connections) {
-        ReadAhead ahead = new ReadAhead(this::connect, leases, batch, maxDeliveries);
+            int batch, int received, long millis, int connections) {
+        ReadAhead ahead = new ReadAhead(this::connect, leases, batch, new LastDeliveries(0));
 
         ahead.received(received, 0);
         ahead.ask(Duration.ofMillis(millis).toNanos());
@@ -46,7 +46,7 @@ class ReadAheadTest {
 
     @Test
     void shouldLeaveReceivesToHttpAndSeldomTryAgainWhileHandshakesFail() {
-        ReadAhead ahead = new ReadAhead(this::connect, leases, 10, 0);
+        ReadAhead ahead = new ReadAhead(this::connect, leases, 10, new LastDeliveries(0));
 
         for (int second = 0; second < 30; second++) {
             long now = Duration.ofSeconds(second).toNanos();
