@@ -9,6 +9,7 @@ import dev.penstock.client.Received;
 import dev.penstock.client.Settled;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -48,25 +49,40 @@ final class ReceiveCommand extends ClientCommand.OfGroup implements Runnable {
 
     @Override
     public void run() {
-        PrintWriter out = session.out();
         PenstockClient client = session.client();
         ReceiveOptions options = ReceiveOptions.upTo(max).waiting(waitTime);
         if (visibilityTimeout != null) {
             options = options.visibleAfter(visibilityTimeout);
         }
         Received received = client.receive(group, options);
-        for (Message message : received.messages()) {
+        List<String> receipts = received.receipts();
+        int printed = print(received.messages());
+        if (receipts.isEmpty()) {
+            session.err().println("no message" + reason(client.group(group)));
+        }
+        if (printed < receipts.size()) {
+            client.release(group, receipts.subList(printed, receipts.size()));
+        }
+        if (ack && printed > 0) {
+            settle(client, receipts.subList(0, printed));
+        }
+    }
+
+    /** Returns how many messages were printed before the output failed, as a closed pipe does. */
+    private int print(List<Message> messages) {
+        PrintWriter out = session.out();
+        int printed = 0;
+        for (Message message : messages) {
             out.println(session.isJson() ? message.toJson() : line(message));
             if (!session.isJson() && message.filterError() != null) {
                 out.println("    the filter failed on it: " + message.filterError());
             }
+            if (out.checkError()) {
+                break;
+            }
+            printed++;
         }
-        out.flush();
-        if (received.messages().isEmpty()) {
-            session.err().println("no message" + reason(client.group(group)));
-        } else if (ack) {
-            settle(client, received);
-        }
+        return printed;
     }
 
     private static String reason(GroupInfo group) {
@@ -79,8 +95,8 @@ final class ReceiveCommand extends ClientCommand.OfGroup implements Runnable {
                         + group.name();
     }
 
-    private void settle(PenstockClient client, Received received) {
-        Settled settled = client.ack(group, received.receipts());
+    private void settle(PenstockClient client, List<String> receipts) {
+        Settled settled = client.ack(group, receipts);
         long lost = settled.results().stream().filter(result -> !result.ok()).count();
         session.err()
                 .println("acked " + (settled.results().size() - lost) + " of "
