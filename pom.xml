@@ -125,6 +125,10 @@
     <test.jvm.args.jdk/>
     <!-- Tests that only the profile of their tag runs. -->
     <test.excluded-tags>benchmarks, browser, deploy, faults, peers, sinks, slow</test.excluded-tags>
+    <!-- Only failures and totals are printed. What the tests log, errors that they cause too, is in target/*-reports. -->
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+    <surefire.printSummary>false</surefire.printSummary>
+    <failsafe.printSummary>${surefire.printSummary}</failsafe.printSummary>
     <test.parallel>
       junit.jupiter.execution.parallel.enabled = true
       junit.jupiter.execution.parallel.mode.default = same_thread
@@ -962,8 +966,11 @@
     <profile>
       <id>slow</id>
       <properties>
-        <test.excluded-tags/>
+        <!-- Some slow classes have single tests with this tag, which measure time. -->
+        <test.excluded-tags>faults</test.excluded-tags>
+        <test.classes-at-once>4</test.classes-at-once>
         <groups>slow</groups>
+        <surefire.printSummary>true</surefire.printSummary>
       </properties>
     </profile>
     <!-- Only the tests that inject faults for a long time or as root. -->
@@ -972,6 +979,8 @@
       <properties>
         <test.excluded-tags/>
         <groups>faults</groups>
+        <surefire.printSummary>true</surefire.printSummary>
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
       </properties>
     </profile>
     <!-- Only the tests that need a browser. -->
@@ -999,7 +1008,7 @@
         <module>sinks/servers/opensearch</module>
       </modules>
       <properties>
-        <test.excluded-tags/>
+        <test.excluded-tags>faults</test.excluded-tags>
         <groups>sinks</groups>
       </properties>
     </profile>

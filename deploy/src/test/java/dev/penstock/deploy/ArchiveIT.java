@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Unpacks the archive outside the checkout, and runs {@code dev}, {@code start}, {@code demo} and client commands from it. */
+@Tag("slow")
 class ArchiveIT {
     private static final String FIRST_EVENT = "./penstock tail --from earliest --limit 1";
 
@@ -72,7 +73,6 @@ class ArchiveIT {
     }
 
     @Test
-    @Tag("slow")
     void shouldKeepAWebhookToThisMachineInTheDataDirectory() throws Exception {
         BlockingQueue<String> bodies = new LinkedBlockingQueue<>();
         HttpServer endpoint = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), secondPort), 0);
@@ -98,7 +98,6 @@ class ArchiveIT {
     }
 
     @Test
-    @Tag("slow")
     void shouldLeaveTheUsersDatabaseAsItWas() throws Exception {
         // given: the first one only provides the database
         dev(ports);
@@ -119,7 +118,6 @@ class ArchiveIT {
     }
 
     @Test
-    @Tag("slow")
     void shouldCaptureTablesThatTheUserCreatedSinceTheLastRun() throws Exception {
         dev(ports);
         sql("create table early (id int primary key)");
@@ -134,7 +132,6 @@ class ArchiveIT {
     }
 
     @Test
-    @Tag("slow")
     void shouldSayWhyDevCannotStart() throws Exception {
         Files.writeString(directory.resolve(".env"), "MINE=1");
         String dev = "exec ./penstock dev" + ports;
@@ -146,7 +143,6 @@ class ArchiveIT {
     }
 
     @Test
-    @Tag("slow")
     void shouldLeaveNothingBehindIfStoppedWhilePostgresStarts() throws Exception {
         Path scratch = Files.createDirectory(directory.resolveSibling("scratch"));
         shell.export("PENSTOCK_JAVA_OPTS", "-Djava.io.tmpdir=" + scratch);
@@ -163,7 +159,6 @@ class ArchiveIT {
     }
 
     @Test
-    @Tag("slow")
     void shouldLimitItsStreamAndKeepItsDirectoryToItself() throws Exception {
         String options = ports + " --data-dir kept";
         Shell.Job dev = dev(options);
@@ -177,7 +172,6 @@ class ArchiveIT {
     }
 
     @Test
-    @Tag("slow")
     void shouldApplyAFileOnceIfAllNodesOfANewClusterStartWithIt() throws Exception {
         // given
         String secret = UUID.randomUUID().toString();
@@ -211,7 +205,6 @@ class ArchiveIT {
 
     /** The image's command and configuration with the container's variables, but without a container engine. */
     @Test
-    @Tag("slow")
     void shouldRunASingleNodeFromTheEnvironmentOfAPenstockContainer() throws Exception {
         dev(ports);
         sql("create table notes (body text primary key); create table tags (id int primary key)");
@@ -235,7 +228,6 @@ class ArchiveIT {
     }
 
     @Test
-    @Tag("slow")
     void shouldRunTheDemo() throws Exception {
         Shell.Job demo = shell.start("exec ./penstock demo" + ports);
 

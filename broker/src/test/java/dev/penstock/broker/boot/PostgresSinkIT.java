@@ -22,10 +22,12 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Postgres sinks on real nodes, from one database to another of the same server. */
+@Tag("slow")
 class PostgresSinkIT {
 
     private static final ObjectMapper JSON = new ObjectMapper();

@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import software.amazon.awssdk.core.SdkBytes;
@@ -31,6 +32,7 @@ import software.amazon.awssdk.services.sqs.model.UnsupportedOperationException;
 /** Queues that are sent to: the AWS SDK, three nodes, a Postgres in between. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Order(1)
+@Tag("slow")
 class SendingIT {
 
     private QueueCluster cluster;

@@ -14,10 +14,12 @@ import java.sql.Statement;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The whole way: from a database that lacks things to one that can be streamed from. */
+@Tag("slow")
 class DoctorCommandIT {
 
     @TempDir

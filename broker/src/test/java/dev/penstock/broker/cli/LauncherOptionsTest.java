@@ -19,6 +19,7 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the launcher with the real Java of the tests, and a program that prints the options in effect. */
 @Timeout(120)
+@Tag("slow")
 class LauncherOptionsTest {
 
     private static final String G1_SETTING = "-XX:G1HeapRegionSize=2097152";

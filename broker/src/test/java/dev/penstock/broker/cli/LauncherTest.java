@@ -16,12 +16,14 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the launcher of the repository in a copy, with a Java and a Maven that only say how they were called. */
 @Timeout(60)
+@Tag("slow")
 class LauncherTest {
 
     private static final Path LAUNCHER = Path.of("..", "penstock");

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
+@Tag("slow")
 class RehearseCommandTest {
 
     @TempDir
@@ -42,7 +43,6 @@ class RehearseCommandTest {
 
     /** The load ends only when its consumers have had the messages. */
     @Test
-    @Tag("slow")
     @Timeout(120)
     void shouldDeliverMessagesWithoutAPostgres() throws Exception {
         RehearseCommand command = CommandLine.populateCommand(new RehearseCommand(), "--messages", "300");

@@ -24,12 +24,14 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Takes a node through random files. The settings come from their definitions, so a new one is covered too. */
+@Tag("slow")
 class ResourceRoundTripTest {
 
     private static final ObjectMapper YAML = new YAMLMapper();

@@ -22,9 +22,11 @@ import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Snapshots between nodes over a real server. */
+@Tag("slow")
 class RepairPeersIT {
 
     private static final SnapshotOffer OFFER = new SnapshotOffer(

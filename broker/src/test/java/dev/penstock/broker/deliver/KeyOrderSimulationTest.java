@@ -38,6 +38,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -116,6 +117,7 @@ class KeyOrderSimulationTest {
 
     @ParameterizedTest
     @ValueSource(longs = {41, 42})
+    @Tag("slow")
     void shouldKeepTheOrderOfTheNewestVersionsOfRows(long seed) {
         rows = true;
         run(seed);
@@ -136,6 +138,7 @@ class KeyOrderSimulationTest {
     /** A truncate may wait for a row version that is skipped. */
     @ParameterizedTest
     @ValueSource(longs = {61, 62, 63})
+    @Tag("slow")
     void shouldKeepTheOrderOfTheNewestVersionsByChosenColumns(long seed) {
         byCustomer = true;
         shouldKeepTheOrderOfTheNewestVersionsOfRows(seed);
@@ -144,6 +147,7 @@ class KeyOrderSimulationTest {
     /** Retention trims unsettled messages, and counts them: the rest comes in order, and nothing stays blocked. */
     @ParameterizedTest
     @ValueSource(longs = {31, 32, 33})
+    @Tag("slow")
     void shouldKeepTheOrderWhenTheLogIsTrimmed(long seed) {
         trims = true;
         run(seed);
@@ -180,6 +184,7 @@ class KeyOrderSimulationTest {
     /** Rows move from one customer to another, and some events lack the customer. */
     @ParameterizedTest
     @ValueSource(longs = {51, 52, 53})
+    @Tag("slow")
     void shouldKeepTheOrderByChosenColumns(long seed) {
         byCustomer = true;
         shouldNeverDeliverALaterChangeOfAKeyBeforeAnEarlierOneIsSettled(seed);

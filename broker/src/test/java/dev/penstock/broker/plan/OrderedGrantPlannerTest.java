@@ -31,6 +31,7 @@ import java.util.Random;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Plans of an ordered group, applied to a machine; the blocked events are those of one leader unless a test makes a new one. */
@@ -244,6 +245,7 @@ class OrderedGrantPlannerTest {
 
     /** "A blocked key blocks no other, even with a million events behind it." */
     @Test
+    @Tag("slow")
     void shouldServeOtherKeysBehindMoreEventsOfABlockedKeyThanItRemembers() {
         append(1);
         List<LeaseRef> first = receive(1);

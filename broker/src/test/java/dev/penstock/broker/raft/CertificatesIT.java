@@ -24,10 +24,12 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes that know each other by their certificates, or are on the way there. */
+@Tag("slow")
 class CertificatesIT {
     private final Instant now = Instant.now();
     private final CertificateAuthority authority = CertificateAuthority.create("c1", now);

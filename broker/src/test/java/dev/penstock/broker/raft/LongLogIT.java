@@ -23,10 +23,12 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A log of very many very small entries, on one real node. */
+@Tag("slow")
 class LongLogIT {
     private static final int MIB = 1 << 20;
     private static final int SEGMENTS = 8;

@@ -16,10 +16,12 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The real machine and store under real Raft, and an entry that the machine cannot apply on any node. */
+@Tag("slow")
 class SkippedEntryIT {
 
     @TempDir

@@ -13,9 +13,9 @@ import java.util.stream.LongStream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.slf4j.LoggerFactory;
@@ -32,9 +32,7 @@ import org.slf4j.LoggerFactory;
  * {@code -Dpenstock.sim.first=N} on, {@code -Dpenstock.sim.steps=N}
  * so many rough steps each, {@code -Dpenstock.sim.sabotage=NAME} with a fault built in.
  */
-@Order(1)
-@Tag("slow")
-@Tag("ci")
+@Isolated("it silences the loggers that other tests listen to")
 class BrokerSimulationTest {
 
     private static final long DEFAULT_SEEDS = 50;
@@ -91,6 +89,15 @@ class BrokerSimulationTest {
     }
 
     @Test
+    void shouldKeepEveryPromiseWithAFewSeeds() {
+        LongStream.range(0, 3).forEach(seed -> run(seed, Sabotage.NONE));
+
+        assertThat(totals.elections).isPositive();
+        assertThat(totals.acks).isPositive();
+    }
+
+    @Test
+    @Tag("slow")
     void shouldKeepEveryPromiseWhateverBreaks() {
         Long only = Long.getLong("penstock.seed");
         long count = Long.getLong("penstock.sim.seeds", DEFAULT_SEEDS);
@@ -154,6 +161,7 @@ class BrokerSimulationTest {
 
     @ParameterizedTest
     @EnumSource(value = Sabotage.class, names = "NONE", mode = EnumSource.Mode.EXCLUDE)
+    @Tag("slow")
     void shouldFindTheSabotage(Sabotage sabotage) {
         Map<Long, String> otherFailures = new LinkedHashMap<>();
         for (long tried = 0; tried < SABOTAGED_SEEDS; tried++) {
@@ -181,6 +189,7 @@ class BrokerSimulationTest {
     @EnumSource(
             value = Sabotage.class,
             names = {"NONE", "HAND_OUT_EARLY"})
+    @Tag("slow")
     void shouldGiveTheSameHistoryForTheSameSeed(Sabotage sabotage) {
         // given: both end in the same way, well or at the same fault
         Simulation one = simulation(7, sabotage);

@@ -24,6 +24,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.services.sqs.SqsAsyncClient;
 
@@ -32,6 +33,7 @@ import software.amazon.awssdk.services.sqs.SqsAsyncClient;
  * after its delete, each row in order, and no error reaches the application. They know one address, a balancer's.
  */
 @OnSharedCluster
+@Tag("slow")
 class ClientsClusterIT {
     private static final org.slf4j.Logger LOG = org.slf4j.LoggerFactory.getLogger(ClientsClusterIT.class);
 

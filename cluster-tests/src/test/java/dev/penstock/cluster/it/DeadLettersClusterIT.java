@@ -24,10 +24,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A group whose consumer fails on everything, over a change of the leader, and what becomes of it afterwards. */
 @OnSharedCluster
+@Tag("slow")
 class DeadLettersClusterIT {
     private static final int ROWS = 300;
     private static final String GROUP = "poisoned";

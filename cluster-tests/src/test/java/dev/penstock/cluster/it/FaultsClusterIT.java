@@ -15,7 +15,6 @@ import org.junit.jupiter.api.Test;
 /** Kills or freezes processes under load, then checks the promises. */
 @OnSharedCluster
 @Order(2)
-@Tag("slow")
 class FaultsClusterIT {
 
     private final TestPostgres postgres;
@@ -47,6 +46,7 @@ class FaultsClusterIT {
 
     /** Promise 9: Any one node may fail. */
     @Test
+    @Tag("slow")
     void shouldNotNoticeWhenAFollowerIsKilled() throws Exception {
         new Trial(rig, postgres).run(() -> {
             String leader = rig.leader();
@@ -59,6 +59,7 @@ class FaultsClusterIT {
 
     /** Promise 1: Nothing committed is lost. */
     @Test
+    @Tag("slow")
     void shouldLoseNothingWhenAllNodesAreKilledAtOnce() throws Exception {
         new Trial(rig, postgres).run(() -> {
             for (NodeSpec spec : rig.cluster().specs()) {
@@ -73,6 +74,7 @@ class FaultsClusterIT {
 
     /** Promise 1: Nothing committed is lost. */
     @Test
+    @Tag("slow")
     void shouldLoseNothingWhenPostgresIsKilled() throws Exception {
         Trial trial = new Trial(rig, postgres);
         trial.run(() -> {
@@ -87,6 +89,7 @@ class FaultsClusterIT {
      * <p>Promise 2: Each change is stored exactly once, in commit order.
      */
     @Test
+    @Tag("slow")
     void shouldLoseNothingWhenTheLeaderFreezes() throws Exception {
         Trial trial = Trial.ofBusyGroup(rig, postgres);
         trial.run(() -> {
@@ -110,6 +113,7 @@ class FaultsClusterIT {
 
     /** Promise 3: Postgres is told "flushed" only for what a quorum holds on disk. */
     @Test
+    @Tag("slow")
     void shouldConfirmNothingThatNoQuorumHolds() throws Exception {
         Rows.insert(rig, postgres, 100);
         List<String> followers = rig.followers();

@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * those with the Java client in {@code docs/consuming.md}.
  */
 @OnSharedCluster
+@Tag("slow")
 class FirstConsumerClusterIT {
     private static final Path PAGE = Path.of("../docs/quickstart.md");
     private static final Path JAVA_CLIENT_PAGE = Path.of("../docs/consuming.md");

@@ -25,10 +25,12 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A leader that stops in order leaves no lease of its own to the next one. */
 @OnSharedCluster
+@Tag("slow")
 class HandoverClusterIT {
 
     private static final int ROWS = 1_000;

@@ -22,11 +22,13 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The recipes of {@code docs/recipes.md} that need no server of a sink. A local receiver stands for each service. */
 @OnSharedCluster
+@Tag("slow")
 class RecipesClusterIT {
 
     private static final Map<String, String> GROUPS = Map.of(

@@ -14,7 +14,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Installs the client for TypeScript in both ways that the manual shows, then compiles and runs programs with it. */
 @Tag("slow")
-@Tag("ci")
 class TypeScriptPackageIT {
 
     private static final Path CLIENT = NpmProject.TYPESCRIPT_CLIENT.directory().toAbsolutePath();

@@ -4,10 +4,12 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.penstock.cluster.rig.ClusterRig;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs {@code client/typescript/test/read-ahead.cluster.ts}, the tests of the consumer's WebSocket. */
 @OnSharedCluster
+@Tag("slow")
 class TypeScriptReadAheadClusterIT {
     private static final int ROWS = 120;
 

@@ -25,10 +25,12 @@ import java.util.Set;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The embedded Postgres as the contract wants it, and the workload on it, compared with a slot of Postgres' own. */
+@Tag("slow")
 class EmbeddedServerIT {
     private static final DemoDatabase.Names NAMES = new DemoDatabase.Names("penstock", "penstock", "penstock");
     private static final List<String> TABLES =

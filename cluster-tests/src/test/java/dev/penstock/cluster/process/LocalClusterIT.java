@@ -14,10 +14,12 @@ import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The supervision of processes, with a shell script in the place of the broker. */
+@Tag("slow")
 class LocalClusterIT {
     private static final List<String> RUNS = List.of("sh", "-c", "touch ready; exec sleep 600");
 

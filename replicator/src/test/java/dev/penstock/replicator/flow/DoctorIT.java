@@ -24,12 +24,14 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Facts of a real server, and the effect of each fix. Runs on Postgres 14 and later. The server serves only these
  * tests: a slot waits for every open transaction, which is one of the facts.
  */
+@Tag("slow")
 class DoctorIT {
 
     private static EmbeddedPostgres postgres;

@@ -41,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Loss of the primary: another server takes over, a standby with everything, one without, or an older copy. */
 @Order(2)
+@Tag("slow")
 class FailoverIT {
 
     @TempDir
@@ -325,7 +326,6 @@ class FailoverIT {
     }
 
     @Test
-    @Tag("slow")
     void shouldStoreNothingTwiceAfterAPromotionWithASlotThatIsHeldForABackup() throws Exception {
         try (Replicator replicator = startAll(false)) {
             // given: a held row that the standby has, and one that it lacks

@@ -24,12 +24,14 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Steps of docs/postgres.md#upgrade-to-another-major-version, from the oldest server to the newest; copies the rows as
  * a dump would.
  */
+@Tag("slow")
 class MajorUpgradeIT extends PostgresTestBase {
 
     /** Servers of other versions, unpacked by the build. */

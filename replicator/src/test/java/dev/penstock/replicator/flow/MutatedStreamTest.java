@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -88,6 +89,7 @@ class MutatedStreamTest {
 
     @Test
     @Timeout(value = 10, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    @Tag("slow")
     void shouldGiveEventsOrTheTypedFaultWhateverIsDamaged() {
         // given
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();

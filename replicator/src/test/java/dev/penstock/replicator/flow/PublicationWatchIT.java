@@ -11,11 +11,13 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the running checks know of a publication. Postgres itself decides which writes are refused. */
+@Tag("slow")
 class PublicationWatchIT extends PostgresTestBase {
     private static SourceStatus refreshed(Replicator replicator) {
         replicator.refreshCoverage().orTimeout(1, TimeUnit.MINUTES).join();

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Lost replies, lost connections, rival readers, and the confirmations to Postgres in these cases. */
 @ExtendWith(SharedPostgres.class)
+@Tag("slow")
 class RecoveryIT {
 
     /** Transport that a test can break. */

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Stops of Postgres: a fast shutdown, which must not wait for the replicator, and a crash. */
+@Tag("slow")
 class RestartIT {
 
     @TempDir

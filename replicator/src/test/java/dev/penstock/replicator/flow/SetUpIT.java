@@ -16,11 +16,13 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.postgresql.PGConnection;
 
 /** Setup by intent, publication, slot and ready; later absence is a recorded and final gap. */
 @Order(1)
+@Tag("slow")
 class SetUpIT extends PostgresTestBase {
 
     @BeforeEach

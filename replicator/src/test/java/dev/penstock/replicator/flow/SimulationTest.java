@@ -10,6 +10,7 @@ import dev.penstock.storage.model.ChangeEvent;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
@@ -37,23 +38,34 @@ class SimulationTest {
         loop().setLevel(null);
     }
 
-    @Test
-    void shouldStoreEveryCommitOnceAndInOrderWhateverBreaks() {
-        Long only = Long.getLong("penstock.seed");
-        LongStream seeds =
-                only != null ? LongStream.of(only) : LongStream.range(0, Long.getLong("penstock.seeds", DEFAULT_SEEDS));
+    private static Simulation.Totals run(LongStream seeds) {
         Simulation.Totals totals = new Simulation.Totals();
         seeds.forEach(seed -> {
             try {
                 new Simulation(seed, Simulation.Sabotage.NONE, totals).run();
             } catch (AssertionError | RuntimeException e) {
                 throw new AssertionError(
-                        "seed " + seed + ": " + e + "\nOnce more: mvn -pl replicator -am package"
+                        "seed " + seed + ": " + e + "\nOnce more: mvn -pl replicator -am package -Pslow"
                                 + " -Dtest='SimulationTest#shouldStoreEveryCommitOnceAndInOrderWhateverBreaks'"
                                 + " -Dsurefire.failIfNoSpecifiedTests=false -Dpenstock.seed=" + seed,
                         e);
             }
         });
+        return totals;
+    }
+
+    @Test
+    void shouldStoreEveryCommitOnceAndInOrderWithAFewSeeds() {
+        assertThat(run(LongStream.range(0, 20)).reconnects).isPositive();
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldStoreEveryCommitOnceAndInOrderWhateverBreaks() {
+        Long only = Long.getLong("penstock.seed");
+        LongStream seeds =
+                only != null ? LongStream.of(only) : LongStream.range(0, Long.getLong("penstock.seeds", DEFAULT_SEEDS));
+        Simulation.Totals totals = run(seeds);
         // then: the faults occurred
         if (only == null && Long.getLong("penstock.seeds", DEFAULT_SEEDS) >= DEFAULT_SEEDS) {
             assertThat(totals.reconnects).isGreaterThan(1_000);

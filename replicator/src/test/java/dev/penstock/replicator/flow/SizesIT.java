@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * Rows and transactions of any size are stored as a whole, or stop the source by name; none is skipped or truncated.
  */
 @Isolated("it measures memory")
+@Tag("slow")
 class SizesIT extends PostgresTestBase {
 
     @BeforeEach

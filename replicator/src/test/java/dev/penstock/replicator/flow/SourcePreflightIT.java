@@ -16,10 +16,12 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Finds each obstacle before the setup, with its remedy. */
+@Tag("slow")
 class SourcePreflightIT extends PostgresTestBase {
 
     @BeforeEach

@@ -19,10 +19,12 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Cases that need a setting, a role or the slots of the whole server. */
 @OnOwnServer
+@Tag("slow")
 class WholeServerIT extends PostgresTestBase {
 
     private final ExecutorService writers = Executors.newCachedThreadPool();

@@ -32,6 +32,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
  * table, and the log equals the recording of a second slot, change by change. A failure prints its seed;
  * {@code -Dpenstock.seed=N} repeats it, {@code -Dpenstock.workload.transactions=N} makes it longer.
  */
+@Tag("slow")
 class WorkloadIT {
 
     private static final List<String> TABLES = List.of("t0", "t1", "t2", "t3", "t4", "t5");
@@ -104,7 +106,7 @@ class WorkloadIT {
             run();
         } catch (AssertionError | RuntimeException e) {
             throw new AssertionError(
-                    "seed " + SEED + ": " + e.getMessage() + "\nOnce more: mvn -pl replicator -am verify"
+                    "seed " + SEED + ": " + e.getMessage() + "\nOnce more: mvn -pl replicator -am verify -Pslow"
                             + " -Dtest=NoSuchTest -Dit.test=WorkloadIT -Dsurefire.failIfNoSpecifiedTests=false"
                             + " -Dfailsafe.failIfNoSpecifiedTests=false -Dpenstock.seed=" + SEED,
                     e);

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -83,6 +84,16 @@ class MachineSimulatorTest {
     }
 
     @Test
+    void shouldAgreeWithTheModelOnAShortRun() {
+        Map<String, Long> happened = new TreeMap<>();
+
+        agree(0, 10_000, happened);
+
+        assertThat(happened).containsKeys("Appended", "Granted", "Expired", "restarts");
+    }
+
+    @Test
+    @Tag("slow")
     void shouldAgreeWithTheModelOnEveryStore() {
         Long only = Long.getLong("penstock.seed");
         long first = only == null ? 0 : only;
@@ -109,10 +120,10 @@ class MachineSimulatorTest {
             simulation.happened().forEach((what, times) -> happened.merge(what, times, Long::sum));
         } catch (AssertionError | RuntimeException e) {
             throw new AssertionError(
-                    "seed " + seed + ": " + e + "\nOnce more: mvn -pl storage -am package"
+                    "seed " + seed + ": " + e + "\nOnce more: mvn -pl storage -am package -Pslow"
                             + " -Dtest='MachineSimulatorTest#shouldAgreeWithTheModelOnEveryStore'"
                             + " -Dsurefire.failIfNoSpecifiedTests=false -Dpenstock.seed=" + seed
-                            + " -Dpenstock.sim.steps=" + COMMANDS + " -Dpenstock.sim.seeds=" + SEEDS,
+                            + " -Dpenstock.sim.steps=" + commands + " -Dpenstock.sim.seeds=1",
                     e);
         }
     }

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two nodes in one process: n1 leads, n2 forwards. */
+@Tag("slow")
 class LeaderForwardIT {
 
     private static final String RECEIVE = "/v1/groups/orders/receive";

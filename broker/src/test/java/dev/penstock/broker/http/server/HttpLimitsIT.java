@@ -20,11 +20,13 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each limit has a response and a counter. */
+@Tag("slow")
 class HttpLimitsIT {
 
     private static final HttpLimits SHORT = HttpLimits.defaults()

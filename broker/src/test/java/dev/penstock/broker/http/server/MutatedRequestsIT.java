@@ -21,9 +21,11 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Requests with bytes changed, cut, doubled and crossed: no response is 500, and the server keeps working. */
+@Tag("slow")
 class MutatedRequestsIT {
 
     private static final int REQUESTS = Integer.getInteger("penstock.requests", 20_000);

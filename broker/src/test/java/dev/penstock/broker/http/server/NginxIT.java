@@ -40,7 +40,6 @@ import software.amazon.awssdk.services.sqs.model.Message;
 
 /** Runs the configuration in docs/proxy.md in front of a follower. Only its addresses are replaced. */
 @Tag("slow")
-@Tag("ci")
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class NginxIT {
 

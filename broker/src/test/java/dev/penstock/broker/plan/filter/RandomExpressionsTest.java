@@ -14,9 +14,11 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Expressions out of a seeded generator: sense against a second implementation, nonsense against refusal. */
+@Tag("slow")
 class RandomExpressionsTest {
 
     private static final long SEED = Long.getLong("seed", 20_261_127L);
