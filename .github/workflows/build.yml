@@ -17,16 +17,19 @@ jobs:
       fail-fast: false
       matrix:
         java: [17, 25]
-    # .ci/run is written for Debian 12. The tests create namespaces, and leave orphans for an init process to reap.
+    # .ci/run is written for Debian 12. The tests create namespaces and loop devices, and leave orphans for an init process to reap.
     container:
       image: buildpack-deps:bookworm-scm
-      options: --privileged --init
+      options: --privileged --init --volume /dev:/dev
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
           java-version: ${{ matrix.java }}
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
       - run: git config --global --add safe.directory "$PWD"
       - run: .ci/run
 

@@ -20,7 +20,7 @@ class GuaranteesTest {
 
     private record Link(String type, String method, Path file) {}
 
-    private record Promise(int number, String sentence, List<Link> links, boolean built) {
+    private record Promise(int number, String sentence, List<Link> links) {
         /** As a test quotes it, in a comment. */
         String quote() {
             return "Promise " + number + ": " + sentence;
@@ -33,14 +33,10 @@ class GuaranteesTest {
             Matcher sentence = SENTENCE.matcher(line);
             Matcher test = TEST.matcher(line);
             if (sentence.matches()) {
-                promises.add(
-                        new Promise(Integer.parseInt(sentence.group(1)), sentence.group(2), new ArrayList<>(), true));
+                promises.add(new Promise(Integer.parseInt(sentence.group(1)), sentence.group(2), new ArrayList<>()));
             } else if (test.matches()) {
                 Path file = PAGE.resolveSibling(test.group(3));
                 promises.get(promises.size() - 1).links().add(new Link(test.group(1), test.group(2), file));
-            } else if (line.strip().startsWith("Not built yet")) {
-                Promise last = promises.remove(promises.size() - 1);
-                promises.add(new Promise(last.number(), last.sentence(), last.links(), false));
             }
         }
         return promises;
@@ -58,11 +54,58 @@ class GuaranteesTest {
     }
 
     @Test
+    void shouldRunTheTestsOfEachPromiseInCi() throws IOException {
+        CiSelection ci = new CiSelection(Files.readString(Path.of("../.ci/run")));
+        for (Promise promise : promises()) {
+            assertThat(promise.links()).as(promise.quote()).isNotEmpty();
+            for (Link link : promise.links()) {
+                assertThat(ci.runs(link.type(), link.method(), Files.readString(link.file())))
+                        .as(".ci/run runs %s.%s", link.type(), link.method())
+                        .isTrue();
+            }
+        }
+    }
+
+    @Test
+    void shouldNoticeATestThatCiLeavesOut() {
+        CiSelection ci = new CiSelection("""
+                mvn verify
+                # mvn verify -Pslow -Dgroups=slow
+                mvn verify -Psinks -Dgroups=browser,sinks
+                mvn verify -Pfaults -Dit.test=SomeIT#named
+                """);
+        String source = """
+                class SomeIT {
+                    @Test
+                    @Tag("slow")
+                    void slow() {}
+
+                    @Test
+                    void plain() {}
+
+                    @Tag("sinks")
+                    @Test
+                    void sinks() {}
+
+                    @Test
+                    @Tag("faults")
+                    void named() {}
+
+                    @Test
+                    @EnabledIfSystemProperty(named = "long", matches = "true")
+                    void conditional() {}
+                }
+                """;
+
+        assertThat(List.of("slow", "plain", "sinks", "named", "conditional"))
+                .filteredOn(method -> ci.runs("SomeIT", method, source))
+                .containsExactly("plain", "sinks", "named");
+        assertThat(ci.runs("SomeIT", "plain", "@Tag(\"slow\")\n" + source)).isFalse();
+    }
+
+    @Test
     void shouldFindEachPromiseQuotedAboveTheTestsThatItNames() throws IOException {
         for (Promise promise : promises()) {
-            assertThat(promise.links().isEmpty())
-                    .as("promise %d has a test, or is not built yet", promise.number())
-                    .isNotEqualTo(promise.built());
             for (Link link : promise.links()) {
                 assertThat(link.file()).as(promise.quote()).exists().hasFileName(link.type() + ".java");
                 String source = Files.readString(link.file());
