@@ -49,7 +49,10 @@ final class PreviousRelease {
         }
         for (String library : libraries(stored.resolve("penstock.jar"))) {
             Path own = stored.resolve(library);
-            copy(Files.exists(own) ? own : ofThisBuild(Path.of(library)), directory.resolve(library));
+            // The build may have put a version there that today's program does not use.
+            if (!Files.exists(directory.resolve(library))) {
+                copy(Files.exists(own) ? own : ofThisBuild(Path.of(library)), directory.resolve(library));
+            }
         }
     }
 

@@ -56,6 +56,25 @@ final class ReleasedCluster implements AutoCloseable {
                 ClientOptions.defaults());
     }
 
+    /**
+     * Upgrades all nodes during a {@link Trial}, and returns the new feature level. New nodes follow an old leader, and then a node goes
+     * back and follows a new leader.
+     */
+    int upgradeUnderLoad(int releasedLevel) throws Exception {
+        String leader = rig().leader();
+        List<String> followers = rig().followers();
+        String undecided = followers.get(0);
+        new Trial(rig(), postgres, Trial.FEW_ROWS_PER_SECOND).run(() -> {
+            upgrade(undecided);
+            upgrade(followers.get(1));
+            upgrade(leader);
+            downgrade(undecided);
+        });
+        assertThat(client().cluster().featureLevel()).isEqualTo(releasedLevel);
+        upgrade(undecided);
+        return finishUpgrade();
+    }
+
     /** Upgrades to the checkout, or to the installed program that the property {@code penstock.launcher} names. */
     void upgrade(String id) throws Exception {
         NodeSpec node = rig().cluster().spec(id);

@@ -29,7 +29,6 @@ import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Order(1)
 @Tag("slow")
-@Tag("ci")
 class UpgradeClusterIT {
 
     private ReleasedCluster cluster;

@@ -1,0 +1,97 @@
+package dev.penstock.cluster.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.penstock.client.ClusterInfo;
+import dev.penstock.client.ConsumeOptions;
+import dev.penstock.client.GroupConsumer;
+import dev.penstock.client.GroupSpec;
+import dev.penstock.client.Message;
+import dev.penstock.client.PenstockClient;
+import dev.penstock.client.StartAt;
+import dev.penstock.client.Transform;
+import dev.penstock.cluster.rig.ClusterRig;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * A cluster of the release 56aa7724 becomes one of this version node by node, while a sink works and this version's client consumes a
+ * group with a transform.
+ */
+@Order(1)
+@Tag("slow")
+class UpgradeFromLevel5ClusterIT {
+    private static final String RELEASE = "56aa7724";
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
+    private static final String SINK = "audit";
+    private static final String GROUP = "masked";
+
+    private final Set<String> handledOffsets = ConcurrentHashMap.newKeySet();
+    private final Set<String> handledNotes = ConcurrentHashMap.newKeySet();
+
+    @Test
+    void shouldUpgradeNodeByNodeUnderLoadAndGoBackUntilItIsFinished() throws Exception {
+        try (TestPostgres destination = TestPostgres.embedded(Map.of());
+                ReleasedCluster cluster = ReleasedCluster.start(RELEASE, SharedCluster.ALLOW_LOCAL_WEBHOOKS);
+                GroupConsumer consumer = cluster.client().consumer(GROUP, this::handle, ConsumeOptions.defaults())) {
+            // given
+            PenstockClient client = cluster.client();
+            await().atMost(TIMEOUT).until(() -> client.cluster().featureLevel() == 5);
+            createSinkAndGroup(client, destination);
+            new Thread(consumer, "upgrade-consumer").start();
+            insertAndAwaitDelivery(cluster);
+
+            // when
+            int level = cluster.upgradeUnderLoad(5);
+            insertAndAwaitDelivery(cluster);
+
+            // then
+            await().atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThat(client.cluster().nodes())
+                            .extracting(ClusterInfo.Node::featureLevel)
+                            .containsOnly(level));
+            long events = cluster.rig().logEnd();
+            assertThat(handledOffsets).hasSize((int) events);
+            assertThat(handledNotes).containsExactly("***");
+            assertThat(destination.query("select count(*) || ' ' || count(distinct event_offset) from penstock_audit"))
+                    .containsExactly(events + " " + events);
+            cluster.assertSameState();
+        }
+    }
+
+    private static void createSinkAndGroup(PenstockClient client, TestPostgres destination) {
+        client.sinks()
+                .create(
+                        GroupSpec.named(SINK).on(ClusterRig.STREAM).from(StartAt.earliest()),
+                        "postgres",
+                        Map.of("database", destination.server().url(), "create_tables", true, "write_mode", "audit"));
+        client.createGroup(GroupSpec.named(GROUP)
+                .on(ClusterRig.STREAM)
+                .from(StartAt.earliest())
+                .visibleAfter(Trial.VISIBILITY)
+                .transformedBy(Transform.none().mask("public.orders", "note")));
+    }
+
+    private static void insertAndAwaitDelivery(ReleasedCluster cluster) throws Exception {
+        Rows.insert(cluster.rig(), cluster.postgres(), 100);
+        long end = cluster.rig().logEnd();
+        PenstockClient client = cluster.client();
+        for (String name : List.of(SINK, GROUP)) {
+            await(name)
+                    .atMost(TIMEOUT)
+                    .until(() -> Long.parseLong(client.group(name).floor()) >= end);
+        }
+    }
+
+    private void handle(Message message) {
+        handledOffsets.add(message.event().offset());
+        handledNotes.addAll(message.event().row().findValuesAsText("note"));
+    }
+}
