@@ -18,7 +18,7 @@ import java.util.TreeSet;
 public final class Released {
 
     private static final Path DIRECTORY = Path.of("src", "test", "resources", "released");
-    private static final List<String> RELEASES = List.of("0ae78f2", "38d1fe27");
+    private static final List<String> RELEASES = List.of("0ae78f2", "38d1fe27", "56aa7724");
     private static final String NEEDS = "needs ";
 
     private Released() {}
@@ -28,11 +28,16 @@ public final class Released {
      * @param today the same list of this version
      */
     public static void assertKept(String file, Collection<String> today) throws IOException {
+        assertKeptSince(RELEASES.get(0), file, today);
+    }
+
+    /** @param first the oldest release that has this list */
+    public static void assertKeptSince(String first, String file, Collection<String> today) throws IOException {
         String place = System.getProperty("penstock.released.write", "");
         if (!place.isEmpty()) {
             Files.write(Path.of(place).resolve(file), new TreeSet<>(today));
         }
-        for (String release : RELEASES) {
+        for (String release : RELEASES.subList(RELEASES.indexOf(first), RELEASES.size())) {
             assertKept(Path.of(release, file), today);
         }
     }

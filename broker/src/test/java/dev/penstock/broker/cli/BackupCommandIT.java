@@ -1,22 +1,15 @@
 package dev.penstock.broker.cli;
 
+import static dev.penstock.broker.cli.BackupNodes.MASTER_KEY;
+import static dev.penstock.broker.cli.BackupNodes.succeed;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.penstock.broker.FreePorts;
-import dev.penstock.broker.boot.Node;
-import dev.penstock.broker.config.ConfigLoader;
-import dev.penstock.broker.config.NodeConfig;
 import dev.penstock.storage.backup.BackupId;
 import dev.penstock.storage.backup.DirectoryTarget;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -29,17 +22,16 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class BackupCommandIT {
 
-    private static final String MASTER_KEY = "m".repeat(32);
-    private static final String TOKEN = "ADMIN." + "s".repeat(16);
-
     private Path directory;
+    private BackupNodes nodes;
     private String target;
 
     @BeforeAll
     void backUpANodeTwice(@TempDir Path shared) throws Exception {
         directory = shared;
+        nodes = new BackupNodes(directory);
         target = directory.resolve("my backups").toString();
-        withNode(configure("old", "old", MASTER_KEY), cli -> {
+        nodes.withNode(nodes.configure("old", "old", MASTER_KEY), cli -> {
             for (String key : List.of("first-key", "second-key")) {
                 succeed(CliRun.of(cli, "keys", "create", key, "--scope", "monitor"));
                 assertThat(succeed(CliRun.of(cli, "backup", "create", target))).startsWith("created 00000");
@@ -49,37 +41,10 @@ class BackupCommandIT {
         });
     }
 
-    private String configure(String name, String cluster, String masterKey) throws IOException {
-        String yaml = """
-                cluster: { id: %s, secret: %s, master_key: %s }
-                node: { id: n1, data_dir: %s }
-                http: { bind: '127.0.0.1:%d' }
-                raft: { bind: '127.0.0.1:%d' }
-                keys: [{ id: ADMIN, secret: ssssssssssssssss, scopes: [admin] }]
-                """.formatted(cluster, cluster.repeat(16), masterKey, name, FreePorts.one(), FreePorts.one());
-        return Files.writeString(directory.resolve(name + ".yaml"), yaml).toString();
-    }
-
-    private void withNode(String file, Consumer<CliEnvironment> use) throws Exception {
-        NodeConfig config = ConfigLoader.load(Path.of(file), Map.of()).config();
-        try (Node node = Node.open(config)) {
-            await().atMost(Duration.ofMinutes(1))
-                    .until(() -> node.raft().leaderView().leadership().leads()
-                            && node.raft().isCaughtUp());
-            use.accept(new CliEnvironment(
-                    Map.of("PENSTOCK_URL", "http://" + config.http().bind(), "PENSTOCK_TOKEN", TOKEN), directory));
-        }
-    }
-
     private CliRun backup(String... arguments) {
         return CliRun.of(
                 directory,
                 Stream.concat(Stream.of("backup"), Stream.of(arguments)).toArray(String[]::new));
-    }
-
-    private static String succeed(CliRun run) {
-        assertThat(run.exitCode()).as(run.err()).isZero();
-        return run.out();
     }
 
     private static void assertFails(CliRun run, int exitCode, String... words) {
@@ -100,7 +65,7 @@ class BackupCommandIT {
 
     @Test
     void shouldRestoreTheBackupThatIsNamed() throws Exception {
-        String config = configure("new", "new", MASTER_KEY);
+        String config = nodes.configure("new", "new", MASTER_KEY);
         String first = new ObjectMapper()
                 .readTree(succeed(backup("list", target, "--json")))
                 .at("/backups/0/name")
@@ -109,7 +74,7 @@ class BackupCommandIT {
         succeed(backup("restore", target, "--config", config, "--backup", first));
 
         assertFails(backup("restore", target, "--config", config), ExitCode.CONFLICT, "has data");
-        withNode(config, cli -> {
+        nodes.withNode(config, cli -> {
             succeed(CliRun.of(cli, "keys", "create", "third-key", "--scope", "monitor"));
             assertThat(succeed(CliRun.of(cli, "keys", "ls")))
                     .contains("first-key", "third-key")
@@ -119,7 +84,7 @@ class BackupCommandIT {
 
     @Test
     void shouldNameAllReasonsAgainstARestoreAtOnce() throws IOException {
-        CliRun run = backup("restore", target, "--config", configure("old", "old", "x".repeat(32)));
+        CliRun run = backup("restore", target, "--config", nodes.configure("old", "old", "x".repeat(32)));
 
         assertFails(run, ExitCode.CONFLICT, "has data", "cluster.master_key", "cluster.id", "cluster.secret");
     }
@@ -131,7 +96,12 @@ class BackupCommandIT {
         copy.write("backups/000003_trial_99", new byte[0]);
 
         CliRun run = backup(
-                "restore", copy.toString(), "--config", configure("again", "trial", MASTER_KEY), "--backup", first);
+                "restore",
+                copy.toString(),
+                "--config",
+                nodes.configure("again", "trial", MASTER_KEY),
+                "--backup",
+                first);
 
         assertFails(run, ExitCode.CONFLICT, "an id that was never used");
     }
@@ -148,7 +118,7 @@ class BackupCommandIT {
 
         assertFails(backup("verify", copy.toString()), ExitCode.FAILURE, file);
         assertFails(
-                backup("restore", copy.toString(), "--config", configure("unused", "new", MASTER_KEY)),
+                backup("restore", copy.toString(), "--config", nodes.configure("unused", "new", MASTER_KEY)),
                 ExitCode.FAILURE,
                 file);
         assertThat(directory.resolve("unused")).doesNotExist();

@@ -6,8 +6,12 @@ import dev.penstock.broker.raft.StateMark;
 import dev.penstock.broker.raft.start.PeerReport;
 import dev.penstock.broker.status.SourceProgress;
 import dev.penstock.storage.codec.GoldenFile;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -60,6 +64,17 @@ class ReleasedTextsTest {
 
         assertThat(SourceLine.encode(line)).isEqualTo(released);
         assertThat(SourceLine.decode(released)).isEqualTo(line);
+    }
+
+    @Test
+    void shouldReadTheReleasedStatusAndAlertsOfALeaderAndWriteThemUnchanged() throws IOException {
+        Map<String, String> released =
+                KeyValueLines.decode(Files.readAllBytes(Path.of("src/test/resources/golden/status-56aa7724.txt")));
+
+        Map<String, String> written = new HashMap<>(StatusLines.write(StatusLines.read(released)));
+        LeaderAlerts.read(released, 0).orElseThrow().write(written, 0);
+
+        assertThat(written).containsAllEntriesOf(released);
     }
 
     @Test

@@ -8,6 +8,7 @@ import dev.penstock.broker.http.RequestHead;
 import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.auth.Identity;
 import dev.penstock.broker.http.auth.Permission;
+import dev.penstock.broker.http.groups.PartialResponse;
 import dev.penstock.storage.codec.GoldenFile;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -15,6 +16,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** During an upgrade nodes of two versions forward requests to each other: the released bytes are written and read. */
@@ -50,6 +52,31 @@ class ReleasedForwardTest {
         assertThat(ForwardedResponse.decode(ANSWER.encode()))
                 .usingRecursiveComparison()
                 .isEqualTo(ANSWER);
+    }
+
+    @Test
+    void shouldWriteAndReadTheReleasedFormOfAFollowersRead() {
+        ForwardedRequest request = new ForwardedRequest(
+                REQUEST.request().viaTrustedProxy(true),
+                "9f0c",
+                new Identity("APP", Set.of(Permission.parse("view"))),
+                4_711,
+                42);
+        List<byte[]> json = Stream.of("[", "", ",", "", "]")
+                .map(piece -> piece.getBytes(StandardCharsets.UTF_8))
+                .toList();
+        ForwardedResponse answer =
+                new ForwardedResponse.Relayed(PartialResponse.encode(3, List.of(7L, 9L), json), 1, 2);
+
+        GoldenFile.check(
+                "forwarded-56aa7724.txt",
+                List.of(
+                        "request " + HEX.formatHex(request.encode()),
+                        "partial answer " + HEX.formatHex(answer.encode())));
+
+        assertThat(ForwardedRequest.decode(request.encode()))
+                .usingRecursiveComparison()
+                .isEqualTo(request);
     }
 
     /** So a later version may add to them, without a number that a node of this one refuses. */
