@@ -9,7 +9,7 @@
 name: penstock
 
 x-image: &image
-  image: penstock:0.2.0
+  image: penstock:0.3.0
   build: .
 
 x-node: &node
