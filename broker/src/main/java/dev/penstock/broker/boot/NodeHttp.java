@@ -25,6 +25,7 @@ import dev.penstock.broker.http.groups.FollowerReads;
 import dev.penstock.broker.http.groups.GroupCache;
 import dev.penstock.broker.http.groups.ReaderPool;
 import dev.penstock.broker.http.groups.ReceiveResponses;
+import dev.penstock.broker.http.groups.WebhookGuard;
 import dev.penstock.broker.http.peer.PeerServer;
 import dev.penstock.broker.http.pulse.Cursors;
 import dev.penstock.broker.http.pulse.PulseRoutes;
@@ -45,6 +46,7 @@ import dev.penstock.broker.http.sqs.SqsDefaults;
 import dev.penstock.broker.http.sqs.SqsForm;
 import dev.penstock.broker.http.sqs.operations.SqsRoutes;
 import dev.penstock.broker.http.sqs.query.QueryProtocol;
+import dev.penstock.broker.http.view.ViewFilter;
 import dev.penstock.broker.keys.KeyCatchUp;
 import dev.penstock.broker.ports.DaemonThreads;
 import dev.penstock.broker.settings.SettingCodec;
@@ -94,8 +96,11 @@ final class NodeHttp implements AutoCloseable {
         network.handlers().add(LeaderForward.PATH, forward::respond);
         StreamTokens tokens = new StreamTokens(
                 config.cluster().secret().reveal().getBytes(StandardCharsets.UTF_8), Clock.systemUTC());
+        ViewFilter view = new ViewFilter(new WebhookGuard(services.groups));
         Router router = new Router(
-                routes(config, network, services, tokens, readers),
+                routes(config, network, services, tokens, readers).stream()
+                        .map(view::around)
+                        .toList(),
                 new ProblemForm(),
                 new SqsForm(),
                 new QueryProtocol(),

@@ -28,6 +28,7 @@ import dev.penstock.broker.http.groups.FollowerReads;
 import dev.penstock.broker.http.groups.GroupCache;
 import dev.penstock.broker.http.groups.ReaderPool;
 import dev.penstock.broker.http.groups.ReceiveResponses;
+import dev.penstock.broker.http.groups.WebhookGuard;
 import dev.penstock.broker.http.peer.EventLoops;
 import dev.penstock.broker.http.peer.Ignored;
 import dev.penstock.broker.http.peer.PeerClient;
@@ -54,6 +55,7 @@ import dev.penstock.broker.http.sqs.SqsDefaults;
 import dev.penstock.broker.http.sqs.SqsForm;
 import dev.penstock.broker.http.sqs.operations.SqsRoutes;
 import dev.penstock.broker.http.sqs.query.QueryProtocol;
+import dev.penstock.broker.http.view.ViewFilter;
 import dev.penstock.broker.inspect.FilterTrial;
 import dev.penstock.broker.keys.KeyCatchUp;
 import dev.penstock.broker.keys.KeyRing;
@@ -346,7 +348,10 @@ public final class TestNode implements AutoCloseable {
                 counters,
                 service.clock());
         router = new Router(
-                routes.stream().map(this::observed).toList(),
+                routes.stream()
+                        .map(new ViewFilter(new WebhookGuard(service))::around)
+                        .map(this::observed)
+                        .toList(),
                 new ProblemForm(),
                 new SqsForm(),
                 new QueryProtocol(),

@@ -116,22 +116,21 @@ public final class ApiRoutes {
                                 "/v1/groups",
                                 Access.any(LISTS_COVERED, Scope.CONSUME).orView(),
                                 form,
-                                ViewFilter.groups(new ListGroups(groups, ports.sampler(), ports.backfills(), readers)))
+                                new ListGroups(groups, ports.sampler(), ports.backfills(), readers))
                         .onLeader(Repeat.SAFE),
                 route(
                                 "GET",
                                 "/v1/groups/{group}",
                                 Access.group().orView(),
                                 form,
-                                ViewFilter.groups(
-                                        new DescribeGroup(groups, ports.sampler(), ports.backfills(), readers)))
+                                new DescribeGroup(groups, ports.sampler(), ports.backfills(), readers))
                         .onLeader(Repeat.SAFE),
                 route(
                                 "GET",
                                 "/v1/groups/{group}/messages",
                                 Access.group().orView(),
                                 form,
-                                ViewFilter.messages(guard, new InspectMessages(groups, readers)))
+                                guard.aroundListing(new InspectMessages(groups, readers)))
                         .onLeader(Repeat.SAFE),
                 route("DELETE", "/v1/groups/{group}", Access.admin(), form, new DeleteGroup(groups))
                         .onLeader(Repeat.NEVER),
@@ -223,14 +222,14 @@ public final class ApiRoutes {
                                 "/v1/groups/{group}/dead-letters",
                                 Access.group().orView(),
                                 form,
-                                ViewFilter.messages(guard, deadLetters.list()))
+                                guard.aroundListing(deadLetters.list()))
                         .onLeader(Repeat.SAFE),
                 route(
                                 "GET",
                                 "/v1/groups/{group}/dead-letters/{dead_letter}",
                                 Access.group().orView(),
                                 form,
-                                ViewFilter.messages(guard, deadLetters.show()))
+                                guard.aroundListing(deadLetters.show()))
                         .onLeader(Repeat.SAFE),
                 route("DELETE", "/v1/groups/{group}/dead-letters", Access.admin(), form, deadLetters.purge())
                         .onLeader(Repeat.NEVER),
@@ -289,7 +288,7 @@ public final class ApiRoutes {
                                 "/v1/streams/{stream}/events/{event}/trace",
                                 Access.stream().orView(),
                                 form,
-                                ViewFilter.trace(new TraceEvent(groups, readers)))
+                                new TraceEvent(groups, readers))
                         .onLeader(Repeat.SAFE),
                 route(
                                 "POST",

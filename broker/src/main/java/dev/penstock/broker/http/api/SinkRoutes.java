@@ -30,12 +30,12 @@ public final class SinkRoutes {
         FreshPublication fresh = new FreshPublication(backfills.filterCheck(), defaultStream);
         return List.of(
                 viewed("/v1/sink-types", api::types),
-                viewed("/v1/sinks", ViewFilter.sinks(api::list)).onLeader(Repeat.SAFE),
+                viewed("/v1/sinks", api::list).onLeader(Repeat.SAFE),
                 route("POST", "", fresh.before(api::create, groups::state)).onLeader(Repeat.SAFE),
                 route("POST", "/test", api::testUnsaved)
                         .onLeader(Repeat.SAFE)
                         .waiting(exchange -> SinkTester.MAX_MILLIS),
-                viewed("/v1/sinks/{sink}", ViewFilter.sinks(api::show)).onLeader(Repeat.SAFE),
+                viewed("/v1/sinks/{sink}", api::show).onLeader(Repeat.SAFE),
                 route("PATCH", "/{sink}", fresh.beforeChange("sink", groups, readers, api::update))
                         .onLeader(Repeat.SAFE),
                 route("DELETE", "/{sink}", api::delete).onLeader(Repeat.NEVER),

@@ -64,9 +64,8 @@ public final class SourceRoutes {
                         .waiting(exchange -> DATABASE_MILLIS),
                 // A running backfill is returned, not started again.
                 admin("POST", BACKFILLS, backfillApi::start).onLeader(Repeat.SAFE),
-                monitor(BACKFILLS, ViewFilter.backfills(backfillApi::list)).onLeader(Repeat.SAFE),
-                monitor(BACKFILLS + "/{backfill}", ViewFilter.backfills(backfillApi::show))
-                        .onLeader(Repeat.SAFE),
+                monitor(BACKFILLS, backfillApi::list).onLeader(Repeat.SAFE),
+                monitor(BACKFILLS + "/{backfill}", backfillApi::show).onLeader(Repeat.SAFE),
                 admin("POST", BACKFILLS + "/{backfill}/pause", exchange -> backfillApi.change(exchange, Phase.PAUSED))
                         .onLeader(Repeat.SAFE),
                 admin("POST", BACKFILLS + "/{backfill}/resume", exchange -> backfillApi.change(exchange, Phase.RUNNING))

@@ -29,13 +29,13 @@ public final class WebhookRoutes {
         WebhookApi api = new WebhookApi(groups, backfills, webhooks, sinks, readers, defaultStream);
         FreshPublication fresh = new FreshPublication(backfills.filterCheck(), defaultStream);
         return List.of(
-                viewed("", ViewFilter.webhooks(api::list)).onLeader(Repeat.SAFE),
+                viewed("", api::list).onLeader(Repeat.SAFE),
                 // A repeated creation or rotation would not return the secret that is used.
                 route("POST", "", fresh.before(api::create)).onLeader(Repeat.NEVER),
                 route("POST", "/test", api::testUnsaved)
                         .onLeader(Repeat.NEVER)
                         .waiting(exchange -> Webhook.MAX_TIMEOUT_MILLIS),
-                viewed("/{webhook}", ViewFilter.webhooks(api::show)).onLeader(Repeat.SAFE),
+                viewed("/{webhook}", api::show).onLeader(Repeat.SAFE),
                 route("PATCH", "/{webhook}", api::update).onLeader(Repeat.SAFE),
                 route("DELETE", "/{webhook}", api::delete).onLeader(Repeat.NEVER),
                 route("POST", "/{webhook}/pause", exchange -> api.pause(exchange, true))
@@ -46,8 +46,7 @@ public final class WebhookRoutes {
                 route("POST", "/{webhook}/test", api::test)
                         .onLeader(Repeat.NEVER)
                         .waiting(api::testMillis),
-                viewed("/{webhook}/attempts", ViewFilter.attempts(api::attempts))
-                        .onLeader(Repeat.SAFE),
+                viewed("/{webhook}/attempts", api::attempts).onLeader(Repeat.SAFE),
                 route("POST", "/{webhook}/rotate-secret", api::rotate).onLeader(Repeat.NEVER),
                 route("POST", "/{webhook}/recover", api::recover).onLeader(Repeat.NEVER));
     }

@@ -30,6 +30,12 @@ public final class WebhookGuard {
         };
     }
 
+    /** Like {@link #around}, but lets in the scope {@code view}, whose responses lose their events later. */
+    public RouteHandler aroundListing(RouteHandler handler) {
+        RouteHandler guarded = around(handler);
+        return exchange -> (exchange.identity().may(Scope.VIEW) ? handler : guarded).handle(exchange);
+    }
+
     /** Throws {@link HttpFailure} (FORBIDDEN) if the group is a webhook's or a sink's and the key lacks {@code admin}. */
     public void check(Identity identity, String group) {
         if (!admits(identity, group)) {

@@ -99,10 +99,7 @@ public sealed interface Access {
         return new NamedObject(Set.of(scopes), subject, false);
     }
 
-    /**
-     * Also lets in the scope {@code view}. Only for a request that changes nothing, and whose handler gives such a key
-     * no contents of rows and no secrets.
-     */
+    /** Also lets in the scope {@code view}. Only for a request that changes nothing. {@code ViewFilter} lists what it gets. */
     default Access orView() {
         if (this instanceof AnyObject any) {
             return new AnyObject(withView(any.scopes()), any.why());
@@ -114,6 +111,13 @@ public sealed interface Access {
 
     private static Set<Scope> withView(Set<Scope> scopes) {
         return Stream.concat(scopes.stream(), Stream.of(Scope.VIEW)).collect(Collectors.toSet());
+    }
+
+    /** Returns whether a key with only this scope can get more than a client without a key. */
+    default boolean letsIn(Scope scope) {
+        return (this instanceof Open open && open.saysMore())
+                || (this instanceof AnyObject any && any.scopes().contains(scope))
+                || (this instanceof NamedObject named && named.scopes().contains(scope));
     }
 
     default boolean isOpen() {

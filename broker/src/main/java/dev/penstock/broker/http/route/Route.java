@@ -112,6 +112,10 @@ public record Route(
         return new Route(name, method, path, access, placement, repeat, body, wait, form, handler);
     }
 
+    public Route handledBy(RouteHandler other) {
+        return new Route(name, method, path, access, placement, repeat, body, named, form, other);
+    }
+
     /** Only what hands out events lets a request wait for them. */
     boolean handsOutEvents() {
         return named != Wait.NOT_NAMED;

@@ -146,6 +146,36 @@ class ViewScopeTest {
         assertThat(get(VIEWER, "/v1/sources/main/backfills").toString())
                 .contains("public.items")
                 .doesNotContain("777003");
+        assertThat(get("Bearer MONITOR." + TestNode.SECRET, "/v1/sources/main/backfills")
+                        .toString())
+                .contains("public.items")
+                .doesNotContain("777003");
+    }
+
+    @Test
+    void shouldWithholdTheBodyOfAWebhook() throws IOException {
+        node.webhooks
+                .log
+                .submit(List.of(new Command.RaiseFeatureLevel(CommandCodec.FEATURE_LEVEL)))
+                .join();
+        post("/v1/webhooks", "{'name':'hook','url':'https://example.com/','transform':{'body':'[777001]'}}");
+
+        assertThat(get(TestNode.ADMIN, "/v1/webhooks/hook").toString()).contains("777001");
+        assertThat(get(VIEWER, "/v1/webhooks").toString()).contains("hook").doesNotContain("777001");
+    }
+
+    @Test
+    void shouldDescribeQueuesAsToAnAdministrator() throws IOException {
+        node.groups.with("x", GroupConfig.Ordering.NONE);
+        client.sqs("TagQueue", TestNode.ADMIN, "{\"QueueUrl\":\"x\",\"Tags\":{\"name\":\"a\"}}");
+        String request = "{\"QueueUrl\":\"x\",\"QueueName\":\"x\",\"AttributeNames\":[\"All\"]}";
+
+        for (String operation : List.of(
+                "ListQueues", "GetQueueUrl", "GetQueueAttributes", "ListQueueTags", "ListDeadLetterSourceQueues")) {
+            assertThat(client.sqs(operation, VIEWER, request).text())
+                    .doesNotContain("__type")
+                    .isEqualTo(client.sqs(operation, TestNode.ADMIN, request).text());
+        }
     }
 
     @Test
