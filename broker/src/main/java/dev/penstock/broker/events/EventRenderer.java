@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
 public final class EventRenderer {
 
     /** Bytes that the envelope adds to an event's fragments, about. */
-    static final int ENVELOPE_BYTES = 384;
+    public static final int ENVELOPE_BYTES = 384;
 
     private static final byte[] ID = utf8("{\"id\":\"");
     private static final byte[] OFFSET = utf8("\",\"offset\":\"");

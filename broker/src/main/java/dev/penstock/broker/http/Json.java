@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.SerializableString;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
@@ -13,14 +12,16 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.ByteArrayOutputStream;
+import dev.penstock.broker.plan.filter.JsonSlice;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.SequenceInputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /** JSON in and out. Input is strict: no duplicate members, nothing after the end, bounded depth. Stateless. */
 public final class Json {
@@ -60,24 +61,23 @@ public final class Json {
 
     /** The bytes that the writer writes. */
     public static byte[] bytes(Writer writer) {
-        ExactBytes bytes = new ExactBytes();
+        return Pieces.joined(pieces(writer));
+    }
+
+    /** For JSON that may have megabytes. */
+    public static List<byte[]> pieces(Writer writer) {
+        return pieces(Long.MAX_VALUE, writer);
+    }
+
+    /** Throws {@link Pieces.TooLarge}. */
+    public static List<byte[]> pieces(long maxBytes, Writer writer) {
+        Pieces bytes = new Pieces(maxBytes);
         try (JsonGenerator out = MAPPER.getFactory().createGenerator(bytes)) {
             writer.write(out);
         } catch (IOException e) {
             throw new UncheckedIOException("writing JSON to memory", e);
         }
-        return bytes.all();
-    }
-
-    /** The generator has a buffer, and hands most values over in one piece: that is copied once. */
-    private static final class ExactBytes extends ByteArrayOutputStream {
-        ExactBytes() {
-            super(0);
-        }
-
-        byte[] all() {
-            return count == buf.length ? buf : toByteArray();
-        }
+        return bytes.list();
     }
 
     /** Writes a member whose text is ASCII without anything to escape, such as an id that this node made. */
@@ -114,7 +114,7 @@ public final class Json {
         throw HttpFailure.invalid("expected a JSON object as the body");
     }
 
-    /** An object that this node made itself, of any depth and size. */
+    /** An object that this node made itself. Read events with {@link JsonSlice}, because a tree takes many times their size. */
     public static ObjectNode trustedObject(byte[] json) {
         try {
             return (ObjectNode) TRUSTED.readTree(json);
@@ -123,73 +123,22 @@ public final class Json {
         }
     }
 
-    /**
-     * The value at a path of names in an object that this node made itself: of any depth and size, so what is not on the
-     * path is skipped, not read. Empty if there is none.
-     */
-    public static Optional<JsonNode> valueAt(byte[] json, String... path) {
-        try (JsonParser parser = TRUSTED.getFactory().createParser(json)) {
-            parser.nextToken();
-            for (String name : path) {
-                if (!enter(parser, name)) {
-                    return Optional.empty();
-                }
-            }
-            JsonNode value = parser.readValueAsTree();
-            return Optional.of(value);
-        } catch (IOException e) {
-            throw new UncheckedIOException("reading JSON that this node has made", e);
-        }
+    /** Returns a parser for JSON that this node made itself. */
+    public static JsonParser trustedParser(List<byte[]> pieces) throws IOException {
+        return TRUSTED.createParser(new SequenceInputStream(Collections.enumeration(
+                pieces.stream().map(ByteArrayInputStream::new).toList())));
     }
 
-    /** The members of an object that this node made itself, in order, each with the bytes of its value; none of any other value. */
+    /** Returns a copy of each member of a valid object, in order; none of any other value. */
     public static Map<String, byte[]> membersOf(byte[] json) {
         Map<String, byte[]> members = new LinkedHashMap<>();
-        try (JsonParser parser = TRUSTED.getFactory().createParser(json)) {
-            if (parser.nextToken() == JsonToken.START_OBJECT) {
-                while (parser.nextToken() == JsonToken.FIELD_NAME) {
-                    String name = parser.currentName();
-                    parser.nextToken();
-                    int from = (int) parser.currentTokenLocation().getByteOffset();
-                    parser.skipChildren();
-                    // A string is read when it is asked for: only then is its end known.
-                    parser.finishToken();
-                    int to = (int) parser.currentLocation().getByteOffset();
-                    members.put(name, Arrays.copyOfRange(json, from, to));
-                }
-            }
-            return members;
-        } catch (IOException e) {
-            throw new UncheckedIOException("reading JSON that this node has made", e);
-        }
+        JsonSlice.of(json).forEachMember((name, value) -> members.put(name, value.copy()));
+        return members;
     }
 
     /** A value that this node made itself as text: a string's characters, of all else its JSON. */
     public static String textOf(byte[] json) {
-        if (json.length > 0 && json[0] == '"') {
-            try {
-                return TRUSTED.readValue(json, String.class);
-            } catch (IOException e) {
-                throw new UncheckedIOException("reading JSON that this node has made", e);
-            }
-        }
-        return new String(json, StandardCharsets.UTF_8);
-    }
-
-    /** Moves from the start of an object to the value of its member. */
-    private static boolean enter(JsonParser parser, String name) throws IOException {
-        if (parser.currentToken() != JsonToken.START_OBJECT) {
-            return false;
-        }
-        while (parser.nextToken() == JsonToken.FIELD_NAME) {
-            boolean found = parser.currentName().equals(name);
-            parser.nextToken();
-            if (found) {
-                return true;
-            }
-            parser.skipChildren();
-        }
-        return false;
+        return JsonSlice.of(json).text();
     }
 
     private static String where(JsonProcessingException e) {

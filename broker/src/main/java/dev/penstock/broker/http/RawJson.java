@@ -1,9 +1,10 @@
 package dev.penstock.broker.http;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import java.io.ByteArrayOutputStream;
+import dev.penstock.broker.plan.filter.JsonOutput;
+import dev.penstock.broker.plan.filter.JsonSlice;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.io.OutputStream;
 import java.util.Map;
 
 /** Builds JSON from values that are JSON already, so that their numbers keep every digit. Stateless. */
@@ -12,27 +13,21 @@ public final class RawJson {
     private RawJson() {}
 
     public static byte[] object(Map<String, byte[]> members) {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        out.write('{');
-        members.forEach((name, value) -> {
-            if (out.size() > 1) {
-                out.write(',');
-            }
-            out.writeBytes(string(name));
-            out.write(':');
-            out.writeBytes(value);
-        });
-        out.write('}');
-        return out.toByteArray();
+        JsonOutput object = JsonOutput.object();
+        members.forEach((name, value) -> object.put(name, JsonSlice.of(value)));
+        return object.finish().bytes();
     }
 
     public static byte[] string(String text) {
         return Json.bytes(out -> out.writeString(text));
     }
 
-    /** Writes a member with such a value. */
-    public static void write(JsonGenerator out, String name, byte[] value) throws IOException {
+    /** Writes a member with such a value to a generator of {@link Json}. */
+    public static void write(JsonGenerator out, String name, JsonSlice value) throws IOException {
         out.writeFieldName(name);
-        out.writeRawValue(new String(value, StandardCharsets.UTF_8));
+        // The generator takes raw values only as text, so the bytes go past it.
+        out.writeRawValue("");
+        out.flush();
+        ((OutputStream) out.getOutputTarget()).write(value.bytes(), value.from(), value.length());
     }
 }

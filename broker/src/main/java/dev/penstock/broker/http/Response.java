@@ -162,10 +162,10 @@ public record Response(
     }
 
     public long bodyBytes() {
-        long bytes = 0;
-        for (byte[] piece : body) {
-            bytes += piece.length;
-        }
-        return bytes;
+        return Pieces.bytes(body);
+    }
+
+    public Response withoutBody() {
+        return new Response(status, headers, List.of(), sendDeadline, feed, listener);
     }
 }

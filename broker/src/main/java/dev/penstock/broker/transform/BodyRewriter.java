@@ -1,5 +1,8 @@
 package dev.penstock.broker.transform;
 
+import dev.penstock.broker.plan.filter.ExpressionFailed;
+import dev.penstock.broker.plan.filter.JsonScan;
+import dev.penstock.broker.plan.filter.JsonSlice;
 import dev.penstock.broker.transform.TableRules.Column;
 import dev.penstock.broker.transform.TableRules.Value;
 import dev.penstock.storage.codec.ByteWriter;
@@ -59,10 +62,10 @@ final class BodyRewriter {
             }
             byte[] bytes = out.take();
             return new EventBody(bytes, 0, bytes.length, hidesKey);
-        } catch (TransformFailed failed) {
+        } catch (TransformFailed | ExpressionFailed failed) {
             out.take();
             names.take();
-            throw failed;
+            throw new TransformFailed(String.valueOf(failed.getMessage()));
         }
     }
 
@@ -131,7 +134,8 @@ final class BodyRewriter {
         int stop = JsonScan.quoteOrBackslash(in, quote + 1, to);
         boolean isPlain = in[stop] == '"';
         at = isPlain ? stop + 1 : JsonScan.endOfString(in, stop, to);
-        Column column = isPlain ? rules.column(in, quote + 1, stop) : rules.column(JsonScan.text(in, quote, at));
+        Column column =
+                isPlain ? rules.column(in, quote + 1, stop) : rules.column(new JsonSlice(in, quote, at - quote).text());
         if (column.slot() != TableRules.NO_SLOT && column.value() != Value.LEFT_OUT) {
             Column owner = owners[column.slot()];
             if (owner != null && !owner.name().equals(column.name())) {

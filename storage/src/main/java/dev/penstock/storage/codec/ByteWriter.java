@@ -6,6 +6,9 @@ import java.util.Arrays;
 /** Growing byte buffer. Fixed-width integers are big-endian, so that keys sort by value. Not thread-safe. */
 public final class ByteWriter {
 
+    /** Beyond this size, a buffer that doubles or that is kept for reuse would waste a large part of the heap. */
+    private static final int LARGE_BYTES = 2 << 20;
+
     private byte[] bytes;
     private int size;
 
@@ -25,6 +28,9 @@ public final class ByteWriter {
     public byte[] take() {
         byte[] taken = Arrays.copyOf(bytes, size);
         size = 0;
+        if (bytes.length > LARGE_BYTES) {
+            bytes = new byte[16];
+        }
         return taken;
     }
 
@@ -137,7 +143,12 @@ public final class ByteWriter {
     /** Makes room for so many more bytes. */
     public void ensure(int more) {
         if (bytes.length - size < more) {
-            bytes = Arrays.copyOf(bytes, Math.max(size + more, bytes.length * 2));
+            int needed = size + more;
+            bytes = Arrays.copyOf(
+                    bytes,
+                    needed > LARGE_BYTES
+                            ? Math.max(needed + needed / 256, bytes.length + bytes.length / 4)
+                            : Math.max(needed, bytes.length * 2));
         }
     }
 }

@@ -17,6 +17,10 @@ public final class Digests {
         return copy(SHA_256);
     }
 
+    public static MessageDigest md5() {
+        return copy(MD5);
+    }
+
     /** MD5, which the SQS protocol prescribes; it protects nothing. */
     public static String md5Hex(byte[] bytes) {
         return md5Hex(bytes, 0, bytes.length);

@@ -3,9 +3,9 @@ package dev.penstock.broker.http.api;
 import dev.penstock.broker.events.EventReader.Page;
 import dev.penstock.broker.events.RenderedEvent;
 import dev.penstock.broker.http.HttpFailure;
+import dev.penstock.broker.http.Pieces;
 import dev.penstock.broker.http.Request;
 import dev.penstock.broker.http.Response;
-import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -91,9 +91,8 @@ enum EventFraming {
 
     /** The events in one array, for many clients. */
     SharedReads.Piece shared(Page page, String position) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        events(page, position).forEach(bytes::writeBytes);
-        return new SharedReads.Piece(bytes.toByteArray(), !page.events().isEmpty(), page.next(), page.atEnd());
+        return new SharedReads.Piece(
+                Pieces.joined(events(page, position)), !page.events().isEmpty(), page.next(), page.atEnd());
     }
 
     /** A sign of life. */

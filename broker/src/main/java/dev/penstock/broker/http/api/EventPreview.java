@@ -5,6 +5,8 @@ import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.RawJson;
 import dev.penstock.broker.http.Request;
+import dev.penstock.broker.plan.filter.JsonOutput;
+import dev.penstock.broker.plan.filter.JsonSlice;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -49,7 +51,9 @@ record EventPreview(int maxBytes) {
         if (!event.isShaped()) {
             return of(event.json());
         }
-        return event.body().length <= maxBytes ? event.body() : beginning(event.body(), maxBytes);
+        return event.body().length <= maxBytes
+                ? event.body()
+                : beginning(JsonSlice.of(event.body()), maxBytes).bytes();
     }
 
     /** Returns the event itself if its values are short enough. */
@@ -57,38 +61,39 @@ record EventPreview(int maxBytes) {
         if (event.length <= maxBytes) {
             return event;
         }
-        Map<String, byte[]> members = Json.membersOf(event);
-        Map<String, Map<String, byte[]>> rows = new LinkedHashMap<>();
-        ROWS.forEach(name -> rows.put(name, Json.membersOf(Objects.requireNonNull(members.get(name)))));
+        Map<String, JsonSlice> members = JsonSlice.of(event).members();
+        Map<String, Map<String, JsonSlice>> rows = new LinkedHashMap<>();
+        ROWS.forEach(
+                name -> rows.put(name, Objects.requireNonNull(members.get(name)).members()));
         int valueBytes = valueBytes(
                 rows.values().stream().flatMap(row -> row.values().stream()).toList());
         Set<String> cut = new LinkedHashSet<>();
         rows.forEach((name, row) -> {
             if (!row.isEmpty()) {
                 row.entrySet().stream()
-                        .filter(column -> column.getValue().length > valueBytes)
+                        .filter(column -> column.getValue().length() > valueBytes)
                         .forEach(column -> {
                             cut.add(column.getKey());
                             column.setValue(beginning(column.getValue(), valueBytes));
                         });
-                members.put(name, RawJson.object(row));
+                members.put(name, JsonOutput.object(row));
             }
         });
         if (cut.isEmpty()) {
             return event;
         }
-        members.put("cut", Json.bytes(out -> {
+        members.put("cut", JsonSlice.of(Json.bytes(out -> {
             out.writeStartObject();
             out.writeNumberField("bytes", event.length);
             GroupResponses.writeTexts(out, "columns", List.copyOf(cut));
             out.writeEndObject();
-        }));
-        return RawJson.object(members);
+        })));
+        return JsonOutput.object(members).bytes();
     }
 
     /** Returns how long each value may be: short values stay whole, and the long ones share what is left. */
-    int valueBytes(List<byte[]> values) {
-        int[] lengths = values.stream().mapToInt(value -> value.length).sorted().toArray();
+    int valueBytes(List<JsonSlice> values) {
+        int[] lengths = values.stream().mapToInt(JsonSlice::length).sorted().toArray();
         int left = maxBytes;
         for (int i = 0; i < lengths.length; i++) {
             int share = left / (lengths.length - i);
@@ -101,13 +106,13 @@ record EventPreview(int maxBytes) {
     }
 
     /** Returns a JSON string with the beginning of a value that is too long: of a string its text, of any other its JSON. */
-    static byte[] beginning(byte[] value, int maxBytes) {
-        String text = Json.textOf(value);
+    static JsonSlice beginning(JsonSlice value, int maxBytes) {
+        String text = value.beginning(maxBytes);
         int end = 0;
         for (int bytes = 0; end < text.length() && bytes < maxBytes; end = text.offsetByCodePoints(end, 1)) {
             char c = text.charAt(end);
             bytes += c < ' ' ? 6 : c < 0x80 ? 1 : Character.isSurrogate(c) ? 12 : 3;
         }
-        return RawJson.string(text.substring(0, end) + "…");
+        return JsonSlice.of(RawJson.string(text.substring(0, end) + "…"));
     }
 }

@@ -14,6 +14,7 @@ import dev.penstock.broker.http.route.Exchange;
 import dev.penstock.broker.http.route.RouteHandler;
 import dev.penstock.broker.http.rows.Differences;
 import dev.penstock.broker.http.rows.RowHistory;
+import dev.penstock.broker.plan.filter.JsonSlice;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
@@ -54,7 +55,7 @@ final class ReadRowHistory implements RouteHandler {
         return readers.search(timeOver -> {
             try (StreamScan scan = search.scan(stream, timeOver)) {
                 RowHistory history = RowHistory.read(scan, query);
-                return Response.of(200, Response.JSON, Json.bytes(out -> write(out, history, preview)));
+                return Response.of(200, Response.JSON, Json.pieces(out -> write(out, history, preview)));
             }
         });
     }
@@ -76,9 +77,10 @@ final class ReadRowHistory implements RouteHandler {
         out.writeArrayFieldStart("versions");
         for (RowHistory.Version version : history.versions()) {
             out.writeStartObject();
-            RawJson.write(out, "event", preview.of(version.event()));
+            RawJson.write(out, "event", JsonSlice.of(preview.of(version.event())));
             if (version.previousKey().isPresent()) {
-                RawJson.write(out, "previous_key", version.previousKey().get());
+                RawJson.write(
+                        out, "previous_key", JsonSlice.of(version.previousKey().get()));
             }
             if (version.differences().isPresent()) {
                 write(out, version.differences().get(), preview);
@@ -108,8 +110,8 @@ final class ReadRowHistory implements RouteHandler {
         int maxBytes = preview.valueBytes(update.columns().stream()
                 .flatMap(column -> Stream.concat(column.oldValue().stream(), Stream.of(column.newValue())))
                 .toList());
-        UnaryOperator<byte[]> shown =
-                value -> value.length > maxBytes ? EventPreview.beginning(value, maxBytes) : value;
+        UnaryOperator<JsonSlice> shown =
+                value -> value.length() > maxBytes ? EventPreview.beginning(value, maxBytes) : value;
         out.writeArrayFieldStart("differences");
         for (Differences.Column column : update.columns()) {
             out.writeStartObject();
@@ -118,8 +120,8 @@ final class ReadRowHistory implements RouteHandler {
                 RawJson.write(out, "old", shown.apply(column.oldValue().get()));
             }
             RawJson.write(out, "new", shown.apply(column.newValue()));
-            if (column.newValue().length > maxBytes
-                    || column.oldValue().filter(old -> old.length > maxBytes).isPresent()) {
+            if (column.newValue().length() > maxBytes
+                    || column.oldValue().filter(old -> old.length() > maxBytes).isPresent()) {
                 out.writeBooleanField("cut", true);
             }
             out.writeEndObject();

@@ -8,7 +8,6 @@ import dev.penstock.broker.events.StreamScan;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.OffsetInput;
-import dev.penstock.broker.http.RawJson;
 import dev.penstock.broker.http.Request;
 import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.auth.Scope;
@@ -16,6 +15,8 @@ import dev.penstock.broker.http.groups.ReaderPool;
 import dev.penstock.broker.http.route.Exchange;
 import dev.penstock.broker.http.route.RouteHandler;
 import dev.penstock.broker.plan.GroupFilter;
+import dev.penstock.broker.plan.filter.JsonOutput;
+import dev.penstock.broker.plan.filter.JsonSlice;
 import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.StartPosition;
 import java.io.IOException;
@@ -197,9 +198,9 @@ final class SearchEvents {
     }
 
     private static byte[] withFilterError(byte[] event, String error) {
-        Map<String, byte[]> members = Json.membersOf(event);
-        members.put("filter_error", RawJson.string(error));
-        return RawJson.object(members);
+        Map<String, JsonSlice> members = JsonSlice.of(event).members();
+        members.put("filter_error", JsonOutput.quoted(error));
+        return JsonOutput.object(members).bytes();
     }
 
     static void writeScan(JsonGenerator out, StreamScan.Range scanned) throws IOException {

@@ -2,7 +2,7 @@ package dev.penstock.broker.http.pulse;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.penstock.broker.http.HttpFailure;
-import dev.penstock.broker.http.Json;
+import dev.penstock.broker.plan.filter.JsonSlice;
 import dev.penstock.replicator.feed.CatalogTable.Collation;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Compiles Prisma's operators on one scalar or list to what the SQL that Prisma writes for them does. Immutable. */
 final class ColumnCondition {
@@ -68,7 +69,7 @@ final class ColumnCondition {
             case "startsWith" -> like(operator, value, Like::startingWith);
             case "endsWith" -> like(operator, value, Like::endingWith);
             case "has", "hasEvery", "hasSome" -> has(operator, value);
-            case "isEmpty" -> list(operator, elements -> elements.isEmpty() == value.asBoolean());
+            case "isEmpty" -> list(operator, elements -> elements.findAny().isEmpty() == value.asBoolean());
             default ->
                 throw unsupported(
                         operator,
@@ -83,15 +84,17 @@ final class ColumnCondition {
         }
         if (value.isArray()) {
             List<SortKey> wanted = literals(value);
-            return list("equals with a list", elements -> areEqual(elements, wanted));
+            return list(
+                    "equals with a list",
+                    elements -> areEqual(elements.limit(wanted.size() + 1L).toList(), wanted));
         }
         return among(List.of(literal(value)));
     }
 
-    private boolean areEqual(List<byte[]> elements, List<SortKey> wanted) {
+    private boolean areEqual(List<JsonSlice> elements, List<SortKey> wanted) {
         boolean equal = elements.size() == wanted.size();
         for (int i = 0; equal && i < wanted.size(); i++) {
-            equal = !StoredRow.isNull(elements.get(i))
+            equal = !elements.get(i).isNull()
                     && SortKey.stored(column, elements.get(i)).compareTo(wanted.get(i)) == 0;
         }
         return equal;
@@ -129,7 +132,7 @@ final class ColumnCondition {
         }
         requireDeterministic();
         Like like = pattern.apply(value.textValue());
-        return row -> row.test(column, json -> like.test(SortKey.cast(column, Json.textOf(json)), row));
+        return row -> row.test(column, json -> like.test(SortKey.cast(column, json.text()), row));
     }
 
     private Condition has(String operator, JsonNode value) {
@@ -138,17 +141,15 @@ final class ColumnCondition {
         }
         List<SortKey> wanted = operator.equals("has") ? List.of(literal(value)) : literals(value);
         return list(operator, elements -> {
-            Set<SortKey> present = new TreeSet<>();
-            elements.stream()
-                    .filter(element -> !StoredRow.isNull(element))
-                    .forEach(element -> present.add(SortKey.stored(column, element)));
-            return operator.equals("hasSome")
-                    ? wanted.stream().anyMatch(present::contains)
-                    : present.containsAll(wanted);
+            Set<SortKey> missing = new TreeSet<>(wanted);
+            int all = missing.size();
+            elements.filter(element -> !element.isNull())
+                    .forEach(element -> missing.remove(SortKey.stored(column, element)));
+            return operator.equals("hasSome") ? missing.size() < all : missing.isEmpty();
         });
     }
 
-    private Condition scalar(Function<byte[], Truth> test) {
+    private Condition scalar(Function<JsonSlice, Truth> test) {
         if (column.isList()) {
             throw HttpFailure.invalid(
                     "expected has, hasEvery, hasSome, isEmpty or equals with a list for the list " + column.shown());
@@ -156,11 +157,11 @@ final class ColumnCondition {
         return row -> row.test(column, test);
     }
 
-    private Condition list(String operator, Predicate<List<byte[]>> test) {
+    private Condition list(String operator, Predicate<Stream<JsonSlice>> test) {
         if (column.isKnown() && !column.isList()) {
             throw unsupported(operator, ", because it is not a list");
         }
-        return row -> row.test(column, json -> Truth.of(test.test(StoredRow.elements(json))));
+        return row -> row.test(column, json -> json.isArray() ? Truth.of(test.test(json.elements())) : Truth.UNDECIDED);
     }
 
     private List<SortKey> literals(JsonNode values) {

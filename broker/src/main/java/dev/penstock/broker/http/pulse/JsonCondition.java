@@ -1,19 +1,22 @@
 package dev.penstock.broker.http.pulse;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.Json;
+import dev.penstock.broker.plan.filter.JsonSlice;
 import dev.penstock.replicator.feed.CatalogTable.Collation;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * Compiles a Prisma filter on a column of type Json, which the client sends as one value of that type. Values compare as
@@ -24,10 +27,11 @@ final class JsonCondition {
     /** A step of a path within an array; a negative one counts from the end. */
     private static final Pattern INDEX = Pattern.compile("[+-]?[0-9]{1,9}");
 
-    /** Returns 0 for equal scalars: 1 and 1.0 are one number. */
-    private static final Comparator<JsonNode> SCALARS = (one, other) -> one.isNumber() && other.isNumber()
-            ? one.decimalValue().compareTo(other.decimalValue())
-            : one.equals(other) ? 0 : 1;
+    /** The type numeric has fewer digits. Only the type json can hold a longer number. */
+    private static final int MAX_NUMBER_BYTES = 150_000;
+
+    /** Skipping a value is several times as fast as comparing it. */
+    private static final int BYTES_PER_STEP = 8;
 
     private static final String OPERATORS = "path, equals, not, lt, lte, gt, gte, string_contains, string_starts_with,"
             + " string_ends_with, array_contains, array_starts_with or array_ends_with";
@@ -97,46 +101,91 @@ final class JsonCondition {
         };
     }
 
-    private Condition where(Predicate<JsonNode> hasType, Predicate<JsonNode> holds) {
+    private Condition where(Predicate<JsonSlice> hasType, Predicate<JsonSlice> holds) {
         return tested(hasType, (found, row) -> Truth.of(holds.test(found)));
     }
 
-    private Condition tested(Predicate<JsonNode> hasType, BiFunction<JsonNode, StoredRow, Truth> test) {
-        return row -> row.testDocument(column, document -> {
-            JsonNode found = document;
+    private Condition tested(Predicate<JsonSlice> hasType, BiFunction<JsonSlice, StoredRow, Truth> test) {
+        return row -> row.test(column, document -> {
+            Optional<JsonSlice> found = Optional.of(document);
             for (JsonNode name : path) {
-                found = step(found, name.asText());
+                found = found.flatMap(from -> step(from, name.asText()));
             }
-            return !found.isMissingNode() && hasType.test(found) ? test.apply(found, row) : Truth.NULL;
+            return found.filter(hasType).map(value -> test.apply(value, row)).orElse(Truth.NULL);
         });
     }
 
-    private static JsonNode step(JsonNode from, String name) {
+    private static Optional<JsonSlice> step(JsonSlice from, String name) {
         if (!from.isArray()) {
-            return from.path(name);
+            return Optional.ofNullable(members(from, name::equals).get(name));
         }
         if (!INDEX.matcher(name).matches()) {
-            return MissingNode.getInstance();
+            return Optional.empty();
         }
-        int index = Integer.parseInt(name);
-        return from.path(index < 0 ? from.size() + index : index);
+        long index = Integer.parseInt(name);
+        index += index < 0 ? from.elements().count() : 0;
+        return index < 0 ? Optional.empty() : from.elements().skip(index).findFirst();
     }
 
-    private static boolean isEqual(JsonNode wanted, JsonNode found) {
-        return wanted.equals(SCALARS, found);
+    /** Of a name that is there twice the last value counts, as in jsonb. */
+    private static Map<String, JsonSlice> members(JsonSlice object, Predicate<String> isWanted) {
+        Map<String, JsonSlice> members = new HashMap<>();
+        object.forEachMember((name, value) -> {
+            if (isWanted.test(name)) {
+                members.put(name, value);
+            }
+        });
+        return members;
+    }
+
+    /** It keeps no more of the value than the filter has, and one part more to notice a surplus. */
+    private static boolean isEqual(JsonNode wanted, JsonSlice found) {
+        if (wanted.isObject()) {
+            Map<String, JsonSlice> members = new HashMap<>();
+            found.forEachMember((name, value) -> {
+                if (members.size() <= wanted.size()) {
+                    members.put(name, value);
+                }
+            });
+            return found.isObject()
+                    && members.size() == wanted.size()
+                    && members.entrySet().stream()
+                            .allMatch(member -> wanted.has(member.getKey())
+                                    && isEqual(wanted.path(member.getKey()), member.getValue()));
+        }
+        if (wanted.isArray()) {
+            List<JsonSlice> elements =
+                    found.elements().limit(wanted.size() + 1L).toList();
+            return found.isArray()
+                    && elements.size() == wanted.size()
+                    && IntStream.range(0, wanted.size()).allMatch(i -> isEqual(wanted.path(i), elements.get(i)));
+        }
+        if (wanted.isNumber()) {
+            return found.isNumber() && compare(found, wanted) == 0;
+        }
+        String text = wanted.asText();
+        return found.isString() == wanted.isTextual()
+                && found.beginning(text.length()).equals(text);
+    }
+
+    /** 1 and 1.0 are one number. */
+    private static int compare(JsonSlice number, JsonNode other) {
+        if (number.length() > MAX_NUMBER_BYTES) {
+            throw new IllegalArgumentException("expected a number in the range of numeric");
+        }
+        return new BigDecimal(number.written()).compareTo(other.decimalValue());
     }
 
     private Condition ordered(String operator, JsonNode bound) {
         if (bound.isNumber()) {
-            return tested(
-                    JsonNode::isNumber, (found, row) -> Condition.ordered(operator, SCALARS.compare(found, bound)));
+            return tested(JsonSlice::isNumber, (found, row) -> Condition.ordered(operator, compare(found, bound)));
         }
         if (!bound.isTextual() || column.collation() == Collation.LANGUAGE) {
             throw wrong(operator, "a number, or text if the database has the collation \"C\",", bound);
         }
         return tested(
-                JsonNode::isTextual,
-                (found, row) -> Condition.ordered(operator, SortKey.byCodePoint(found.textValue(), bound.textValue())));
+                JsonSlice::isString,
+                (found, row) -> Condition.ordered(operator, SortKey.byCodePoint(found.text(), bound.textValue())));
     }
 
     /** Without a path Prisma searches the JSON text, which has the quotes. */
@@ -146,28 +195,32 @@ final class JsonCondition {
         }
         Like like = pattern.apply(value.textValue());
         return tested(
-                JsonNode::isTextual,
-                (found, row) -> like.test(path.isMissingNode() ? found.toString() : found.textValue(), row));
+                JsonSlice::isString,
+                (found, row) -> like.test(path.isMissingNode() ? found.written() : found.text(), row));
     }
 
     private Condition element(String index, JsonNode wanted) {
-        return where(found -> found.isArray() && !found.isEmpty(), found -> isEqual(wanted, step(found, index)));
+        return where(
+                found -> found.elements().findAny().isPresent(),
+                found -> isEqual(wanted, step(found, index).orElseThrow()));
     }
 
     /** As the operator {@code @>}, by which an array also contains each of its scalars. */
     private Condition containing(JsonNode wanted) {
-        return tested(JsonNode::isArray, (found, row) -> {
+        return tested(JsonSlice::isArray, (found, row) -> {
             boolean contained =
                     wanted.isContainerNode() ? contains(found, wanted, row) : hasElement(found, wanted, row);
             return row.spend(0) ? Truth.of(contained) : Truth.UNDECIDED;
         });
     }
 
-    private static boolean contains(JsonNode found, JsonNode wanted, StoredRow budget) {
+    private static boolean contains(JsonSlice found, JsonNode wanted, StoredRow budget) {
         if (wanted.isObject()) {
+            Map<String, JsonSlice> members = members(found, wanted::has);
             return found.isObject()
-                    && wanted.properties().stream()
-                            .allMatch(member -> contains(found.path(member.getKey()), member.getValue(), budget));
+                    && members.size() == wanted.size()
+                    && members.entrySet().stream()
+                            .allMatch(member -> contains(member.getValue(), wanted.path(member.getKey()), budget));
         }
         if (wanted.isArray()) {
             return found.isArray() && wanted.valueStream().allMatch(element -> hasElement(found, element, budget));
@@ -175,8 +228,10 @@ final class JsonCondition {
         return isEqual(wanted, found);
     }
 
-    private static boolean hasElement(JsonNode array, JsonNode wanted, StoredRow budget) {
-        return budget.spend(array.size()) && array.valueStream().anyMatch(element -> contains(element, wanted, budget));
+    private static boolean hasElement(JsonSlice array, JsonNode wanted, StoredRow budget) {
+        return array.elements()
+                .takeWhile(element -> budget.spend(1 + element.length() / BYTES_PER_STEP))
+                .anyMatch(element -> contains(element, wanted, budget));
     }
 
     private HttpFailure wrong(String operator, String expected, JsonNode value) {

@@ -2,14 +2,15 @@ package dev.penstock.broker.http.pulse;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.penstock.broker.http.Json;
+import dev.penstock.broker.plan.filter.JsonSlice;
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.nio.charset.StandardCharsets;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Base64;
 import java.util.HexFormat;
+import java.util.Iterator;
 import java.util.Set;
 
 /**
@@ -25,14 +26,14 @@ final class PrismaValues {
     private PrismaValues() {}
 
     /** @param json as the event has it */
-    static void write(JsonGenerator out, ModelColumn column, byte[] json) throws IOException {
+    static void write(JsonGenerator out, ModelColumn column, JsonSlice json) throws IOException {
         boolean isDocument = column.field().type().equals("Json") && !column.isList();
-        if (StoredRow.isNull(json) && column.isList()) {
+        if (json.isNull() && column.isList()) {
             out.writeRawValue("[]");
-        } else if (StoredRow.isArray(json) && !isDocument && (column.isList() || !column.isKnown())) {
+        } else if (json.isArray() && !isDocument && (column.isList() || !column.isKnown())) {
             out.writeStartArray();
-            for (byte[] element : StoredRow.elements(json)) {
-                scalar(out, column, element);
+            for (Iterator<JsonSlice> elements = json.elements().iterator(); elements.hasNext(); ) {
+                scalar(out, column, elements.next());
             }
             out.writeEndArray();
         } else {
@@ -40,13 +41,13 @@ final class PrismaValues {
         }
     }
 
-    private static void scalar(JsonGenerator out, ModelColumn column, byte[] json) throws IOException {
-        if (StoredRow.isNull(json)) {
+    private static void scalar(JsonGenerator out, ModelColumn column, JsonSlice json) throws IOException {
+        if (json.isNull()) {
             out.writeNull();
         } else if (column.field().type().equals("Json")) {
-            tagged(out, "Json", new String(json, StandardCharsets.UTF_8));
+            tagged(out, "Json", json.written());
         } else {
-            String text = Json.textOf(json);
+            String text = json.text();
             try {
                 typed(out, column, text);
             } catch (IllegalArgumentException | ArithmeticException notOfTheType) {

@@ -3,6 +3,7 @@ package dev.penstock.broker.http.pulse;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.penstock.broker.http.HttpFailure;
+import dev.penstock.broker.plan.filter.JsonSlice;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.EventFilter;
 import java.util.EnumMap;
@@ -67,7 +68,7 @@ final class PulseFilter {
     }
 
     /** @param row the values of the event by column */
-    boolean selects(Action action, Map<String, byte[]> row) {
+    boolean selects(Action action, Map<String, JsonSlice> row) {
         return conditions.containsKey(action)
                 && conditions
                         .getOrDefault(action, Optional.empty())

@@ -7,6 +7,7 @@ import dev.penstock.broker.events.EventSelector;
 import dev.penstock.broker.events.RenderedEvent;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.Json;
+import dev.penstock.broker.http.Pieces;
 import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.WebSocketHandshake;
 import dev.penstock.broker.http.api.EventPages;
@@ -46,6 +47,9 @@ final class PulseStream implements Response.Feed, Response.Listener {
 
     private static final int MAX_EVENTS = 1_000;
     private static final long MAX_PIECE_BYTES = 64 * 1024;
+
+    /** Prisma's form of a list can have fifteen times the size of its event. */
+    private static final long MAX_MESSAGE_BYTES = Runtime.getRuntime().maxMemory() / 8;
 
     /** The key is checked whenever {@link #next} completes, so a revoked one ends an idle stream within this time. */
     static final long IDLE_MILLIS = 150;
@@ -272,7 +276,7 @@ final class PulseStream implements Response.Feed, Response.Listener {
         List<Long> sent = new ArrayList<>();
         for (RenderedEvent event : page.events()) {
             afterGap |= event.action() == Action.GAP;
-            PrismaRows.event(event, Objects.requireNonNull(filter), afterGap).ifPresent(piece -> {
+            message(event).ifPresent(piece -> {
                 pieces.add(piece);
                 sent.add(event.offset());
                 afterGap = false;
@@ -283,6 +287,18 @@ final class PulseStream implements Response.Feed, Response.Listener {
         }
         next = page.next();
         return new Taken(pieces, pieces.isEmpty() && page.atEnd());
+    }
+
+    /** A message that is too large ends the connection, because the client has no dead letters and must not miss it. */
+    private Optional<byte[]> message(RenderedEvent event) {
+        try {
+            return PrismaRows.event(event, Objects.requireNonNull(filter), afterGap, MAX_MESSAGE_BYTES);
+        } catch (Pieces.TooLarge large) {
+            throw new IllegalStateException(
+                    "cannot send offset " + event.offset() + " to a client of Prisma Pulse: " + large.getMessage()
+                            + ", an eighth of the heap; omit the large field, or give the node a larger heap",
+                    large);
+        }
     }
 
     /**

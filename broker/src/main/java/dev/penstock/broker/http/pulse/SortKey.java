@@ -2,7 +2,7 @@ package dev.penstock.broker.http.pulse;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.penstock.broker.http.HttpFailure;
-import dev.penstock.broker.http.Json;
+import dev.penstock.broker.plan.filter.JsonSlice;
 import dev.penstock.replicator.feed.CatalogTable.Collation;
 import io.netty.util.NetUtil;
 import java.math.BigDecimal;
@@ -40,8 +40,8 @@ record SortKey(int rank, BigDecimal number, String text) implements Comparable<S
     }
 
     /** Throws {@link IllegalArgumentException} if the value does not have the column's type. */
-    static SortKey stored(ModelColumn column, byte[] json) {
-        String text = Json.textOf(json);
+    static SortKey stored(ModelColumn column, JsonSlice json) {
+        String text = json.text();
         return switch (column.field().type()) {
             case "Int", "BigInt", "Float", "Decimal" -> number(column, text);
             case "DateTime" ->

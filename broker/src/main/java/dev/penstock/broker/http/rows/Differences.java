@@ -1,11 +1,11 @@
 package dev.penstock.broker.http.rows;
 
 import dev.penstock.broker.http.Json;
+import dev.penstock.broker.plan.filter.JsonSlice;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.ChangeEvent;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -29,11 +29,11 @@ public final class Differences {
     }
 
     /** The values are JSON. The old one is empty if it is unknown. */
-    public record Column(String name, Optional<byte[]> oldValue, byte[] newValue) {}
+    public record Column(String name, Optional<JsonSlice> oldValue, JsonSlice newValue) {}
 
     public record OfUpdate(long offset, Basis basis, List<Column> columns) {}
 
-    private final Map<Map<String, String>, Map<String, byte[]>> rows = new HashMap<>();
+    private final Map<Map<String, String>, Map<String, JsonSlice>> rows = new HashMap<>();
     private final List<Long> uncompared = new ArrayList<>();
     private boolean interrupted;
 
@@ -51,22 +51,25 @@ public final class Differences {
             interrupted = true;
             return Optional.empty();
         }
-        Map<String, byte[]> previous =
+        Map<String, JsonSlice> previous =
                 rows.remove(RowChange.texts(change.previousKey().orElse(change.key())));
         if (change.action() == Action.DELETE) {
             return Optional.empty();
         }
-        Map<String, byte[]> record = Json.membersOf(change.event().record());
+        Map<String, JsonSlice> record = JsonSlice.of(change.event().record()).members();
         boolean isUpdate = change.action() == Action.UPDATE;
         // An update lacks the large values that it has not changed.
-        Map<String, byte[]> row = new HashMap<>(isUpdate && previous != null ? previous : Map.of());
+        Map<String, JsonSlice> row = new HashMap<>(isUpdate && previous != null ? previous : Map.of());
         row.putAll(record);
         rows.put(RowChange.texts(change.key()), row);
         return isUpdate ? Optional.of(compare(change, byIdentity, record, previous)) : Optional.empty();
     }
 
     private OfUpdate compare(
-            RowChange update, boolean byIdentity, Map<String, byte[]> record, @Nullable Map<String, byte[]> previous) {
+            RowChange update,
+            boolean byIdentity,
+            Map<String, JsonSlice> record,
+            @Nullable Map<String, JsonSlice> previous) {
         Set<String> omitted = omitted(update.event());
         boolean isFull = !omitted.isEmpty()
                 || (!byIdentity
@@ -77,10 +80,10 @@ public final class Differences {
         }
         List<Column> columns = new ArrayList<>();
         record.forEach((name, value) -> {
-            byte[] old = update.changes().getOrDefault(name, previous == null ? null : previous.get(name));
+            JsonSlice old = update.changes().getOrDefault(name, previous == null ? null : previous.get(name));
             if (update.changes().containsKey(name)
                     || omitted.contains(name)
-                    || (basis == Basis.PREVIOUS_VERSION && !Arrays.equals(old, value))) {
+                    || (basis == Basis.PREVIOUS_VERSION && (old == null || !old.isWrittenLike(value)))) {
                 columns.add(new Column(name, Optional.ofNullable(old), value));
             }
         });

@@ -1,6 +1,7 @@
 package dev.penstock.broker.http.rows;
 
 import dev.penstock.broker.http.Json;
+import dev.penstock.broker.plan.filter.JsonSlice;
 import dev.penstock.storage.model.EventSubject;
 import dev.penstock.storage.model.KeyHash;
 import java.nio.charset.StandardCharsets;
@@ -35,7 +36,7 @@ record KeyIndex(KeyHash hash, List<String> order) {
         EventSubject table = sample.event().subject();
         return new KeyIndex(
                 new KeyHash(table.schema(), table.name()),
-                Json.membersOf(sample.event().record()).keySet().stream()
+                JsonSlice.of(sample.event().record()).members().keySet().stream()
                         .filter(sample.key()::containsKey)
                         .toList());
     }

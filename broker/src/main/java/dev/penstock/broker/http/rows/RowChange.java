@@ -1,7 +1,9 @@
 package dev.penstock.broker.http.rows;
 
+import dev.penstock.broker.events.EventRenderer;
 import dev.penstock.broker.http.Json;
 import dev.penstock.broker.plan.LogBatch;
+import dev.penstock.broker.plan.filter.JsonSlice;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.ChangeEvent;
 import java.util.Collections;
@@ -15,12 +17,20 @@ import java.util.Optional;
  * @param key the JSON of each column's value; empty for a truncate and a gap
  * @param changes the JSON of each old value that the event has
  */
-record RowChange(long offset, ChangeEvent event, Map<String, byte[]> key, Map<String, byte[]> changes) {
+record RowChange(long offset, ChangeEvent event, Map<String, byte[]> key, Map<String, JsonSlice> changes) {
 
     static RowChange at(LogBatch batch, int i) {
         ChangeEvent event = batch.decoded().event(i);
         return new RowChange(
-                batch.baseOffset() + i, event, Json.membersOf(event.key()), Json.membersOf(event.changes()));
+                batch.baseOffset() + i,
+                event,
+                Json.membersOf(event.key()),
+                JsonSlice.of(event.changes()).members());
+    }
+
+    /** Returns about how large the event is as JSON. */
+    long bytes() {
+        return (long) event.record().length + event.changes().length + EventRenderer.ENVELOPE_BYTES;
     }
 
     Action action() {
@@ -33,7 +43,8 @@ record RowChange(long offset, ChangeEvent event, Map<String, byte[]> key, Map<St
             return Optional.empty();
         }
         Map<String, byte[]> previous = new LinkedHashMap<>(key);
-        previous.replaceAll(changes::getOrDefault);
+        previous.replaceAll((column, value) ->
+                changes.getOrDefault(column, JsonSlice.of(value)).copy());
         return Optional.of(previous);
     }
 

@@ -1,5 +1,6 @@
 package dev.penstock.broker.http.rows;
 
+import dev.penstock.broker.events.ResponseMemory;
 import dev.penstock.broker.events.StreamScan;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.RawJson;
@@ -84,6 +85,25 @@ public record RowHistory(
                                 + columns.stream().map(column -> column + "=…").collect(Collectors.joining(",")));
     }
 
+    /** Compares the updates that earlier pages have left open, as many as a page has room for. */
+    private static List<Differences.OfUpdate> revised(StreamScan scan, HistoryCursor from, Differences differences) {
+        List<Differences.OfUpdate> revised = new ArrayList<>();
+        long bytes = 0;
+        for (long offset : from.uncompared()) {
+            if (offset >= scan.stream().earliest()
+                    && offset < scan.stream().end()
+                    && bytes <= ResponseMemory.MAX_EVENT_BYTES) {
+                RowChange change = RowSearch.changeAt(scan, offset);
+                bytes += change.bytes();
+                differences
+                        .next(change, true)
+                        .filter(update -> update.basis() != Differences.Basis.NOTHING)
+                        .ifPresent(revised::add);
+            }
+        }
+        return revised;
+    }
+
     private static RowHistory page(StreamScan scan, TableName table, RowSearch search, HistoryCursor from) {
         Differences differences = new Differences();
         search.beyondPage().ifPresent(hit -> differences.next(hit.change(), hit.byIdentity()));
@@ -100,11 +120,7 @@ public record RowHistory(
         long earliest = scan.stream().earliest();
         long to =
                 Math.max(search.before(), Math.min(from.before(), scan.stream().end()));
-        List<Differences.OfUpdate> revised = from.uncompared().stream()
-                .filter(offset -> offset >= earliest && offset < scan.stream().end())
-                .flatMap(offset -> differences.next(RowSearch.changeAt(scan, offset), true).stream())
-                .filter(update -> update.basis() != Differences.Basis.NOTHING)
-                .toList();
+        List<Differences.OfUpdate> revised = revised(scan, from, differences);
         List<Long> uncompared = differences.uncompared().stream()
                 .filter(offset -> offset >= search.before())
                 .limit(HistoryCursor.MAX_ITEMS)

@@ -3,8 +3,8 @@ package dev.penstock.broker.http.rows;
 import dev.penstock.broker.events.EventRenderer;
 import dev.penstock.broker.events.ResponseMemory;
 import dev.penstock.broker.events.StreamScan;
-import dev.penstock.broker.http.Json;
 import dev.penstock.broker.plan.LogBatch;
+import dev.penstock.broker.plan.filter.JsonSlice;
 import dev.penstock.storage.codec.BatchCodec;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.EventBatch;
@@ -114,7 +114,7 @@ final class RowSearch {
         return hits;
     }
 
-    /** The next event of the row, if the page is full. */
+    /** The next event of the row, without its JSON, if the page is full. */
     Optional<Hit> beyondPage() {
         return Optional.ofNullable(beyondPage);
     }
@@ -279,9 +279,10 @@ final class RowSearch {
         }
         LogBatch batch = new LogBatch(scan.batchAt(offset));
         RowChange delete = RowChange.at(batch, Math.toIntExact(offset - batch.baseOffset()));
-        Map<String, String> row = RowChange.texts(Json.membersOf(version.event().record()));
+        JsonSlice row = JsonSlice.of(version.event().record());
         if (isDeleteByIdentity(delete)
-                && row.entrySet().containsAll(RowChange.texts(delete.key()).entrySet())) {
+                && RowChange.texts(delete.key()).entrySet().stream()
+                        .allMatch(column -> row.member(column.getKey()).text().equals(column.getValue()))) {
             hits.add(new Hit(delete, renderer.render(batch, offset).json(), true));
             hits.sort(Comparator.comparingLong(hit -> -hit.change().offset()));
         }
@@ -289,12 +290,11 @@ final class RowSearch {
 
     /** Returns false if the page is full. */
     private boolean add(LogBatch batch, RowChange change, boolean byIdentity) {
-        Hit hit = new Hit(change, renderer.render(batch, change.offset()).json(), byIdentity);
-        bytes += hit.json().length;
+        bytes += change.bytes();
         if (hits.size() >= limit || (!hits.isEmpty() && bytes > ResponseMemory.MAX_EVENT_BYTES)) {
-            beyondPage = hit;
+            beyondPage = new Hit(change, new byte[0], byIdentity);
             return false;
         }
-        return hits.add(hit);
+        return hits.add(new Hit(change, renderer.render(batch, change.offset()).json(), byIdentity));
     }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import dev.penstock.broker.deliver.DeliveredMessage;
 import dev.penstock.broker.events.RenderedEvent;
 import dev.penstock.broker.http.Json;
+import dev.penstock.broker.plan.filter.JsonSlice;
 import dev.penstock.storage.model.Action;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -98,7 +99,7 @@ final class SequinMessage {
         if (key.size() < 2) {
             return key.values();
         }
-        Set<String> columns = Json.membersOf(record).keySet();
+        Set<String> columns = JsonSlice.of(record).members().keySet();
         if (!columns.containsAll(key.keySet())) {
             return key.values();
         }

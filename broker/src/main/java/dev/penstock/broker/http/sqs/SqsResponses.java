@@ -5,6 +5,7 @@ import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.route.Exchange;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -16,6 +17,10 @@ public final class SqsResponses {
     private SqsResponses() {}
 
     static Response of(int status, byte[] body, String requestId) {
+        return of(status, List.of(body), requestId);
+    }
+
+    private static Response of(int status, List<byte[]> body, String requestId) {
         return Response.of(status, CONTENT_TYPE, body).with("x-amzn-RequestId", requestId);
     }
 
@@ -28,7 +33,7 @@ public final class SqsResponses {
     }
 
     public static Response ok(Exchange exchange, Json.Writer body) {
-        return of(200, Json.bytes(body), exchange.requestId());
+        return of(200, Json.pieces(body), exchange.requestId());
     }
 
     public static Response ok(Exchange exchange, long logIndex, Json.Writer body) {

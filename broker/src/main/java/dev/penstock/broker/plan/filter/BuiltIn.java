@@ -137,7 +137,7 @@ enum BuiltIn {
                 : value instanceof Value.Json whole ? whole.slice() : null;
         if (json != null && !json.isObject()) {
             steps.take(json.length());
-            return json.elementCount();
+            return json.elements().count();
         }
         String text = Output.text(value);
         steps.take(text.length());

@@ -127,7 +127,7 @@ sealed interface Computed extends Expression {
     record Concatenation(List<Operand> operands) implements Strict {
         @Override
         public Value of(List<Value> values, Evaluation evaluation) {
-            StringBuilder joined = new StringBuilder();
+            TextBuilder joined = new TextBuilder();
             for (int i = 0; i < values.size(); i++) {
                 try {
                     String text = Output.text(values.get(i));
@@ -138,7 +138,7 @@ sealed interface Computed extends Expression {
                     return operands.get(i).failed(cause);
                 }
             }
-            return new Value.Text(joined.toString());
+            return new Value.Text(joined.build());
         }
 
         @Override

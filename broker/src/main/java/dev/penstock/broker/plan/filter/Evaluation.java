@@ -1,6 +1,5 @@
 package dev.penstock.broker.plan.filter;
 
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -89,7 +88,7 @@ final class Evaluation {
         bytesRead += json.length();
         try {
             FragmentReader.read(json, tree, slots);
-        } catch (IOException notJson) {
+        } catch (ExpressionFailed notJson) {
             for (int slot : tree.slots()) {
                 slots[slot] = new Value.Failed(UNREADABLE);
             }
@@ -102,8 +101,8 @@ final class Evaluation {
         if (names == null) {
             JsonSlice json = event.fragment(Fragment.UNCHANGED);
             try {
-                names = json.length() == 0 ? List.of() : FragmentReader.texts(json);
-            } catch (IOException notJson) {
+                names = json.texts();
+            } catch (ExpressionFailed notJson) {
                 names = List.of();
             }
             unchanged = names;

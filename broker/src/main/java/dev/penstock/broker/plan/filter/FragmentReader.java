@@ -1,10 +1,5 @@
 package dev.penstock.broker.plan.filter;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -18,52 +13,21 @@ final class FragmentReader {
     /** Elements of one array that {@code in} compares. */
     static final int MAX_ELEMENTS = 100_000;
 
-    /** Fragments are made by this product, and bounded by the size of an event. Names are foreign: not interned. */
-    private static final JsonFactory FACTORY = JsonFactory.builder()
-            .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
-            .streamReadConstraints(StreamReadConstraints.builder()
-                    .maxNestingDepth(Integer.MAX_VALUE)
-                    .maxNumberLength(Integer.MAX_VALUE)
-                    .maxNameLength(Integer.MAX_VALUE)
-                    .maxStringLength(Integer.MAX_VALUE)
-                    .build())
-            .build();
-
     private final JsonSlice json;
-    private final JsonParser parser;
+    private final JsonCursor cursor;
     private final Value[] slots;
 
-    private FragmentReader(JsonSlice json, JsonParser parser, Value[] slots) {
+    private FragmentReader(JsonSlice json, Value[] slots) {
         this.json = json;
-        this.parser = parser;
+        this.cursor = new JsonCursor(json);
         this.slots = slots;
     }
 
-    static JsonParser parser(JsonSlice json) throws IOException {
-        return FACTORY.createParser(json.bytes(), json.from(), json.length());
-    }
-
     /** Fills the slots of the tree; those of members that are not there become {@link Value.Missing#ABSENT}. */
-    static void read(JsonSlice json, MemberTree tree, Value[] slots) throws IOException {
-        try (JsonParser parser = parser(json)) {
-            FragmentReader reader = new FragmentReader(json, parser, slots);
-            reader.clear(tree);
-            parser.nextToken();
-            reader.readMember(tree, true);
-        }
-    }
-
-    /** The strings of an array of strings. */
-    static List<String> texts(JsonSlice json) throws IOException {
-        List<String> texts = new ArrayList<>();
-        try (JsonParser parser = parser(json)) {
-            while (parser.nextToken() != null) {
-                if (parser.currentToken() == JsonToken.VALUE_STRING) {
-                    texts.add(parser.getText());
-                }
-            }
-        }
-        return texts;
+    static void read(JsonSlice json, MemberTree tree, Value[] slots) {
+        FragmentReader reader = new FragmentReader(json, slots);
+        reader.clear(tree);
+        reader.readMember(tree, true);
     }
 
     private void clear(MemberTree tree) {
@@ -73,47 +37,35 @@ final class FragmentReader {
     }
 
     /**
-     * The parser stands at the first token of the value, and afterwards at its last.
+     * Reads the value at the cursor.
      *
      * @param outermost the columns of a row are there once each: the rest needs no look when all are found
      */
-    private void readMember(MemberTree tree, boolean outermost) throws IOException {
-        JsonToken token = parser.currentToken();
-        int start = tree.keepsJson() || tree.withElements() ? json.startOfToken(parser) : 0;
-        if (token == JsonToken.START_OBJECT) {
+    private void readMember(MemberTree tree, boolean outermost) {
+        int start = cursor.position();
+        if (cursor.peek() == '{' && !tree.names().isEmpty()) {
             put(tree, Value.Structure.OBJECT);
-            if (tree.names().isEmpty()) {
-                parser.skipChildren();
-            } else {
-                readObject(tree, outermost);
-            }
-        } else if (token == JsonToken.START_ARRAY) {
+            readObject(tree, outermost);
+        } else if (cursor.peek() == '[' && (!tree.indexes().isEmpty() || tree.withElements())) {
             put(tree, Value.Structure.ARRAY);
-            if (tree.indexes().isEmpty() && !tree.withElements()) {
-                parser.skipChildren();
-            } else {
-                readArray(tree, start);
-            }
+            readArray(tree, start);
         } else if (tree.slot() >= 0) {
-            put(tree, scalar(parser));
+            put(tree, scalar(cursor.value()));
+        } else {
+            cursor.value();
         }
         if (tree.keepsJson() && slots[tree.slot()] instanceof Value.Structure) {
-            put(tree, new Value.Json(outermost ? json : upToHere(start)));
+            put(tree, new Value.Json(outermost ? json : cursor.since(start)));
         }
     }
 
-    /** The parser stands at the bracket that ends the value. */
-    private JsonSlice upToHere(int start) {
-        return new JsonSlice(json.bytes(), start, json.startOfToken(parser) + 1 - start);
-    }
-
-    private void readObject(MemberTree tree, boolean outermost) throws IOException {
+    private void readObject(MemberTree tree, boolean outermost) {
         int missing = tree.names().size();
-        while (parser.nextToken() == JsonToken.FIELD_NAME) {
-            MemberTree member = tree.names().get(parser.currentName());
-            parser.nextToken();
+        cursor.enter();
+        while (cursor.advance()) {
+            MemberTree member = tree.names().get(cursor.name());
             if (member == null) {
-                parser.skipChildren();
+                cursor.value();
                 continue;
             }
             if (!outermost) {
@@ -126,24 +78,23 @@ final class FragmentReader {
         }
     }
 
-    private void readArray(MemberTree tree, int start) throws IOException {
+    private void readArray(MemberTree tree, int start) {
         List<Value> elements = new ArrayList<>();
-        for (int i = 0; parser.nextToken() != JsonToken.END_ARRAY; i++) {
-            if (parser.currentToken() == null) {
-                return;
-            }
-            if (tree.withElements() && elements.size() <= MAX_ELEMENTS) {
-                elements.add(scalar(parser));
-            }
+        cursor.enter();
+        for (int i = 0; cursor.advance(); i++) {
+            int element = cursor.position();
             MemberTree member = tree.indexes().get(i);
             if (member == null) {
-                parser.skipChildren();
+                cursor.value();
             } else {
                 readMember(member, false);
             }
+            if (tree.withElements() && elements.size() <= MAX_ELEMENTS) {
+                elements.add(scalar(cursor.since(element)));
+            }
         }
         if (tree.withElements()) {
-            put(tree, new Value.Elements(elements, upToHere(start)));
+            put(tree, new Value.Elements(elements, cursor.since(start)));
         }
     }
 
@@ -153,17 +104,18 @@ final class FragmentReader {
         }
     }
 
-    private static Value scalar(JsonParser parser) throws IOException {
-        JsonToken token = parser.currentToken();
-        return switch (token) {
-            case VALUE_NULL -> Value.Missing.NULL;
-            case VALUE_TRUE -> Value.Bool.TRUE;
-            case VALUE_FALSE -> Value.Bool.FALSE;
-            case VALUE_STRING -> new Value.Text(parser.getText());
-            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> number(parser.getText());
-            case START_OBJECT -> Value.Structure.OBJECT;
-            case START_ARRAY -> Value.Structure.ARRAY;
-            default -> throw new IOException("expected a value, but got " + token);
+    private static Value scalar(JsonSlice json) {
+        if (json.isNumber()) {
+            return number(json.written());
+        }
+        return switch (json.bytes()[json.from()]) {
+            case 'n' -> Value.Missing.NULL;
+            case 't' -> Value.Bool.TRUE;
+            case 'f' -> Value.Bool.FALSE;
+            case '"' -> new Value.Text(json.text());
+            case '{' -> Value.Structure.OBJECT;
+            case '[' -> Value.Structure.ARRAY;
+            default -> throw JsonScan.unreadable();
         };
     }
 

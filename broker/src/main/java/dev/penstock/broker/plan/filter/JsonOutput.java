@@ -2,17 +2,32 @@ package dev.penstock.broker.plan.filter;
 
 import dev.penstock.storage.codec.ByteWriter;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntConsumer;
 
-/** Writes one JSON object or array from values that are JSON already, and from text. One use. */
+/** Writes one JSON object or array from values that are JSON already, and from text. It copies them once, at the end. One use. */
 public final class JsonOutput {
 
-    private final ByteWriter out = new ByteWriter(256);
+    private static final JsonSlice COMMA = unquoted(",");
+    private static final JsonSlice COLON = unquoted(":");
+
+    private final List<JsonSlice> parts = new ArrayList<>();
+    private final char opening;
     private final char closing;
+    private int size = 1;
 
     private JsonOutput(char opening, char closing) {
+        this.opening = opening;
         this.closing = closing;
-        out.u8(opening);
+    }
+
+    public static JsonSlice object(Map<String, JsonSlice> members) {
+        JsonOutput object = object();
+        members.forEach(object::put);
+        return object.finish();
     }
 
     public static JsonOutput object() {
@@ -25,7 +40,8 @@ public final class JsonOutput {
 
     public JsonOutput put(String name, JsonSlice value) {
         add(quoted(name));
-        out.u8(':').raw(value.bytes(), value.from(), value.length());
+        append(COLON);
+        append(value);
         return this;
     }
 
@@ -42,19 +58,28 @@ public final class JsonOutput {
     }
 
     void add(JsonSlice element) {
-        if (out.size() > 1) {
-            out.u8(',');
+        if (!parts.isEmpty()) {
+            append(COMMA);
         }
-        out.raw(element.bytes(), element.from(), element.length());
+        append(element);
+    }
+
+    private void append(JsonSlice part) {
+        parts.add(part);
+        size += part.length();
     }
 
     int size() {
-        return out.size();
+        return size;
     }
 
     /** Ends the object or array. The slice has all of its bytes. */
     public JsonSlice finish() {
-        return JsonSlice.of(out.u8(closing).take());
+        ByteWriter out = new ByteWriter(size + 1).u8(opening);
+        for (JsonSlice part : parts) {
+            out.raw(part.bytes(), part.from(), part.length());
+        }
+        return JsonSlice.of(out.u8(closing).toBytes());
     }
 
     static JsonSlice unquoted(String json) {
@@ -63,8 +88,19 @@ public final class JsonOutput {
 
     /** Half of a surrogate pair, which a column of the type json can hold, has no UTF-8 form and is escaped. */
     public static JsonSlice quoted(String text) {
-        StringBuilder json = new StringBuilder(text.length() + 2).append('"');
+        return quoted(text, bytes -> {});
+    }
+
+    /** @param grown is told the size while a long text is written, and may throw */
+    static JsonSlice quoted(String text, IntConsumer grown) {
+        JsonOutput string = new JsonOutput('"', '"');
+        StringBuilder json = new StringBuilder(Math.min(text.length(), TextBuilder.PART_LENGTH));
         for (int i = 0; i < text.length(); ) {
+            if (json.length() >= TextBuilder.PART_LENGTH) {
+                string.append(unquoted(json.toString()));
+                json.setLength(0);
+                grown.accept(string.size);
+            }
             int c = text.codePointAt(i);
             i += Character.charCount(c);
             switch (c) {
@@ -81,6 +117,7 @@ public final class JsonOutput {
                 }
             }
         }
-        return unquoted(json.append('"').toString());
+        string.append(unquoted(json.toString()));
+        return string.finish();
     }
 }

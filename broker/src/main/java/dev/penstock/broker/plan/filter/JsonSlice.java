@@ -1,18 +1,18 @@
 package dev.penstock.broker.plan.filter;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
 /**
- * One JSON value within an array of UTF-8 bytes, which nobody changes. Values are copied as they are written, so numbers
- * keep all their digits. The methods that parse throw {@link ExpressionFailed} if the bytes are not JSON.
+ * One JSON value within an array of UTF-8 bytes, which nobody changes. Its members and elements are slices of the same array, so
+ * reading an event builds no tree, and numbers keep all their digits. The JSON must be valid; the methods throw {@link
+ * ExpressionFailed} where they notice that it is not.
  */
 public record JsonSlice(byte[] bytes, int from, int length) {
 
@@ -26,93 +26,130 @@ public record JsonSlice(byte[] bytes, int from, int length) {
         return bytes[from] == 'n';
     }
 
-    boolean isObject() {
-        return bytes[from] == '{';
+    public boolean isObject() {
+        return length > 0 && bytes[from] == '{';
     }
 
-    /** Returns the members of an object in their order, and none for any other value. */
+    public boolean isArray() {
+        return length > 0 && bytes[from] == '[';
+    }
+
+    public boolean isString() {
+        return length > 0 && bytes[from] == '"';
+    }
+
+    public boolean isNumber() {
+        return bytes[from] == '-' || (bytes[from] >= '0' && bytes[from] <= '9');
+    }
+
+    /** Returns the members in their order. It is for events and rows: the value of a column may have millions. */
     public Map<String, JsonSlice> members() {
-        return membersUpTo(null);
+        Map<String, JsonSlice> members = new LinkedHashMap<>();
+        forEachMember(members::put);
+        return members;
+    }
+
+    /** Visits the members of an object in their order. Any other value has none. */
+    public void forEachMember(BiConsumer<String, JsonSlice> visitor) {
+        if (isObject()) {
+            for (JsonCursor cursor = new JsonCursor(this).enter(); cursor.advance(); ) {
+                visitor.accept(cursor.name(), cursor.value());
+            }
+        }
     }
 
     /** Returns a member of an object without reading those after it, or {@link #NULL} if there is none. */
     public JsonSlice member(String name) {
-        return membersUpTo(name).getOrDefault(name, NULL);
-    }
-
-    private Map<String, JsonSlice> membersUpTo(@Nullable String last) {
-        Map<String, JsonSlice> members = new LinkedHashMap<>();
-        try (JsonParser parser = FragmentReader.parser(this)) {
-            if (parser.nextToken() == JsonToken.START_OBJECT) {
-                parser.nextToken();
+        for (JsonCursor cursor = new JsonCursor(this).enter(); isObject() && cursor.advance(); ) {
+            boolean isWanted = cursor.name().equals(name);
+            JsonSlice value = cursor.value();
+            if (isWanted) {
+                return value;
             }
-            while (parser.currentToken() == JsonToken.FIELD_NAME && !members.containsKey(last)) {
-                String name = parser.currentName();
-                parser.nextToken();
-                int start = startOfToken(parser);
-                parser.skipChildren();
-                parser.nextToken();
-                members.put(name, before(start, startOfToken(parser)));
-            }
-        } catch (IOException notJson) {
-            throw unreadable();
         }
-        return members;
+        return NULL;
     }
 
-    /** Returns the strings of an array, or the string itself. */
+    /** Finds the elements of an array as they are asked for. Any other value has none. */
+    public Stream<JsonSlice> elements() {
+        if (!isArray()) {
+            return Stream.empty();
+        }
+        JsonCursor cursor = new JsonCursor(this).enter();
+        return Stream.iterate(cursor, JsonCursor::advance, same -> same).map(JsonCursor::value);
+    }
+
+    /** Returns the strings of an array. */
     public List<String> texts() {
-        try {
-            return FragmentReader.texts(this);
-        } catch (IOException notJson) {
-            throw unreadable();
-        }
+        return elements().map(JsonSlice::text).toList();
     }
 
     /** Returns the content of a string, or else the value as it is written. */
     public String text() {
-        return bytes[from] == '"' ? texts().get(0) : written();
+        return beginning(Integer.MAX_VALUE);
     }
 
-    String written() {
-        return new String(bytes, from, length, StandardCharsets.UTF_8);
+    /** Returns the {@link #text}, of which it may leave out what follows after this many characters. */
+    public String beginning(int characters) {
+        return isString()
+                ? decoded(from + 1, from + length - 1, true, characters)
+                : decoded(from, from + length, false, characters);
+    }
+
+    public String written() {
+        return decoded(from, from + length, false, Integer.MAX_VALUE);
+    }
+
+    private String decoded(int start, int end, boolean unescapes, int characters) {
+        if (endOfPart(start, end, unescapes) == end) {
+            return new String(bytes, start, end - start, StandardCharsets.UTF_8);
+        }
+        TextBuilder text = new TextBuilder();
+        int at = start;
+        while (at < end && text.length() <= characters) {
+            int stop = endOfPart(at, end, unescapes);
+            if (stop > at) {
+                text.append(new String(bytes, at, stop - at, StandardCharsets.UTF_8));
+                at = stop;
+            } else {
+                text.append(escapedAt(at, end));
+                at += bytes[at + 1] == 'u' ? 6 : 2;
+            }
+        }
+        return text.build();
+    }
+
+    /** A part ends before an escape, and never within a character. */
+    private int endOfPart(int start, int end, boolean unescapes) {
+        int at = start;
+        while (at < end
+                && !(unescapes && bytes[at] == '\\')
+                && (at - start < TextBuilder.PART_LENGTH || (bytes[at] & 0xc0) == 0x80)) {
+            at++;
+        }
+        return at;
+    }
+
+    private int escapedAt(int backslash, int end) {
+        int simple = "\"\\/bfnrt".indexOf(bytes[backslash + 1]);
+        if (simple >= 0) {
+            return "\"\\/\b\f\n\r\t".charAt(simple);
+        }
+        int character = 0;
+        for (int at = backslash + 2; at < backslash + 6; at++) {
+            if (at >= end || !HexFormat.isHexDigit(bytes[at])) {
+                throw JsonScan.unreadable();
+            }
+            character = character << 4 | HexFormat.fromHexDigit(bytes[at]);
+        }
+        return character;
+    }
+
+    public boolean isWrittenLike(JsonSlice other) {
+        return Arrays.equals(bytes, from, from + length, other.bytes, other.from, other.from + other.length);
     }
 
     public byte[] copy() {
         return Arrays.copyOfRange(bytes, from, from + length);
-    }
-
-    /** Counts the elements of an array. */
-    int elementCount() {
-        try (JsonParser parser = FragmentReader.parser(this)) {
-            parser.nextToken();
-            int count = 0;
-            while (parser.nextToken() != JsonToken.END_ARRAY) {
-                parser.skipChildren();
-                count++;
-            }
-            return count;
-        } catch (IOException notJson) {
-            throw unreadable();
-        }
-    }
-
-    /** Returns the index in {@link #bytes} of the current token of a parser that reads this slice. */
-    int startOfToken(JsonParser parser) {
-        return from + (int) parser.currentTokenLocation().getByteOffset();
-    }
-
-    /** Finding the end from the next token spares the parser the decoding of strings. */
-    private JsonSlice before(int start, int nextToken) {
-        int end = nextToken;
-        while (bytes[end - 1] == ',' || (bytes[end - 1] & 0xff) <= ' ') {
-            end--;
-        }
-        return new JsonSlice(bytes, start, end - start);
-    }
-
-    /** Jackson's message would quote the event. */
-    private static ExpressionFailed unreadable() {
-        return new ExpressionFailed(Evaluation.UNREADABLE);
     }
 }

@@ -14,13 +14,13 @@ final class Output {
     private Output() {}
 
     static JsonSlice json(Value value, Evaluation evaluation) {
-        JsonSlice json = written(value, evaluation.steps());
+        JsonSlice json = written(value, evaluation);
         evaluation.steps().take(1 + json.length() / BYTES_PER_STEP);
         evaluation.requireRoom(json.length());
         return json;
     }
 
-    private static JsonSlice written(Value value, Steps steps) {
+    private static JsonSlice written(Value value, Evaluation evaluation) {
         if (value.isMissing()) {
             return JsonSlice.NULL;
         }
@@ -34,9 +34,13 @@ final class Output {
         if (value instanceof Value.Numeric number && number.numeral().isFinite()) {
             boolean isJson = JSON_NUMBER.matcher(number.text()).matches();
             return JsonOutput.unquoted(
-                    isJson ? number.text() : Decimals.of(number, steps).toPlainString());
+                    isJson
+                            ? number.text()
+                            : Decimals.of(number, evaluation.steps()).toPlainString());
         }
-        return value instanceof Value.Bool ? JsonOutput.unquoted(text(value)) : JsonOutput.quoted(text(value));
+        return value instanceof Value.Bool
+                ? JsonOutput.unquoted(text(value))
+                : JsonOutput.quoted(text(value), evaluation::requireRoom);
     }
 
     /** Evaluates a part to text. Here the reason of a failure has the place. */

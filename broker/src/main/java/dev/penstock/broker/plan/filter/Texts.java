@@ -16,9 +16,9 @@ final class Texts {
 
     /** {@link String#toUpperCase} takes quadratic time for characters that become two. */
     static String mapped(String text, IntUnaryOperator character) {
-        StringBuilder result = new StringBuilder(text.length());
-        text.codePoints().map(character).forEach(result::appendCodePoint);
-        return result.toString();
+        TextBuilder result = new TextBuilder();
+        text.codePoints().map(character).forEach(result::append);
+        return result.build();
     }
 
     static String left(String text, long count) {
@@ -38,19 +38,19 @@ final class Texts {
             return text;
         }
         TextSearch search = new TextSearch(old);
-        StringBuilder result = new StringBuilder();
+        TextBuilder result = new TextBuilder();
         int from = 0;
         // The searches read the text once in all, which the caller has counted.
         for (int at = search.find(text, 0, new Steps()); at >= 0; at = search.find(text, from, new Steps())) {
-            result.append(text, from, at).append(replacement);
+            result.append(text.substring(from, at)).append(replacement);
             evaluation.requireRoom(result.length());
             from = at + old.length();
         }
-        return result.append(text, from, text.length()).toString();
+        return result.append(text.substring(from)).build();
     }
 
     static String withEntities(String text, String special, Evaluation evaluation) {
-        StringBuilder result = new StringBuilder(text.length());
+        TextBuilder result = new TextBuilder();
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
             if (special.indexOf(c) < 0) {
@@ -60,7 +60,7 @@ final class Texts {
                 evaluation.requireRoom(result.length());
             }
         }
-        return result.toString();
+        return result.build();
     }
 
     private static String entity(char c) {
@@ -75,15 +75,15 @@ final class Texts {
 
     /** @param kept reserved characters that stay as they are */
     static String percentEncoded(String text, String kept, Evaluation evaluation) {
-        StringBuilder result = new StringBuilder(text.length());
+        TextBuilder result = new TextBuilder();
         for (byte b : text.getBytes(StandardCharsets.UTF_8)) {
             if (b > 0 && (Character.isLetterOrDigit(b) || UNRESERVED.indexOf(b) >= 0 || kept.indexOf(b) >= 0)) {
                 result.append((char) b);
             } else {
-                HEX.toHexDigits(result.append('%'), b);
+                result.append('%').append(HEX.toHexDigits(b));
                 evaluation.requireRoom(result.length());
             }
         }
-        return result.toString();
+        return result.build();
     }
 }

@@ -79,9 +79,7 @@ final class DebeziumEnvelope {
 
     private static JsonSlice row(Map<String, JsonSlice> columns, List<String> unavailable) {
         unavailable.forEach(column -> columns.putIfAbsent(column, UNAVAILABLE));
-        JsonOutput row = JsonOutput.object();
-        columns.forEach(row::put);
-        return row.finish();
+        return JsonOutput.object(columns);
     }
 
     /** The content is bytes in Debezium, which JSON has as base64. */

@@ -29,7 +29,8 @@ class PrismaRowsTest {
                                 new Lsn(1),
                                 0),
                         Subscriptions.filter(""),
-                        false)
+                        false,
+                        Long.MAX_VALUE)
                 .map(bytes -> new String(bytes, StandardCharsets.UTF_8));
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.Json;
+import dev.penstock.broker.plan.filter.JsonSlice;
 import dev.penstock.storage.model.Action;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
@@ -19,7 +20,9 @@ class PulseFilterTest {
 
     private static boolean selects(String where) {
         return Subscriptions.filter("{\"create\":" + where + "}")
-                .selects(Action.INSERT, Json.membersOf(ROW.getBytes(StandardCharsets.UTF_8)));
+                .selects(
+                        Action.INSERT,
+                        JsonSlice.of(ROW.getBytes(StandardCharsets.UTF_8)).members());
     }
 
     @ParameterizedTest

@@ -1,17 +1,18 @@
 package dev.penstock.broker.http.sqs.operations;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.broker.events.RenderedEvent;
 import dev.penstock.broker.http.Json;
+import dev.penstock.broker.plan.filter.JsonOutput;
+import dev.penstock.broker.plan.filter.JsonSlice;
 import dev.penstock.storage.codec.Digests;
 import dev.penstock.storage.model.KeyColumns;
 import dev.penstock.storage.model.TableName;
 import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * The group in which SQS orders a message: the row's key or the columns chosen for that, as {@code schema.table:value,…}, or a
@@ -22,6 +23,9 @@ final class MessageGroupId {
 
     private static final int MAX_CHARACTERS = 128;
     private static final String PUNCTUATION = "!\"#$%&'()*+,-./:;<=>?@[\\]^_`{|}~";
+
+    /** A longer value counts by its hash. It is more than an entry of a B-tree index holds. */
+    private static final int MAX_VALUE_BYTES = 8 << 10;
 
     private MessageGroupId() {}
 
@@ -36,17 +40,30 @@ final class MessageGroupId {
                         .flatMap(column -> event.shownName(column).stream())
                         .toList())
                 .orElse(null);
-        Optional<JsonNode> row =
-                chosen == null ? Json.valueAt(event.json(), "metadata", "key") : Json.valueAt(event.json(), "record");
-        if (row.orElse(null) instanceof ObjectNode columns) {
-            String comma = "";
-            for (JsonNode value : chosen == null ? columns : columns.retain(chosen)) {
-                id.append(comma).append(value.isTextual() ? value.textValue() : value.toString());
-                comma = ",";
-            }
+        JsonSlice json = JsonSlice.of(event.json());
+        Map<String, JsonSlice> columns =
+                (chosen == null ? json.member("metadata").member("key") : json.member("record")).members();
+        if (chosen != null) {
+            columns.keySet().retainAll(chosen);
         }
+        id.append(columns.values().stream().map(MessageGroupId::text).collect(Collectors.joining(",")));
         String plain = id.toString();
         return isAllowed(plain) ? plain : hash(plain);
+    }
+
+    /** A value that is no string is written without white space, and with its numbers in one form. */
+    private static String text(JsonSlice value) {
+        if (value.length() > MAX_VALUE_BYTES) {
+            MessageDigest digest = Digests.sha256();
+            digest.update(value.bytes(), value.from(), value.length());
+            return HexFormat.of().formatHex(digest.digest());
+        }
+        return value.isString()
+                ? value.text()
+                : Json.trustedObject(
+                                JsonOutput.object().put("value", value).finish().bytes())
+                        .path("value")
+                        .toString();
     }
 
     private static boolean isAllowed(String text) {

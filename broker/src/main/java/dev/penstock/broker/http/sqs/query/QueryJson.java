@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.broker.http.Json;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -21,7 +22,7 @@ final class QueryJson {
     private QueryJson() {}
 
     /** @param withResult the operation has an output */
-    static byte[] success(String operation, boolean withResult, ObjectNode members, String requestId) {
+    static List<byte[]> success(String operation, boolean withResult, ObjectNode members, String requestId) {
         ObjectNode answer = NODES.objectNode();
         ObjectNode response = answer.putObject(operation + "Response");
         if (withResult) {
@@ -32,11 +33,11 @@ final class QueryJson {
             members.properties().forEach(member -> put(result, member.getKey(), member.getValue()));
         }
         response.putObject("ResponseMetadata").put("RequestId", requestId);
-        return Json.bytes(out -> out.writeTree(answer));
+        return Json.pieces(out -> out.writeTree(answer));
     }
 
-    static byte[] error(String type, String code, String message, String requestId) {
-        return Json.bytes(out -> {
+    static List<byte[]> error(String type, String code, String message, String requestId) {
+        return Json.pieces(out -> {
             out.writeStartObject();
             out.writeObjectFieldStart("Error");
             out.writeStringField("Type", type);

@@ -1,6 +1,10 @@
 package dev.penstock.broker.http.sqs.query;
 
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.broker.http.Headers;
 import dev.penstock.broker.http.Json;
@@ -10,9 +14,12 @@ import dev.penstock.broker.http.sqs.SqsFailure;
 import dev.penstock.replicator.envelope.AttributeRules;
 import dev.penstock.replicator.envelope.MessageAttribute;
 import dev.penstock.storage.codec.Digests;
-import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -45,10 +52,10 @@ final class QueryResponse {
      * @param json the client accepts JSON
      */
     static Response of(String operation, Response response, boolean json) {
-        ObjectNode object = Json.trustedObject(bytes(response.body()));
+        ObjectNode object = read(response.body());
         String requestId = header(response, "x-amzn-RequestId");
         int status = response.status();
-        byte[] body;
+        List<byte[]> body;
         if (status / 100 == 2) {
             body = json
                     ? QueryJson.success(operation, !WITHOUT_RESULT.contains(operation), object, requestId)
@@ -67,7 +74,7 @@ final class QueryResponse {
                 headers.add(header);
             }
         }
-        return new Response(status, headers, List.of(body), response.sendDeadline());
+        return new Response(status, headers, body, response.sendDeadline());
     }
 
     /** @param type whose fault it is */
@@ -91,10 +98,33 @@ final class QueryResponse {
         }
     }
 
-    private static byte[] bytes(List<byte[]> pieces) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        pieces.forEach(bytes::writeBytes);
-        return bytes.toByteArray();
+    private static ObjectNode read(List<byte[]> body) {
+        try (JsonParser parser = Json.trustedParser(body)) {
+            parser.nextToken();
+            return readObject(parser);
+        } catch (IOException e) {
+            throw new UncheckedIOException("reading JSON that this node has made", e);
+        }
+    }
+
+    /** Reads the response, or one of its messages. */
+    private static ObjectNode readObject(JsonParser parser) throws IOException {
+        ObjectNode object = JsonNodeFactory.instance.objectNode();
+        while (parser.nextToken() == JsonToken.FIELD_NAME) {
+            String name = parser.currentName();
+            parser.nextToken();
+            switch (name) {
+                case "Messages" -> {
+                    ArrayNode messages = object.putArray(name);
+                    while (parser.nextToken() == JsonToken.START_OBJECT) {
+                        messages.add(readObject(parser));
+                    }
+                }
+                case "Body" -> object.putPOJO(name, LongText.read(parser));
+                default -> object.set(name, parser.readValueAsTree());
+            }
+        }
+        return object;
     }
 
     private static String header(Response response, String name) {
@@ -105,8 +135,8 @@ final class QueryResponse {
                 .orElse("");
     }
 
-    private static byte[] success(String operation, ObjectNode object, String requestId) {
-        StringBuilder out = begun(operation + "Response");
+    private static List<byte[]> success(String operation, ObjectNode object, String requestId) {
+        XmlOutput out = begun(operation + "Response");
         if (!WITHOUT_RESULT.contains(operation)) {
             out.append('<').append(operation).append("Result>");
             members(out, operation, object);
@@ -115,22 +145,22 @@ final class QueryResponse {
         out.append("<ResponseMetadata>");
         element(out, "RequestId", requestId);
         out.append("</ResponseMetadata></").append(operation).append("Response>\n");
-        return out.toString().getBytes(StandardCharsets.UTF_8);
+        return out.finish();
     }
 
-    private static byte[] error(Fault fault, String requestId) {
-        StringBuilder out = begun("ErrorResponse").append("<Error>");
+    private static List<byte[]> error(Fault fault, String requestId) {
+        XmlOutput out = begun("ErrorResponse").append("<Error>");
         element(out, "Type", fault.type());
         element(out, "Code", fault.code());
         element(out, "Message", fault.message());
         out.append("<Detail/></Error>");
         element(out, "RequestId", requestId);
         out.append("</ErrorResponse>\n");
-        return out.toString().getBytes(StandardCharsets.UTF_8);
+        return out.finish();
     }
 
-    private static StringBuilder begun(String root) {
-        return new StringBuilder(512)
+    private static XmlOutput begun(String root) {
+        return new XmlOutput()
                 .append("<?xml version=\"1.0\"?>\n<")
                 .append(root)
                 .append(" xmlns=\"")
@@ -138,7 +168,7 @@ final class QueryResponse {
                 .append("\">");
     }
 
-    private static void members(StringBuilder out, String operation, JsonNode object) {
+    private static void members(XmlOutput out, String operation, JsonNode object) {
         for (Map.Entry<String, JsonNode> member : object.properties()) {
             String name = member.getKey();
             JsonNode value = member.getValue();
@@ -151,12 +181,12 @@ final class QueryResponse {
                 case "Successful" -> structures(out, operation, operation + "ResultEntry", value);
                 case "Failed" -> structures(out, operation, "BatchResultErrorEntry", value);
                 case "Results" -> structures(out, operation, operation + "ResultEntry", value);
-                default -> element(out, name, value.asText());
+                default -> element(out, name, LongText.partsOf(value));
             }
         }
     }
 
-    private static void structures(StringBuilder out, String operation, String name, JsonNode structures) {
+    private static void structures(XmlOutput out, String operation, String name, JsonNode structures) {
         for (JsonNode structure : structures) {
             out.append('<').append(name).append('>');
             members(out, operation, structure);
@@ -164,10 +194,10 @@ final class QueryResponse {
         }
     }
 
-    private static void message(StringBuilder out, ObjectNode message) {
-        String body = message.path("Body").asText();
-        if (!AttributeRules.areValidCharacters(body)) {
-            message.put("MD5OfBody", md5(XmlText.carried(body)));
+    private static void message(XmlOutput out, ObjectNode message) {
+        List<String> body = LongText.partsOf(message.path("Body"));
+        if (!body.stream().allMatch(AttributeRules::areValidCharacters)) {
+            message.put("MD5OfBody", md5OfCarried(body));
         }
         JsonNode attributes = message.path("MessageAttributes");
         if (!isCarried(attributes)) {
@@ -178,8 +208,10 @@ final class QueryResponse {
         out.append("</Message>");
     }
 
-    private static String md5(String text) {
-        return Digests.md5Hex(text.getBytes(StandardCharsets.UTF_8));
+    private static String md5OfCarried(List<String> parts) {
+        MessageDigest digest = Digests.md5();
+        parts.forEach(part -> digest.update(XmlText.carried(part).getBytes(StandardCharsets.UTF_8)));
+        return HexFormat.of().formatHex(digest.digest());
     }
 
     private static boolean isCarried(JsonNode attributes) {
@@ -207,7 +239,7 @@ final class QueryResponse {
                         value.dataType(), XmlText.carried(value.text()).getBytes(StandardCharsets.UTF_8));
     }
 
-    private static void map(StringBuilder out, String name, String keyName, JsonNode map) {
+    private static void map(XmlOutput out, String name, String keyName, JsonNode map) {
         for (Map.Entry<String, JsonNode> entry : map.properties()) {
             out.append('<').append(name).append('>');
             element(out, keyName, entry.getKey());
@@ -216,7 +248,7 @@ final class QueryResponse {
         }
     }
 
-    private static void messageAttributes(StringBuilder out, JsonNode attributes) {
+    private static void messageAttributes(XmlOutput out, JsonNode attributes) {
         for (Map.Entry<String, JsonNode> attribute : attributes.properties()) {
             out.append("<MessageAttribute>");
             element(out, "Name", attribute.getKey());
@@ -229,8 +261,13 @@ final class QueryResponse {
         }
     }
 
-    private static void element(StringBuilder out, String name, String text) {
-        out.append('<').append(name).append('>').append(XmlText.escaped(text));
+    private static void element(XmlOutput out, String name, String text) {
+        element(out, name, List.of(text));
+    }
+
+    private static void element(XmlOutput out, String name, List<String> parts) {
+        out.append('<').append(name).append('>');
+        parts.forEach(part -> out.append(XmlText.escaped(part)));
         out.append("</").append(name).append('>');
     }
 }

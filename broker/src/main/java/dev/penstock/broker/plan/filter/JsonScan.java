@@ -1,20 +1,16 @@
-package dev.penstock.broker.transform;
+package dev.penstock.broker.plan.filter;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import java.io.IOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 
 /**
  * Finds the ends of values in the JSON that the replicator has written, without parsing them. A parser would take several
- * times as long, and would refuse values that are nested deeply. All methods throw {@link TransformFailed} rather than read
- * beyond {@code to}. Stateless.
+ * times as long, and copies the names and numbers that it skips. All methods throw {@link ExpressionFailed} rather than
+ * read beyond {@code to}. Stateless.
  */
-final class JsonScan {
+public final class JsonScan {
 
-    private static final JsonFactory JSON = new JsonFactory();
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final long ONES = 0x0101010101010101L;
     private static final long HIGH_BITS = 0x8080808080808080L;
@@ -22,7 +18,7 @@ final class JsonScan {
     private JsonScan() {}
 
     /** Returns the index of the first quote or backslash. */
-    static int quoteOrBackslash(byte[] json, int from, int to) {
+    public static int quoteOrBackslash(byte[] json, int from, int to) {
         int at = from;
         for (; at <= to - Long.BYTES; at += Long.BYTES) {
             long eight = (long) LONGS.get(json, at);
@@ -45,7 +41,7 @@ final class JsonScan {
     }
 
     /** Returns the index after the closing quote of the string in which {@code from} lies. */
-    static int endOfString(byte[] json, int from, int to) {
+    public static int endOfString(byte[] json, int from, int to) {
         int at = quoteOrBackslash(json, from, to);
         while (json[at] != '"') {
             at = quoteOrBackslash(json, at + 2, to);
@@ -53,13 +49,13 @@ final class JsonScan {
         return at + 1;
     }
 
-    /** Returns the index of the comma or the closing brace after the value of a member. */
-    static int endOfValue(byte[] json, int from, int to) {
+    /** Returns the index of the comma or the closing brace or bracket after a value. */
+    public static int endOfValue(byte[] json, int from, int to) {
         int depth = 0;
         int at = from;
         while (at < to) {
             byte b = json[at];
-            if (depth == 0 && (b == ',' || b == '}')) {
+            if (depth == 0 && (b == ',' || b == '}' || b == ']')) {
                 return at;
             }
             if (b == '{' || b == '[') {
@@ -72,23 +68,13 @@ final class JsonScan {
         throw unreadable();
     }
 
-    /** Returns the text of a JSON string, which includes its quotes. */
-    static String text(byte[] json, int from, int to) {
-        try (JsonParser parser = JSON.createParser(json, from, to - from)) {
-            parser.nextToken();
-            return parser.getText();
-        } catch (IOException e) {
-            throw unreadable();
-        }
-    }
-
-    static void expect(char expected, byte[] json, int at, int to) {
+    public static void expect(char expected, byte[] json, int at, int to) {
         if (at >= to || json[at] != expected) {
             throw unreadable();
         }
     }
 
-    static TransformFailed unreadable() {
-        return new TransformFailed("the stored event could not be read");
+    public static ExpressionFailed unreadable() {
+        return new ExpressionFailed(Evaluation.UNREADABLE);
     }
 }
