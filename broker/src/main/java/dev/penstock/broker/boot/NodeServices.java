@@ -115,7 +115,12 @@ final class NodeServices {
         keyCatchUp = new KeyCatchUp(keyRing, ports, ports, network.peers()::applied);
         keys = new KeyService(submitter, ports, ports, masterKey, NodeSettings.keyIds(config));
 
-        tasks = new LeaderTasks(new DeadLetterCounter(submitter, ports, groups.activities()), ports, ports, readers);
+        tasks = new LeaderTasks(
+                new DeadLetterCounter(submitter, ports, groups.activities()),
+                ports,
+                ports,
+                readers,
+                network.counters().responseMemory().turn());
         sampler = new Sampler(ports, ports, groups, readers::status, Clock.systemUTC(), System::nanoTime);
         metrics.countWith(groups.activities()::counts, sampler::tables);
         metrics.countWith(groups.delivery().policyCounts());

@@ -28,7 +28,7 @@ final class WaitingGroups {
                     .toList();
             int old = countOld(
                     places,
-                    offset -> view.batchAt(stream.id(), offset)
+                    offset -> view.batchTimesAt(stream.id(), offset)
                             .filter(batch -> batch.wallMillis() < beforeWallMillis)
                             .isPresent());
             places.subList(0, old).forEach(place -> waiting.add(place.groupId));

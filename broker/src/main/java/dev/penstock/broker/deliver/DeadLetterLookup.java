@@ -102,7 +102,7 @@ final class DeadLetterLookup {
 
     /** Index of the entry that first stored it. */
     private long storedAt(DeadLetter deadLetter) {
-        return view.batchAt(deadLetter.streamId(), deadLetter.number())
+        return view.batchTimesAt(deadLetter.streamId(), deadLetter.number())
                 .orElseThrow(
                         () -> new IllegalStateException("expected the payload of dead letter " + deadLetter.number()))
                 .logIndex();

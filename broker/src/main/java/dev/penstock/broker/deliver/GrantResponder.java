@@ -2,6 +2,7 @@ package dev.penstock.broker.deliver;
 
 import dev.penstock.broker.events.ResponseMemory;
 import dev.penstock.broker.plan.GroupFilter;
+import dev.penstock.broker.plan.LargeEventTurn;
 import dev.penstock.broker.ports.CommandSubmitter;
 import dev.penstock.broker.ports.ErrorCode;
 import dev.penstock.broker.ports.Refused;
@@ -70,6 +71,10 @@ final class GrantResponder {
      */
     record Reading(ReceiveRequest request, CompletableFuture<ReceiveResult> response, BooleanSupplier again) {}
 
+    LargeEventTurn largeEvents() {
+        return responseMemory.turn();
+    }
+
     void read(Grant grant, Reading reading) {
         onReader(grant, reading, () -> readNow(grant, reading));
     }
@@ -96,7 +101,10 @@ final class GrantResponder {
 
     private void guarded(Grant grant, Reading reading, Runnable task) {
         try {
-            task.run();
+            responseMemory.read(task);
+        } catch (Refused full) {
+            release(grant.group, grant.granted);
+            reading.response.completeExceptionally(full);
         } catch (RuntimeException | VirtualMachineError e) {
             LOG.error("Granted messages of group {} could not be read; they are released", grant.group.name(), e);
             fail(grant, reading, "the receive failed inside the node; repeat it");
@@ -112,13 +120,7 @@ final class GrantResponder {
         GroupState group = grant.group;
         Reply.Granted granted = grant.granted;
         CompletableFuture<ReceiveResult> response = reading.response;
-        try {
-            responseMemory.check();
-        } catch (Refused full) {
-            release(group, granted);
-            response.completeExceptionally(full);
-            return;
-        }
+        responseMemory.check();
         if (response.isDone()) {
             release(group, granted);
         } else if (isAdmitted(grant, reading.request)) {
@@ -141,13 +143,24 @@ final class GrantResponder {
      * a change of the transform, when later changes of its row have been delivered.
      */
     private void respond(Grant grant, Reading reading) {
-        List<MessageReader.Read> events =
-                reader.readAll(grant.group, grant.granted.offsets(), grant.filter, reading.request.followerIndex());
+        List<MessageReader.Read> events = reader.readAll(
+                grant.group,
+                grant.granted.offsets(),
+                grant.filter,
+                reading.request.followerIndex(),
+                reading.request.maxTransformedBytes(grant.group));
         List<Command> rejections = rejections(grant, events);
         if (rejections.isEmpty()) {
             deliver(grant, events, reading.response);
             return;
         }
+        long bytes = events.stream()
+                .mapToLong(event -> event instanceof MessageReader.Evaluated read
+                        ? read.event().bytes()
+                        : 0)
+                .sum();
+        responseMemory.add(bytes);
+        reading.response.whenComplete((result, failure) -> responseMemory.add(-bytes));
         submitter.submit(rejections).whenComplete((result, failure) -> {
             if (failure != null) {
                 fail(grant, reading, "the node could not store a dead letter; repeat the receive");
@@ -194,22 +207,23 @@ final class GrantResponder {
                     evaluated.filterError(),
                     evaluated.origin()));
         }
+        // This comes first, so that the next receive of the client finds the surplus.
+        releaseUnread(group, granted, events);
         if (!response.complete(
                 new ReceiveResult(grant.index, grant.plannedNanos, granted.deadlineMillis(), deliveries))) {
             release(group, granted);
-        } else {
-            releaseMissing(group, granted, events);
         }
     }
 
-    /** Releases messages whose event was trimmed meanwhile: they are counted as lost. */
-    private void releaseMissing(GroupState group, Reply.Granted granted, List<MessageReader.Read> events) {
-        List<LeaseRef> missing = IntStream.range(0, events.size())
-                .filter(i -> events.get(i) instanceof MessageReader.Missing)
+    /** Releases the surplus, and messages whose event was trimmed meanwhile, which are counted as lost. */
+    private void releaseUnread(GroupState group, Reply.Granted granted, List<MessageReader.Read> events) {
+        List<LeaseRef> unread = IntStream.range(0, events.size())
+                .filter(i -> events.get(i) instanceof MessageReader.Missing
+                        || events.get(i) instanceof MessageReader.Surplus)
                 .mapToObj(i -> leaseAt(granted, i))
                 .toList();
-        if (!missing.isEmpty()) {
-            release(new Command.Release(group.id(), group.generation(), missing), granted.deadlineMillis());
+        if (!unread.isEmpty()) {
+            release(new Command.Release(group.id(), group.generation(), unread), granted.deadlineMillis());
         }
     }
 

@@ -15,6 +15,7 @@ import dev.penstock.storage.model.RedrivenOffset;
 import dev.penstock.storage.model.StreamState;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -46,6 +47,9 @@ final class MessageReader {
     /** The event was trimmed since it was granted, or it was redriven and has left the group. */
     record Missing() implements Read {}
 
+    /** The transform has made the messages so large that the response has no room for this one. */
+    record Surplus() implements Read {}
+
     /** The group's transform fails on the event. */
     record Failed(String reason) implements Read {}
 
@@ -55,14 +59,16 @@ final class MessageReader {
      * delivery, by any leader.
      *
      * @param followerIndex see {@link ReceiveRequest}
+     * @param maxBytes of the messages together; one always fits
      */
-    List<Read> readAll(GroupState group, long[] offsets, GroupFilter filter, long followerIndex) {
+    List<Read> readAll(GroupState group, long[] offsets, GroupFilter filter, long followerIndex, long maxBytes) {
         try (MachineView view = state.openView()) {
             StreamState stream = view.stream(group.streamId())
                     .orElseThrow(
                             () -> new IllegalStateException("expected stream " + group.streamId() + " of a grant"));
             List<Read> events = new ArrayList<>(offsets.length);
             Function<GroupEvent, RenderedEvent> renderer = renderer(view, group, followerIndex);
+            long bytes = 0;
             for (long offset : offsets) {
                 Optional<GroupEvent> event =
                         offset < stream.earliest() ? Optional.empty() : batches.event(view, group, offset);
@@ -70,10 +76,16 @@ final class MessageReader {
                     throw new IllegalStateException(
                             "expected offset " + offset + " of stream '" + stream.name() + "' to be stored");
                 }
-                events.add(
-                        event.isEmpty()
-                                ? new Missing()
-                                : evaluated(renderer, event.get(), filter, origin(view, group, event.get())));
+                Read read = event.isEmpty()
+                        ? new Missing()
+                        : evaluated(renderer, event.get(), filter, origin(view, group, event.get()));
+                long more = read instanceof Evaluated message ? message.event().body().length : 0;
+                if (bytes > 0 && bytes + more > maxBytes) {
+                    events.addAll(Collections.nCopies(offsets.length - events.size(), new Surplus()));
+                    break;
+                }
+                bytes += more;
+                events.add(read);
             }
             return events;
         }

@@ -1,6 +1,10 @@
 package dev.penstock.broker.deliver;
 
+import dev.penstock.broker.events.ResponseMemory;
+import dev.penstock.broker.plan.GrantPlan;
+import dev.penstock.broker.plan.GrantPlanner;
 import dev.penstock.storage.codec.Digests;
+import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.ReceiveAttempt;
 import java.nio.ByteBuffer;
@@ -34,6 +38,11 @@ public record ReceiveRequest(
 
     /** Longest visibility timeout of a request or a group, as in SQS, and longest delay of a group or a nack. */
     public static final long MAX_VISIBILITY_MILLIS = TimeUnit.HOURS.toMillis(12);
+
+    /** A transform makes at most 32 KiB more than four times an event. So each of these limits uses half of a response. */
+    private static final int MAX_UNRELEASABLE_MESSAGES = 50;
+
+    private static final long MAX_UNRELEASABLE_BYTES = ResponseMemory.MAX_EVENT_BYTES / 8;
 
     /** A request without a gate. */
     public ReceiveRequest(
@@ -73,6 +82,29 @@ public record ReceiveRequest(
     /** The request's visibility timeout, else the group's. */
     long visibilityMillis(GroupState of) {
         return visibilityMillis.orElse(of.config().visibilityMillis());
+    }
+
+    /** Plans the next grant. Where a surplus could not be released, it is so small that a transform leaves none. */
+    GrantPlan planWith(GrantPlanner grants, GroupState of) {
+        return !canReleaseSurplus(of) && hasTransform(of)
+                ? grants.next(Math.min(max, MAX_UNRELEASABLE_MESSAGES), Math.min(maxBytes, MAX_UNRELEASABLE_BYTES))
+                : grants.next(max, maxBytes);
+    }
+
+    /** Returns the size at which the messages of a grant are cut off, because the plan knows only their stored size. */
+    long maxTransformedBytes(GroupState of) {
+        return canReleaseSurplus(of) && hasTransform(of)
+                ? Math.max(maxBytes, ResponseMemory.MAX_EVENT_BYTES)
+                : Long.MAX_VALUE;
+    }
+
+    /** Without a lease the delivery counts at once, and an attempt can be repeated only with all of its messages. */
+    private boolean canReleaseSurplus(GroupState of) {
+        return visibilityMillis(of) > 0 && attempt.isEmpty();
+    }
+
+    private static boolean hasTransform(GroupState group) {
+        return group.config().settings().get(GroupConfig.TRANSFORM_TAG).length > 0;
     }
 
     /** Whether the same grant would do for both. An attempt is remembered with its own, and a gate has to see its own. */

@@ -158,7 +158,7 @@ final class ReceiveService implements AutoCloseable {
                 if (inbox.isEmpty() && !closed) {
                     LockSupport.parkNanos(this, idleNanos);
                 }
-                turn();
+                responder.largeEvents().runUrgent(this::turn);
             } catch (RuntimeException | VirtualMachineError e) {
                 LOG.error("A round of receives failed; those waiting are refused and may be repeated", e);
                 failed = true;

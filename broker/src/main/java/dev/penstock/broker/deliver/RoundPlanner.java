@@ -74,8 +74,7 @@ final class RoundPlanner {
             if (messages >= MAX_MESSAGES_PER_ENTRY) {
                 break;
             }
-            GrantPlan plan =
-                    grants.next(receive.request().max(), receive.request().maxBytes());
+            GrantPlan plan = receive.request().planWith(grants, group);
             if (plan.messages() == 0) {
                 return advance(receives, commands, messages, plan, backOffUntilNanos);
             }

@@ -1,16 +1,24 @@
 package dev.penstock.broker.events;
 
+import dev.penstock.broker.plan.LargeEventTurn;
+import dev.penstock.broker.ports.DaemonThreads;
 import dev.penstock.broker.ports.ErrorCode;
 import dev.penstock.broker.ports.Refused;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 
 /**
  * The budget for responses that clients, or the node that forwarded for one, have not read yet. Thread-safe.
  *
  * <p>Check it right before reading events for a response: a burst of requests passes any check at its arrival, when
- * nothing is allocated yet. So memory stays below the limit plus one response for each reader thread.
+ * nothing is allocated yet. So memory stays below the limit plus one ordinary response for each reader thread, and one large
+ * response, because those are made in the {@link LargeEventTurn}.
  */
 public final class ResponseMemory {
 
@@ -20,6 +28,11 @@ public final class ResponseMemory {
     private final long maxBytes;
     private final Runnable refusal;
     private final AtomicLong bytes = new AtomicLong();
+    private final LargeEventTurn turn = new LargeEventTurn();
+
+    /** Its thread ends when it is idle, so it needs no closing. */
+    private final Executor largeResponses = new ThreadPoolExecutor(
+            0, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), new DaemonThreads("penstock-large-responses"));
 
     /** @param refusal called for each response that exceeds the budget */
     public ResponseMemory(long maxBytes, Runnable refusal) {
@@ -34,11 +47,48 @@ public final class ResponseMemory {
 
     /** Throws {@link Refused} while clients have not taken what they asked for. */
     public void check() {
-        if (bytes.get() > maxBytes) {
+        requireAtMost(maxBytes);
+    }
+
+    private void requireAtMost(long limit) {
+        if (bytes.get() > limit) {
             refusal.run();
             throw new Refused(
-                    ErrorCode.OVERLOADED, "too many bytes of answers wait to be taken by clients; come again");
+                    ErrorCode.OVERLOADED,
+                    "too many bytes of answers wait to be taken by clients (the limit unsent_answers is "
+                            + (maxBytes >> 20)
+                            + " MiB, and three quarters of that for events above 1 MiB); come again");
         }
+    }
+
+    public LargeEventTurn turn() {
+        return turn;
+    }
+
+    /**
+     * Runs a task that reads events for a response. A large event is {@link Refused} while three quarters of the budget are
+     * used, because its response takes the rest. Sinks alone never use that much.
+     */
+    public void read(Runnable task) {
+        turn.run(() -> requireAtMost(maxBytes / 4 * 3), task);
+    }
+
+    /**
+     * Makes a response of events that are in memory and counted already.
+     *
+     * @param eventBytes if they are large, the task runs in the {@link LargeEventTurn}, on a thread that may wait for it
+     * @param ordinary runs the task otherwise
+     */
+    public <T> CompletableFuture<T> convert(long eventBytes, Executor ordinary, Supplier<T> task) {
+        if (eventBytes <= LargeEventTurn.LARGE_BYTES) {
+            return CompletableFuture.supplyAsync(task, ordinary);
+        }
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    LargeEventTurn.awaitFor(eventBytes);
+                    return task.get();
+                },
+                work -> largeResponses.execute(() -> turn.runUrgent(work)));
     }
 
     /** @param more negative when they are taken, or never will be */

@@ -5,11 +5,11 @@ import dev.penstock.broker.plan.LogBatch;
 import dev.penstock.broker.ports.ErrorCode;
 import dev.penstock.broker.ports.Refused;
 import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.BatchTimes;
 import dev.penstock.storage.model.EventBatch;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.StartPosition;
-import dev.penstock.storage.model.StoredBatch;
 import dev.penstock.storage.model.StreamState;
 import java.util.function.LongPredicate;
 
@@ -53,8 +53,8 @@ public final class StartLookup {
     private long ofTime(MachineView view, StreamState stream, long micros) {
         long in = firstBatch(
                 stream,
-                offset -> view.batchAt(stream.id(), offset)
-                                .map(StoredBatch::maxCommitMicros)
+                offset -> view.batchTimesAt(stream.id(), offset)
+                                .map(BatchTimes::maxCommitMicros)
                                 .orElse(Long.MAX_VALUE)
                         >= micros);
         return firstEvent(view, stream, in, (columns, i) -> columns.commitMicros(i) >= micros);

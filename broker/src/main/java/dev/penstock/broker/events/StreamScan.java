@@ -1,6 +1,7 @@
 package dev.penstock.broker.events;
 
 import dev.penstock.broker.plan.GroupEvent;
+import dev.penstock.broker.plan.LargeEventTurn;
 import dev.penstock.broker.plan.LogBatch;
 import dev.penstock.broker.ports.AppliedState;
 import dev.penstock.broker.ports.ErrorCode;
@@ -71,7 +72,7 @@ public final class StreamScan implements AutoCloseable {
 
     /** Returns the batch that holds the offset, which must be stored. */
     public StoredBatch batchAt(long offset) {
-        StoredBatch batch = view.batchAt(stream.id(), offset)
+        StoredBatch batch = view.batchAt(stream.id(), offset, LargeEventTurn::awaitFor)
                 .orElseThrow(() -> new IllegalStateException("expected offset " + offset + " of stream '"
                         + stream.name() + "' below its end " + stream.end() + " to be stored"));
         work += BATCH_WORK + batch.encoded().length;

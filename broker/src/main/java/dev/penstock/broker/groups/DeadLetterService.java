@@ -316,8 +316,8 @@ public final class DeadLetterService {
     }
 
     private static GroupEvent event(MachineView view, DeadLetter deadLetter) {
-        return view.batchAt(deadLetter.streamId(), deadLetter.number())
-                .map(stored -> new GroupEvent(new LogBatch(stored), 0, deadLetter.offset(), Optional.of(deadLetter)))
+        return LogBatch.read(view, deadLetter.streamId(), deadLetter.number())
+                .map(batch -> new GroupEvent(batch, 0, deadLetter.offset(), Optional.of(deadLetter)))
                 .orElseThrow(
                         () -> new IllegalStateException("expected the payload of dead letter " + deadLetter.number()));
     }

@@ -6,9 +6,9 @@ import dev.penstock.broker.plan.CompiledFilters;
 import dev.penstock.broker.ports.AppliedState;
 import dev.penstock.broker.ports.GroupCommandExecutor;
 import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.BatchTimes;
 import dev.penstock.storage.model.DeadLetter;
 import dev.penstock.storage.model.GroupState;
-import dev.penstock.storage.model.StoredBatch;
 import dev.penstock.storage.model.StreamState;
 import java.time.Clock;
 import java.util.Collection;
@@ -127,8 +127,8 @@ final class GroupDescriptions {
     }
 
     private long ageMillis(MachineView view, StreamState stream, long offset) {
-        long storedWallMillis = view.batchAt(stream.id(), Math.max(offset, stream.earliest()))
-                .map(StoredBatch::wallMillis)
+        long storedWallMillis = view.batchTimesAt(stream.id(), Math.max(offset, stream.earliest()))
+                .map(BatchTimes::wallMillis)
                 .orElse(0L);
         return storedWallMillis == 0 ? 0 : Math.max(0, wallClock.millis() - storedWallMillis);
     }

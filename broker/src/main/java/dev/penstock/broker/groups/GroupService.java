@@ -120,7 +120,12 @@ public final class GroupService implements AutoCloseable {
         this.catalog = new GroupCatalog(state, leader, descriptions, nanoTime);
         this.inspection = new GroupInspection(leader, state, batches, wallClock, nanoTime);
         this.trace = new EventTrace(leader, state, batches, descriptions.filters(), wallClock, nanoTime);
-        this.deadLetters = new DeadLetterService(commands, leader, state, new Readers(readers), nanoTime);
+        this.deadLetters = new DeadLetterService(
+                commands,
+                leader,
+                state,
+                new Readers(task -> readers.execute(() -> memory.turn().run(() -> {}, task))),
+                nanoTime);
         this.retries = new RetryService(commands, state, new Readers(readers));
         StartLookup lookup = new StartLookup(batches);
         this.writer = new GroupWriter(commands, leader, state, lookup, limits, retries);

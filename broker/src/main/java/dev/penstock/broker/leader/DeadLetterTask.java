@@ -1,5 +1,6 @@
 package dev.penstock.broker.leader;
 
+import dev.penstock.broker.plan.LargeEventTurn;
 import dev.penstock.broker.plan.LogBatch;
 import dev.penstock.broker.ports.AppliedState;
 import dev.penstock.broker.ports.CommandSubmitter;
@@ -54,6 +55,7 @@ final class DeadLetterTask implements LeaderTask {
     private final CommandSubmitter submitter;
     private final AppliedState state;
     private final ScheduledExecutorService scheduler;
+    private final LargeEventTurn turn;
     private final long term;
     private final LongSupplier nanoTime;
     private final TaskSchedule schedule;
@@ -69,11 +71,13 @@ final class DeadLetterTask implements LeaderTask {
             CommandSubmitter submitter,
             AppliedState state,
             ScheduledExecutorService scheduler,
+            LargeEventTurn turn,
             long term,
             LongSupplier nanoTime) {
         this.submitter = submitter;
         this.state = state;
         this.scheduler = scheduler;
+        this.turn = turn;
         this.term = term;
         this.nanoTime = nanoTime;
         this.notBeforeNanos = nanoTime.getAsLong();
@@ -96,6 +100,10 @@ final class DeadLetterTask implements LeaderTask {
 
     /** One run, also for tests without a scheduler. */
     void tick() {
+        turn.runUrgent(this::storeNext);
+    }
+
+    private void storeNext() {
         if (closed || proposing || nanoTime.getAsLong() - notBeforeNanos < 0) {
             return;
         }
@@ -150,9 +158,7 @@ final class DeadLetterTask implements LeaderTask {
                 break;
             }
             if (batch == null || row.offset() >= batch.endOffset()) {
-                batch = view.batchAt(group.streamId(), row.offset())
-                        .map(LogBatch::new)
-                        .orElse(null);
+                batch = LogBatch.read(view, group.streamId(), row.offset()).orElse(null);
             }
             if (batch == null) {
                 LOG.error(

@@ -1,5 +1,6 @@
 package dev.penstock.broker.leader;
 
+import dev.penstock.broker.plan.LargeEventTurn;
 import dev.penstock.broker.ports.AppliedState;
 import dev.penstock.broker.ports.CommandSubmitter;
 import dev.penstock.broker.ports.LeaderView;
@@ -30,6 +31,7 @@ public final class LeaderTasks implements AutoCloseable {
     private final LeaderView leader;
     private final AppliedState state;
     private final SourceReaders sources;
+    private final LargeEventTurn turn;
     private final ScheduledExecutorService scheduler = scheduler();
     private volatile List<LeaderTask> tasks = List.of();
     private volatile DiskShareInputs diskShares = DiskShareInputs.NONE;
@@ -37,11 +39,17 @@ public final class LeaderTasks implements AutoCloseable {
     /** The tasks' term. Scheduler thread only. */
     private @Nullable DeadLetterTask deadLetters;
 
-    public LeaderTasks(CommandSubmitter submitter, LeaderView leader, AppliedState state, SourceReaders sources) {
+    public LeaderTasks(
+            CommandSubmitter submitter,
+            LeaderView leader,
+            AppliedState state,
+            SourceReaders sources,
+            LargeEventTurn turn) {
         this.submitter = submitter;
         this.leader = leader;
         this.state = state;
         this.sources = sources;
+        this.turn = turn;
     }
 
     /** After its shutdown it drops resting tasks, and those that entries still wake. */
@@ -144,7 +152,7 @@ public final class LeaderTasks implements AutoCloseable {
     private void begin(long term) {
         LOG.info("Leading in term {}: leader tasks start", term);
         runningTerm = term;
-        DeadLetterTask dead = new DeadLetterTask(submitter, state, scheduler, term, System::nanoTime);
+        DeadLetterTask dead = new DeadLetterTask(submitter, state, scheduler, turn, term, System::nanoTime);
         deadLetters = dead;
         tasks = List.of(
                 new RepeatedProposal(new ExpiryTask(), submitter, state, scheduler, term),

@@ -3,7 +3,6 @@ package dev.penstock.broker.plan;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.RedrivenOffset;
-import dev.penstock.storage.model.StoredBatch;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -41,18 +40,25 @@ public final class BatchCache {
     }
 
     /** The batch that holds {@code offset}, from the cache or the view; empty if the view holds none. */
+    @SuppressWarnings("UnusedVariable") // the assignment of null is for the garbage collector
     public Optional<LogBatch> at(MachineView view, int streamId, long offset) {
         LogBatch cached = cached(streamId, offset);
+        if (cached != null && cached.bodyBytes() > LargeEventTurn.LARGE_BYTES) {
+            int bodyBytes = cached.bodyBytes();
+            // The wait must not keep a batch in memory that the cache evicts meanwhile.
+            cached = null;
+            LargeEventTurn.awaitFor(bodyBytes);
+            cached = cached(streamId, offset);
+        }
         if (cached != null) {
             return Optional.of(cached);
         }
-        Optional<StoredBatch> stored = view.batchAt(streamId, offset);
-        if (stored.isEmpty()) {
-            return Optional.empty();
-        }
-        LogBatch batch = new LogBatch(stored.get());
-        remember(streamId, batch);
-        return Optional.of(batch);
+        Optional<LogBatch> read = LogBatch.read(view, streamId, offset);
+        read.ifPresent(batch -> {
+            LargeEventTurn.awaitFor(batch.bodyBytes());
+            remember(streamId, batch);
+        });
+        return read;
     }
 
     /** The event of the group's message at {@code offset}; empty if it is not stored any more. */

@@ -1,10 +1,12 @@
 package dev.penstock.broker.plan;
 
 import dev.penstock.storage.codec.BatchCodec;
+import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.BatchHeader;
 import dev.penstock.storage.model.EventBatch;
 import dev.penstock.storage.model.StoredBatch;
 import java.util.BitSet;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +28,11 @@ public final class LogBatch {
         this.columns = BatchCodec.columns(stored.encoded());
         this.verdicts = new FilterVerdicts(header.eventCount());
         stored.duplicates().forEach(duplicates::set);
+    }
+
+    /** Reads the batch that holds the offset. For a large one it waits for the {@link LargeEventTurn}. */
+    public static Optional<LogBatch> read(MachineView view, int streamId, long offset) {
+        return view.batchAt(streamId, offset, LargeEventTurn::awaitFor).map(LogBatch::new);
     }
 
     public long baseOffset() {
@@ -70,6 +77,7 @@ public final class LogBatch {
 
     public EventBatch decoded() {
         EventBatch batch = decoded;
+        LargeEventTurn.awaitFor(bodyBytes());
         return batch != null ? batch : decodeOnce();
     }
 
@@ -91,11 +99,12 @@ public final class LogBatch {
         return decoded != null;
     }
 
+    int bodyBytes() {
+        return columns.bodyStart(size());
+    }
+
     /** Heap bytes to reckon with once the bodies are decoded: encoded form, bodies, about 60 bytes of index an event, verdicts. */
     long weightBytes() {
-        return stored.encoded().length
-                + (long) columns.bodyStart(size())
-                + (60L + FilterVerdicts.MAX_EXPRESSIONS) * size()
-                + 512;
+        return stored.encoded().length + (long) bodyBytes() + (60L + FilterVerdicts.MAX_EXPRESSIONS) * size() + 512;
     }
 }

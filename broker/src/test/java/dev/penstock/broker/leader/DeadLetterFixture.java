@@ -10,6 +10,7 @@ import dev.penstock.broker.groups.DeadLetterService.Page;
 import dev.penstock.broker.groups.DeadLetterService.Query;
 import dev.penstock.broker.groups.GroupService;
 import dev.penstock.broker.groups.ServedGroups;
+import dev.penstock.broker.plan.LargeEventTurn;
 import dev.penstock.broker.ports.LocalLog;
 import dev.penstock.broker.ports.ScriptedSubmitter;
 import dev.penstock.storage.kv.InMemoryStore;
@@ -41,7 +42,13 @@ final class DeadLetterFixture implements AutoCloseable {
     }
 
     DeadLetterTask task() {
-        return new DeadLetterTask(submitter, log, scheduler, log.leadership().term(), System::nanoTime);
+        return new DeadLetterTask(
+                submitter,
+                log,
+                scheduler,
+                new LargeEventTurn(),
+                log.leadership().term(),
+                System::nanoTime);
     }
 
     void create(String name, Ordering ordering, int maxDeliveries) {

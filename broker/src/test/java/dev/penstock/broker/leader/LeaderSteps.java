@@ -2,6 +2,7 @@ package dev.penstock.broker.leader;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.penstock.broker.plan.LargeEventTurn;
 import dev.penstock.broker.ports.LocalLog;
 import dev.penstock.storage.machine.MachineView;
 import java.util.concurrent.Executors;
@@ -15,8 +16,8 @@ public final class LeaderSteps {
     /** Makes dead letters of all messages whose deliveries are exhausted. */
     public static void makeDeadLetters(LocalLog log) {
         ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor();
-        try (DeadLetterTask task =
-                new DeadLetterTask(log, log, scheduler, log.leadership().term(), System::nanoTime)) {
+        try (DeadLetterTask task = new DeadLetterTask(
+                log, log, scheduler, new LargeEventTurn(), log.leadership().term(), System::nanoTime)) {
             scheduler.execute(task::tick);
             await().until(() -> {
                 try (MachineView view = log.openView()) {

@@ -3,7 +3,9 @@ package dev.penstock.broker.leader;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.penstock.broker.plan.LargeEventTurn;
 import dev.penstock.broker.ports.AppliedState;
+import dev.penstock.broker.ports.AppliedState.Listener;
 import dev.penstock.broker.ports.LocalLog;
 import dev.penstock.broker.sources.ClusterSources;
 import dev.penstock.storage.kv.InMemoryStore;
@@ -60,8 +62,8 @@ class LeaderTasksTest {
         ClusterSources sources = new ClusterSources(List.of(), state, added -> {
             throw new AssertionError("there is no source");
         });
-        LeaderTasks tasks =
-                new LeaderTasks(log, log, state, new SourceReaders(log, state, sources, any -> Optional.empty()));
+        LeaderTasks tasks = new LeaderTasks(
+                log, log, state, new SourceReaders(log, state, sources, any -> Optional.empty()), new LargeEventTurn());
         tasks.start(DiskShareInputs.NONE);
         await().until(() -> reads.get() >= READS_UNTIL_ALL_REST);
 

@@ -1,5 +1,6 @@
 package dev.penstock.broker.leader;
 
+import dev.penstock.broker.plan.LargeEventTurn;
 import dev.penstock.broker.ports.AppliedState;
 import dev.penstock.broker.ports.CommandSubmitter;
 import dev.penstock.broker.ports.LeaderView;
@@ -67,7 +68,8 @@ public final class SteppedLeaderTasks {
             runningTerm = now.term();
             expiry = new RepeatedProposal(new ExpiryTask(), expirySubmitter, state, scheduler, runningTerm);
             retention = new RepeatedProposal(new RetentionTask(), expirySubmitter, state, scheduler, runningTerm);
-            deadLetters = new DeadLetterTask(deadLetterSubmitter, state, scheduler, runningTerm, nanoTime);
+            deadLetters = new DeadLetterTask(
+                    deadLetterSubmitter, state, scheduler, new LargeEventTurn(), runningTerm, nanoTime);
             reader = source.reader(
                     new RaftReplicatedLog(SimulatedSource.NAME, sourceSubmitter, state, runningTerm),
                     nodeId,

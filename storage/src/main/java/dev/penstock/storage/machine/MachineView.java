@@ -9,6 +9,7 @@ import dev.penstock.storage.model.AddedSource;
 import dev.penstock.storage.model.ApiKeyState;
 import dev.penstock.storage.model.BackfillState;
 import dev.penstock.storage.model.BatchExtent;
+import dev.penstock.storage.model.BatchTimes;
 import dev.penstock.storage.model.BlockedKey;
 import dev.penstock.storage.model.DeadLetter;
 import dev.penstock.storage.model.DiskShare;
@@ -58,6 +59,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -442,6 +444,23 @@ public final class MachineView implements AutoCloseable {
      * internal stream.
      */
     public Optional<StoredBatch> batchAt(int streamId, long offset) {
+        return batchAt(streamId, offset, bytes -> {});
+    }
+
+    /** @param beforeRead gets the size of the batch before that takes memory */
+    public Optional<StoredBatch> batchAt(int streamId, long offset, IntConsumer beforeRead) {
+        return metadataAt(streamId, offset).map(metadata -> {
+            beforeRead.accept(metadata.batchBytes());
+            return metadata.withBatch(view, streamId);
+        });
+    }
+
+    public Optional<BatchTimes> batchTimesAt(int streamId, long offset) {
+        return metadataAt(streamId, offset)
+                .map(found -> new BatchTimes(found.logIndex(), found.wallMillis(), found.maxCommitMicros()));
+    }
+
+    private Optional<BatchMetadata> metadataAt(int streamId, long offset) {
         StreamState stream = stream(streamId).orElse(null);
         if (stream == null || offset < stream.earliest() || offset >= stream.end()) {
             return Optional.empty();
@@ -449,8 +468,7 @@ public final class MachineView implements AutoCloseable {
         // Most readers go on where the batch before ends, and a look-up costs less than a search.
         return BatchMetadata.get(view, streamId, offset)
                 .or(() -> BatchMetadata.floor(view, streamId, offset))
-                .filter(metadata -> offset < metadata.endOffset())
-                .map(metadata -> metadata.withBatch(view, streamId));
+                .filter(metadata -> offset < metadata.endOffset());
     }
 
     @Override

@@ -5,6 +5,7 @@ import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.ports.ErrorCode;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -53,10 +54,12 @@ public final class ReaderPool implements AutoCloseable {
 
     /** Completes with the result of the read; fails with {@link ErrorCode#OVERLOADED} when the queue is full. */
     public <T> CompletableFuture<T> read(Supplier<T> read) {
-        return run(read, threads);
+        return run(
+                read,
+                task -> threads.execute(() -> counters.responseMemory().turn().run(() -> {}, task)));
     }
 
-    private <T> CompletableFuture<T> run(Supplier<T> read, ThreadPoolExecutor pool) {
+    private <T> CompletableFuture<T> run(Supplier<T> read, Executor pool) {
         try {
             return CompletableFuture.supplyAsync(read, pool);
         } catch (RejectedExecutionException full) {
@@ -71,10 +74,16 @@ public final class ReaderPool implements AutoCloseable {
      * thread checks that when it begins.
      */
     public <T> CompletableFuture<T> readEvents(Supplier<T> read) {
-        return read(() -> {
-            counters.responseMemory().check();
-            return read.get();
-        });
+        return run(
+                () -> {
+                    counters.responseMemory().check();
+                    return read.get();
+                },
+                forResponses(threads));
+    }
+
+    private Executor forResponses(Executor pool) {
+        return task -> pool.execute(() -> counters.responseMemory().read(task));
     }
 
     /**
@@ -95,7 +104,7 @@ public final class ReaderPool implements AutoCloseable {
                                         && !searchThreads.getQueue().isEmpty());
                     });
                 },
-                searchThreads);
+                forResponses(searchThreads));
     }
 
     public int waiting() {

@@ -39,7 +39,7 @@ public final class ReceiveResponses {
         this.clock = clock;
     }
 
-    /** @param render runs on the exchange's executor */
+    /** @param render runs on the exchange's executor, unless an event is large */
     public CompletableFuture<Response> respond(
             Exchange exchange,
             ReceiveRequest request,
@@ -54,15 +54,16 @@ public final class ReceiveResponses {
             long plannedNanos = messages.plannedNanos();
             // Messages that were read wait for the event loop, which may be slower than the readers.
             long bytes = bytes(messages);
+            long largest = messages.deliveries().stream()
+                    .mapToLong(delivery -> delivery.event().bytes())
+                    .max()
+                    .orElse(0);
             responseMemory.add(bytes);
             return visibilityMillis(request)
-                    .thenApplyAsync(
-                            visibility -> {
-                                guard.checkReceived(exchange.identity(), request.group(), messages);
-                                return render.apply(messages)
-                                        .carrying(sendDeadline(plannedNanos, visibility, releaseMessages));
-                            },
-                            exchange.executor())
+                    .thenCompose(visibility -> responseMemory.convert(largest, exchange.executor(), () -> {
+                        guard.checkReceived(exchange.identity(), request.group(), messages);
+                        return render.apply(messages).carrying(sendDeadline(plannedNanos, visibility, releaseMessages));
+                    }))
                     .whenComplete((response, failure) -> {
                         responseMemory.add(-bytes);
                         if (failure != null) {

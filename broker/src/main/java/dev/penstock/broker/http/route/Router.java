@@ -240,16 +240,10 @@ public final class Router implements RequestHandler {
     }
 
     private void replyTranslated(Exchange exchange, String target, Response response) {
-        RequestHead head = exchange.request().head();
-        Response translated;
-        try {
-            translated = translation.respond(head, target, response);
-        } catch (RuntimeException failure) {
-            LOG.error("the response to request {} could not be translated", exchange.requestId(), failure);
-            response.sendDeadline().ifPresent(grant -> grant.releaseMessages().run());
-            translated = translation.form(head).renderAny(failure, exchange.requestId());
-        }
-        exchange.reply(cors.readable(exchange.request().head(), translated));
+        Ignored.outcome(new TranslatedResponses(translation, counters.responseMemory())
+                .of(exchange, target, response)
+                .thenAccept(translated ->
+                        exchange.reply(cors.readable(exchange.request().head(), translated))));
     }
 
     /** The route, if there is one and its rule lets the key in. */

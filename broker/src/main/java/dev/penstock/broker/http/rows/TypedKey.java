@@ -40,7 +40,7 @@ record TypedKey(String text) {
     }
 
     private Optional<Map<String, String>> json() {
-        byte[] json = text.getBytes(StandardCharsets.UTF_8);
+        byte[] json = text.strip().getBytes(StandardCharsets.UTF_8);
         try {
             return Json.object(json).isEmpty() ? Optional.empty() : Optional.of(RowChange.texts(Json.membersOf(json)));
         } catch (HttpFailure notAnObject) {

@@ -2,6 +2,7 @@ package dev.penstock.broker.http.server;
 
 import dev.penstock.broker.http.Headers;
 import dev.penstock.broker.http.HttpCounters;
+import dev.penstock.broker.http.Pieces;
 import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.peer.Ignored;
 import io.netty.buffer.ByteBuf;
@@ -60,7 +61,8 @@ final class ResponseWriter {
             HttpCounters counters,
             Runnable written) {
         this.context = context;
-        this.response = response;
+        // A feed may last for days, and must not keep the body that it follows.
+        this.response = response.feed().isPresent() ? response.withoutBody() : response;
         this.rest = new BodyPieces(bodyless ? List.of() : response.body());
         this.feed = bodyless ? Optional.empty() : response.feed();
         this.counters = counters;
@@ -151,11 +153,14 @@ final class ResponseWriter {
     }
 
     private void ask(Response.Feed more) {
+        rest = new BodyPieces(List.of());
         count(0);
-        Ignored.outcome(more.ask().whenCompleteAsync(this::take, context.executor()));
+        Ignored.outcome(more.ask()
+                .whenComplete((fed, over) -> counters.responseMemory()
+                        .handOver(fed == null ? 0 : Pieces.bytes(fed), context.executor(), () -> take(fed))));
     }
 
-    private void take(@Nullable List<byte[]> fed, @Nullable Throwable over) {
+    private void take(@Nullable List<byte[]> fed) {
         awaitsFeed = false;
         if (lastIssued) {
             return;

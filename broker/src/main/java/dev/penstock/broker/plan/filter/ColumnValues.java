@@ -25,7 +25,7 @@ public final class ColumnValues {
     /** Empty if the event lacks one of them, or has another old value for one. */
     public Optional<String> of(EventAt event) {
         Evaluation evaluation = new Evaluation(event, members, 2 * columns);
-        StringBuilder text = new StringBuilder();
+        TextBuilder text = new TextBuilder();
         for (int i = 0; i < columns; i++) {
             Value value = evaluation.member(Fragment.RECORD, i);
             if (value == Value.Missing.ABSENT
@@ -33,15 +33,17 @@ public final class ColumnValues {
                     || evaluation.member(Fragment.CHANGES, columns + i) != Value.Missing.ABSENT) {
                 return Optional.empty();
             }
-            text.append(textOf(value)).append('\0');
+            text.append(value instanceof Value.Text ? "'" : "")
+                    .append(textOf(value))
+                    .append('\0');
         }
-        return Optional.of(text.toString());
+        return Optional.of(text.build());
     }
 
     /** Objects and arrays are not looked into: all of them are one. */
     private static String textOf(Value value) {
         if (value instanceof Value.Text is) {
-            return "'" + is.text();
+            return is.text();
         }
         return value instanceof Value.Numeric is ? is.text() : value.toString();
     }

@@ -55,6 +55,23 @@ class PulseFilterTest {
                 .isTrue();
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            quoteCharacter = '`',
+            delimiter = '|',
+            value = {
+                "{'equals':{'t':['a',1],'n':'1'}} | true",
+                "{'equals':{'n':'1'}} | false",
+                "{'path':['t'],'equals':['a']} | false",
+                "{'path':['t','-1'],'gte':1} | true",
+                "{'path':['t','-3'],'not':1} | false",
+                "{'path':['t'],'array_ends_with':1} | true",
+                "{'path':['t'],'array_contains':[{'a':1}]} | false",
+            })
+    void shouldCompareWithinDocuments(String filter, boolean selected) {
+        assertThat(selects("{\"doc\":" + sentAsJson(filter) + "}")).isEqualTo(selected);
+    }
+
     /** The client sends the whole filter as a value of the column. */
     private static String sentAsJson(String filter) {
         String json = filter.replace("''", "\u0000").replace('\'', '"').replace('\u0000', '\'');
