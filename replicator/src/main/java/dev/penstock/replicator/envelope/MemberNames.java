@@ -8,6 +8,9 @@ import org.jspecify.annotations.Nullable;
 /** Names of an object's members as they are read. Refuses a member that comes twice. One thread; one object. */
 final class MemberNames {
 
+    /** Bounds the set of names, which takes ten times their bytes. Further members are ignored like these, but may repeat. */
+    private static final int MAX_OTHERS = 1_000;
+
     private final List<String> known;
     private @Nullable Set<String> others;
     private int seen;
@@ -26,7 +29,7 @@ final class MemberNames {
             }
         }
         others = others == null ? new HashSet<>() : others;
-        requireNew(others.add(name.text()));
+        requireNew(others.size() == MAX_OTHERS || others.add(name.text()));
         return "";
     }
 

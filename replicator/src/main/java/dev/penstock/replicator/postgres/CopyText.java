@@ -1,7 +1,6 @@
 package dev.penstock.replicator.postgres;
 
 import dev.penstock.replicator.pgoutput.Tuple;
-import java.util.Arrays;
 
 /** Parses rows in COPY's text form: fields between tabs, {@code \\N} for null, backslash escapes. Pure. */
 final class CopyText {
@@ -12,7 +11,6 @@ final class CopyText {
     static Tuple row(byte[] line, int columns) {
         int[] ranges = new int[2 * columns];
         int end = line.length > 0 && line[line.length - 1] == '\n' ? line.length - 1 : line.length;
-        byte[] plain = new byte[end];
         int length = 0;
         int at = 0;
         for (int column = 0; column < columns; column++) {
@@ -25,7 +23,7 @@ final class CopyText {
                 ranges[2 * column + 1] = -1;
             } else {
                 int start = length;
-                length = unescape(line, at, fieldEnd, plain, length);
+                length = unescape(line, at, fieldEnd, length);
                 ranges[2 * column + 1] = length - start;
             }
             at = fieldEnd + 1;
@@ -34,18 +32,19 @@ final class CopyText {
             throw new IllegalStateException(
                     "expected " + columns + " fields in a row of COPY, but it has more or fewer");
         }
-        return Tuple.of(Arrays.copyOf(plain, length), ranges);
+        return Tuple.of(line, ranges);
     }
 
-    private static int unescape(byte[] from, int at, int end, byte[] to, int length) {
+    /** Writes the field to the index {@code length}, which is not after its own. */
+    private static int unescape(byte[] line, int at, int end, int length) {
         int next = length;
         for (int i = at; i < end; i++) {
-            byte b = from[i];
+            byte b = line[i];
             if (b == '\\' && i + 1 < end) {
                 i++;
-                b = meant(from[i]);
+                b = meant(line[i]);
             }
-            to[next++] = b;
+            line[next++] = b;
         }
         return next;
     }

@@ -6,6 +6,7 @@ import dev.penstock.replicator.feed.RowReader;
 import dev.penstock.replicator.feed.Snapshot;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.pgoutput.Tuple;
+import java.io.IOException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -23,6 +24,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyOut;
+import org.postgresql.util.PSQLState;
 
 /**
  * Reads rows with COPY in text form, which writes values like the stream, in read-only transactions of one snapshot.
@@ -301,22 +303,38 @@ final class PgRowReader implements RowReader {
     }
 
     /** Copies rows into the list; true if it received all. */
-    private static boolean copy(Connection connection, String sql, int maxRows, List<Tuple> into) throws SQLException {
+    private static boolean copy(Connection connection, String sql, int maxRows, List<Tuple> into)
+            throws SQLException, BackfillRefused {
         CopyOut copy = connection
                 .unwrap(PGConnection.class)
                 .getCopyAPI()
                 .copyOut("copy (" + sql + ") to stdout" + encoding(connection));
+        PendingFrame pending = PendingFrame.of(connection);
         long bytes = 0;
-        byte[] line = copy.readFromCopy();
+        byte[] line = nextLine(copy, pending);
         while (line != null) {
             into.add(CopyText.row(line, copy.getFieldCount()));
             bytes += line.length;
             if (bytes >= MAX_BYTES && into.size() < maxRows) {
                 return false;
             }
-            line = copy.readFromCopy();
+            line = nextLine(copy, pending);
         }
         return true;
+    }
+
+    private static byte @Nullable [] nextLine(CopyOut copy, PendingFrame pending) throws SQLException, BackfillRefused {
+        try {
+            int length = pending.oversizedLength();
+            if (length > 0) {
+                throw new BackfillRefused(
+                        "a row has " + length + " bytes as sent, more than the limit of " + PendingFrame.MAX_BYTES
+                                + "; nothing is skipped: take such rows out of the backfill by a condition, or its columns out of the publication");
+            }
+        } catch (IOException e) {
+            throw new SQLException("the connection failed during a copy", PSQLState.CONNECTION_FAILURE.getState(), e);
+        }
+        return copy.readFromCopy();
     }
 
     @Override

@@ -217,4 +217,20 @@ class BackfillCasesIT extends PostgresTestBase {
         ended(Phase.FAILED);
         assertThat(source.log.backfills().get(0).reason()).contains("violates check constraint");
     }
+
+    @Test
+    void shouldFailAtARowThatIsTooLargeWithoutReadingIt() throws SQLException {
+        // given
+        source.sql(
+                "create table t(id int primary key, v text)",
+                "insert into t values (1, 'a'), (2, repeat('x', 70000000))");
+        source.stream("x.t");
+
+        // when
+        source.log.backfill("x", "t", "", 0);
+        ended(Phase.FAILED);
+
+        // then
+        assertThat(source.log.backfills().get(0).toString()).contains("70000003 bytes as sent, more than the limit");
+    }
 }
