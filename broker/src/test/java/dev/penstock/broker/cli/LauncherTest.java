@@ -159,6 +159,7 @@ class LauncherTest {
                 .contains(
                         "-Xmx384m",
                         "-XX:MaxDirectMemorySize=256m",
+                        "-Djdk.nio.maxCachedBufferSize=2097152",
                         "-Dsun.net.inetaddr.ttl=5",
                         "-Dnetworkaddress.cache.ttl=0",
                         "-XX:+UseG1GC",
