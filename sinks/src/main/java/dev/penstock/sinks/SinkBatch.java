@@ -9,7 +9,8 @@ import java.util.List;
  * @param deliveries how often the first event has been delivered, including this time
  * @param lowWatermark no offset below it comes again in this generation, except that of a redriven dead letter
  */
-public record SinkBatch(List<SinkEvent> events, long generation, int deliveries, Origin origin, long lowWatermark) {
+public record SinkBatch(
+        List<SinkEvent> events, long generation, int deliveries, Origin origin, long lowWatermark, BatchMemory memory) {
 
     /**
      * Says where the events come from. Both texts are opaque, and have at most 200 characters.
@@ -21,6 +22,11 @@ public record SinkBatch(List<SinkEvent> events, long generation, int deliveries,
     public record Origin(String stream, String group) {
 
         public static final Origin NONE = new Origin("", "");
+    }
+
+    /** Makes a batch that gets all the memory which it asks for. */
+    public SinkBatch(List<SinkEvent> events, long generation, int deliveries, Origin origin, long lowWatermark) {
+        this(events, generation, deliveries, origin, lowWatermark, BatchMemory.UNLIMITED);
     }
 
     /** Makes a batch for a sink that does not store its position. */

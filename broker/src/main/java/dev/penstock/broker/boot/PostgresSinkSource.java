@@ -5,6 +5,7 @@ import dev.penstock.broker.sources.ClusterSources;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.flow.Replicator;
 import dev.penstock.replicator.postgres.SourceTableReader;
+import dev.penstock.sinks.BatchMemory;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.postgres.NotWritten;
 import dev.penstock.sinks.postgres.Source;
@@ -64,12 +65,25 @@ final class PostgresSinkSource implements Source {
     }
 
     @Override
-    public Optional<Map<String, @Nullable String>> values(
-            TableName table, Map<String, @Nullable String> key, List<String> columns) throws NotWritten {
+    public Optional<Map<String, byte @Nullable []>> values(
+            TableName table, Map<String, @Nullable String> key, List<String> columns, BatchMemory memory)
+            throws NotWritten {
         try {
-            return connect()
-                    .orElseThrow(() -> unreadable(table, "the source has been removed"))
-                    .values(table, key, columns);
+            SourceTableReader open = connect().orElseThrow(() -> unreadable(table, "the source has been removed"));
+            long maxBytes = BatchMemory.FREE_BYTES;
+            while (true) {
+                Optional<SourceTableReader.Values> found = open.values(table, key, columns, maxBytes);
+                if (found.isEmpty() || found.get().bytes() <= maxBytes) {
+                    return found.map(SourceTableReader.Values::byColumn);
+                }
+                maxBytes = found.get().bytes();
+                if (maxBytes > MAX_ROW_BYTES) {
+                    throw unreadable(table, "they are larger than the limit of " + (MAX_ROW_BYTES >> 20) + " MiB");
+                }
+                if (!memory.reserve(2 * maxBytes)) {
+                    throw new NotWritten(BatchMemory.WAITS);
+                }
+            }
         } catch (SourceTableReader.Unreadable e) {
             throw unreadable(table, String.valueOf(e.getMessage()));
         } catch (SourceFault fault) {

@@ -109,6 +109,10 @@ final class Dispatcher {
         // An outcome for an earlier revision says nothing about the present destination.
         if (isCurrent(batch.spec)) {
             judge(batch, Collections.max(all, Comparator.comparing(Outcome::fault)), now.millis - sentMillis, now);
+            batch.memory
+                    .refusal
+                    .filter(refusal -> all.stream().anyMatch(one -> one.fault() == Fault.EVENT && !one.counts()))
+                    .ifPresent(refusal -> intake.awaitMemory(refusal.bytes()));
         }
     }
 

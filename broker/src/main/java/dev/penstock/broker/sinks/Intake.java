@@ -13,6 +13,10 @@ import java.util.Optional;
 final class Intake {
 
     private static final long WAIT_MILLIS = 20_000;
+
+    /** A sink keeps its turn for memory this long, because the release of its event may still be in flight. */
+    private static final long TURN_MILLIS = 500;
+
     private static final long STALE_MILLIS = Leases.MARGIN_MILLIS / 2;
     private static final int MAX_RECEIVED = 1_000;
 
@@ -28,6 +32,9 @@ final class Intake {
     private long usualMillis = AHEAD_MILLIS;
     private long usualEventBytes = PushMemory.EVENT_OVERHEAD_BYTES;
     private long lastGrantBytes = 1;
+
+    /** How many times as large the transform has made the events of the last receive. */
+    private long growth = 1;
     /** If targets keep the batches small, messages for full batches would be leased in vain. */
     private int eventsPerTarget = MAX_RECEIVED;
 
@@ -46,6 +53,12 @@ final class Intake {
         memory.stopWaiting();
         ready.forEach(this::release);
         ready.clear();
+    }
+
+    /** Makes the next receive wait for the memory that the sink has asked for in vain. */
+    void awaitMemory(long bytes) {
+        release();
+        wantedBytes = bytes;
     }
 
     private boolean release(Leases leases) {
@@ -104,7 +117,7 @@ final class Intake {
             if (free <= 0) {
                 memory.stopWaiting();
             } else if (receives == 0 && memory.awaitTurn(wantedBytes)) {
-                receive(spec, 1, wantedBytes, 0);
+                receive(spec, 1, wantedBytes, TURN_MILLIS);
             }
         } else if (memory.isFull()) {
             effects.add(new Effect.CancelReceives());
@@ -124,9 +137,14 @@ final class Intake {
     private void receive(SinkSpec spec, long events, long bytes, long waitMillis) {
         long half = memory.room() / 2;
         long fitting = Math.max(1, Math.min(MAX_RECEIVED, half / PushMemory.EVENT_OVERHEAD_BYTES));
+        int copies = spec.limits().copies();
         receives++;
         effects.add(new Effect.Receive(
-                spec, memory.newClaim(), (int) Math.min(events, fitting), Math.min(bytes, half), waitMillis));
+                spec,
+                memory.newClaim(copies, wantedBytes),
+                (int) Math.min(events, fitting),
+                Math.min(bytes, half / copies / growth),
+                waitMillis));
     }
 
     void received(Effect.Receive receive, ReceiveResult result, boolean wanted) {
@@ -140,6 +158,7 @@ final class Intake {
         }
         ready.add(leases);
         lastGrantBytes = receive.memory().bytes;
+        growth = receive.memory().growth;
         // The estimate rises slowly, so that one large event does not end the batches.
         usualEventBytes = Math.max(1, Math.min(leases.nextBytes(), 2 * usualEventBytes));
     }
@@ -152,6 +171,7 @@ final class Intake {
         refusal.ifPresent(refused -> {
             wantedBytes = refused.events() == 1 ? refused.bytes() : 0;
             lastGrantBytes = refused.bytes();
+            growth = Math.max(growth, receive.memory().growth);
             effects.add(new Effect.CancelReceives());
         });
         return refusal.isPresent();

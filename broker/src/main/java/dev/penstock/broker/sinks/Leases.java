@@ -78,7 +78,14 @@ final class Leases {
         messages.clear();
         all.forEach(message -> messages.add(message.withoutJson()));
         List<SinkEvent> events = all.stream().map(Leases::sinkEvent).toList();
-        return new SinkBatch(events, all.get(0).lease().generation(), all.get(0).deliveryCount());
+        long held = jsonBytes;
+        return new SinkBatch(
+                events,
+                all.get(0).lease().generation(),
+                all.get(0).deliveryCount(),
+                SinkBatch.Origin.NONE,
+                0,
+                more -> memory.growTo(1, held + more));
     }
 
     private boolean goTogether(DeliveredMessage first, DeliveredMessage next, LastDeliveries last) {
@@ -115,7 +122,9 @@ final class Leases {
                 receive.logIndex(), receive.plannedNanos(), receive.deadlineMillis(), List.copyOf(some));
     }
 
-    private static long jsonBytes(List<DeliveredMessage> messages) {
-        return messages.stream().mapToLong(one -> one.event().bytes()).sum();
+    /** Returns the size of their JSON, and of the copies that the sink makes of it. */
+    private long jsonBytes(List<DeliveredMessage> messages) {
+        return messages.stream().mapToLong(one -> one.event().bytes()).sum()
+                + (spec.limits().copies() - 1) * PushMemory.valueBytes(messages);
     }
 }

@@ -1,25 +1,32 @@
 package dev.penstock.broker.sinks;
 
+import dev.penstock.broker.deliver.DeliveredMessage;
 import dev.penstock.broker.deliver.ReadGate;
 import dev.penstock.broker.events.ResponseMemory;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
 /**
  * The budget for the events that all sinks hold while they wait for their destinations. It is two fifths of the budget
- * for responses and counts against that, so consumers always have the rest. Memory is claimed before events are read.
+ * for responses and counts against that, so consumers always have the rest. Memory is claimed before events are read,
+ * also for the copies that a sink makes. A claim grows if a transform enlarges the events, or if the sink asks for more.
  * All methods are thread-safe.
  *
  * <p>A quarter of the budget is the common part. Half of that is divided evenly among the sinks, so that slow ones
  * cannot take it from the others; a sink may hold more than its share only while the common part is less than half
  * full. The rest of the budget is for single events that do not fit there, for which sinks wait in turn. An event that
- * is larger than that whole part is admitted when the part is empty.
+ * is larger than that whole part is admitted when the part is empty. Its excess does not count against the responses, because a
+ * destination that hangs must not stop the consumers.
  */
 final class PushMemory {
 
     /** This allows for the envelope of an event, what a sink wraps around it, and its receipt. */
     static final int EVENT_OVERHEAD_BYTES = 1_024;
+
+    /** The part of that overhead which is in the JSON of a rendered event. */
+    private static final int ENVELOPE_BYTES = 512;
 
     record Refusal(int events, long bytes) {}
 
@@ -39,12 +46,23 @@ final class PushMemory {
         this.maxLargeBytes = 3 * maxCommonBytes;
     }
 
+    /** Returns the size of rendered events without their envelopes. */
+    static long valueBytes(List<DeliveredMessage> messages) {
+        return messages.stream()
+                .mapToLong(one -> Math.max(0, one.event().bytes() - ENVELOPE_BYTES))
+                .sum();
+    }
+
     synchronized void shareAmong(int activeSinks) {
         sinks = Math.max(1, activeSinks);
     }
 
     private long share() {
         return maxCommonBytes / 2 / sinks;
+    }
+
+    private long countedBytes() {
+        return Math.min(commonBytes + largeBytes, maxCommonBytes + maxLargeBytes);
     }
 
     private void wakeNext() {
@@ -79,8 +97,9 @@ final class PushMemory {
             }
         }
 
-        Claim newClaim() {
-            return new Claim(this);
+        /** @param minBytes what the event is known to need from an earlier attempt, or 0 */
+        Claim newClaim(int copies, long minBytes) {
+            return new Claim(this, copies, minBytes);
         }
 
         /**
@@ -92,7 +111,7 @@ final class PushMemory {
                 if (large == 0) {
                     waiting.add(this);
                 }
-                return bytes <= room() || admitsLarge(bytes);
+                return bytes <= room() || (isNext() && fitsLarge(bytes));
             }
         }
 
@@ -104,14 +123,17 @@ final class PushMemory {
             }
         }
 
-        private boolean admitsLarge(long bytes) {
-            boolean isNext = waiting.isEmpty() || waiting.iterator().next().equals(this);
+        private boolean isNext() {
+            return waiting.isEmpty() || waiting.iterator().next().equals(this);
+        }
+
+        private boolean fitsLarge(long bytes) {
             long limit = large == 0 ? Long.MAX_VALUE : maxLargeBytes / Math.max(2, sinks);
-            return isNext && (largeBytes == 0 || largeBytes + bytes <= maxLargeBytes) && large + bytes <= limit;
+            return (largeBytes == 0 || largeBytes + bytes <= maxLargeBytes) && large + bytes <= limit;
         }
 
         private void add(boolean isLarge, long bytes) {
-            responses.add(bytes);
+            long before = countedBytes();
             if (isLarge) {
                 large += bytes;
                 largeBytes += bytes;
@@ -119,6 +141,7 @@ final class PushMemory {
                 common += bytes;
                 commonBytes += bytes;
             }
+            responses.add(countedBytes() - before);
             if (isLarge && bytes < 0) {
                 wakeNext();
             }
@@ -129,34 +152,79 @@ final class PushMemory {
     final class Claim implements ReadGate {
         Optional<Refusal> refusal = Optional.empty();
         long bytes;
+        /** How many times as large as stored the events are when rendered, or 0 until they are. */
+        long growth;
+
         private final Account account;
+        private final int copies;
+        private final long minBytes;
+        private long storedBytes;
         private boolean isLarge;
         private boolean givenBack;
 
-        private Claim(Account account) {
+        private Claim(Account account, int copies, long minBytes) {
             this.account = account;
+            this.copies = copies;
+            this.minBytes = minBytes;
         }
 
-        /** A claim that was given back admits nothing, because a cancelled receive ends before its grant is read. */
         @Override
         public boolean admits(int events, long bodyBytes) {
             synchronized (PushMemory.this) {
-                long wanted = bodyBytes + (long) events * EVENT_OVERHEAD_BYTES;
-                isLarge = wanted > account.room();
-                if (givenBack || (isLarge && (events > 1 || !account.admitsLarge(wanted)))) {
-                    refusal = Optional.of(new Refusal(events, wanted));
-                    return false;
+                storedBytes = Math.max(1, bodyBytes);
+                boolean admitted = growFor(events, bodyBytes);
+                if (admitted) {
+                    account.stopWaiting();
                 }
-                bytes = wanted;
+                return admitted;
+            }
+        }
+
+        /** Returns false if the admitted events have become too large, so that they must be dropped. */
+        boolean admitsRendered(List<DeliveredMessage> messages) {
+            long rendered = valueBytes(messages);
+            synchronized (PushMemory.this) {
+                if (messages.isEmpty()) {
+                    return true;
+                }
+                growth = Math.max(1, (long) Math.ceil((double) rendered / storedBytes));
+                return growFor(messages.size(), rendered);
+            }
+        }
+
+        private boolean growFor(int events, long valueBytes) {
+            return growTo(events, Math.max(minBytes, copies * valueBytes + (long) events * EVENT_OVERHEAD_BYTES));
+        }
+
+        /**
+         * Makes the claim this large, or else keeps it and notes the refusal. A claim that was given back stays empty, because a
+         * cancelled receive ends before its grant is read.
+         *
+         * @param events how many need the bytes; only a single one may use the part for large events
+         */
+        boolean growTo(int events, long wanted) {
+            synchronized (PushMemory.this) {
+                if (wanted <= bytes && !givenBack) {
+                    return true;
+                }
+                account.add(isLarge, -bytes);
+                boolean large = wanted > account.room();
+                boolean hasTurn = events == 1 && (isLarge || account.isNext());
+                boolean fits = !givenBack && (!large || (hasTurn && account.fitsLarge(wanted)));
+                if (fits) {
+                    isLarge = large;
+                    bytes = wanted;
+                } else {
+                    refusal = Optional.of(new Refusal(events, wanted));
+                }
                 account.add(isLarge, bytes);
-                account.stopWaiting();
-                return true;
+                return fits;
             }
         }
 
         /** Moves up to this many bytes to a claim of their own. */
         Claim split(long wanted) {
-            Claim part = new Claim(account);
+            Claim part = new Claim(account, copies, 0);
             part.isLarge = isLarge;
             part.bytes = Math.min(wanted, bytes);
             bytes -= part.bytes;

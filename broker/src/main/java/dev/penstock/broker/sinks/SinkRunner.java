@@ -6,6 +6,7 @@ import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.SinkBatch;
 import dev.penstock.sinks.SinkCalls;
 import dev.penstock.storage.command.CommandType;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +35,10 @@ final class SinkRunner {
     private final SinkCalls sink = new SinkCalls();
     private final @Nullable ExecutorService thread;
     private final Map<Leases, Call> calls = new LinkedHashMap<>();
-    private final Map<Effect.Receive, Future<?>> receives = new LinkedHashMap<>();
+
+    /** The thread that ends a receive removes it, so that events without memory do not wait for the loop. */
+    private final Map<Effect.Receive, Future<?>> receives = Collections.synchronizedMap(new LinkedHashMap<>());
+
     private Future<?> healthChange = CompletableFuture.completedFuture(null);
     private long nextStepMillis = Long.MAX_VALUE;
     private long term;
@@ -117,7 +121,7 @@ final class SinkRunner {
         } else if (effect instanceof Effect.Receive receive) {
             receive(receive);
         } else if (effect instanceof Effect.CancelReceives) {
-            receives.values().forEach(receive -> receive.cancel(false));
+            List.copyOf(receives.values()).forEach(receive -> receive.cancel(false));
         } else if (effect instanceof Effect.ShowPause pause) {
             catalog.showPause(group, pause.untilWallMillis());
         } else if (effect instanceof Effect.RecordFailingSince failing && healthChange.isDone()) {
@@ -150,14 +154,19 @@ final class SinkRunner {
                                 Optional.empty())
                         .withGate(receive.memory()));
         receives.put(receive, pending);
-        CompletableFuture<?> unused = pending.whenComplete((result, failure) -> tell(() -> {
+        CompletableFuture<?> unused = pending.whenComplete((result, failure) -> {
             receives.remove(receive);
-            if (failure == null) {
-                dispatcher.received(receive, result);
-            } else {
-                dispatcher.receiveFailed(receive, pending.isCancelled(), now());
+            if (failure == null && receive.memory().admitsRendered(result.deliveries())) {
+                tell(() -> dispatcher.received(receive, result));
+                return;
             }
-        }));
+            if (failure == null) {
+                SinkParts.run(
+                        group, () -> parts.groups().releaseMessages(result).run());
+            }
+            boolean cancelled = pending.isCancelled();
+            tell(() -> dispatcher.receiveFailed(receive, cancelled, now()));
+        });
     }
 
     private void send(SinkBatch batch, Leases leases) {

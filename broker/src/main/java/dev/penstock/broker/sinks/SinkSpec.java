@@ -29,6 +29,7 @@ public record SinkSpec(
      * @param timeoutMillis the time that a batch may take
      * @param blocks whether calls of the sink may block, so that it needs a thread of its own
      * @param target is equal for the events that may share a batch
+     * @param copies how many times an event is in memory while the sink writes it, the event itself included
      */
     public record Limits(
             int events,
@@ -37,11 +38,12 @@ public record SinkSpec(
             int concurrency,
             long timeoutMillis,
             boolean blocks,
-            Function<SinkEvent, ?> target) {
+            Function<SinkEvent, ?> target,
+            int copies) {
 
         public static final Limits DEFAULT = new Limits(1_000, 4 << 20, event -> event.body().length, 1, 30_000, true);
 
-        /** Any events may share a batch. */
+        /** Any events may share a batch, and the sink may make two copies of each. */
         public Limits(
                 int events,
                 long bytes,
@@ -49,7 +51,7 @@ public record SinkSpec(
                 int concurrency,
                 long timeoutMillis,
                 boolean blocks) {
-            this(events, bytes, size, concurrency, timeoutMillis, blocks, event -> "");
+            this(events, bytes, size, concurrency, timeoutMillis, blocks, event -> "", 3);
         }
     }
 }

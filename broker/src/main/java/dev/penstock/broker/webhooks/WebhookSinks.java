@@ -50,7 +50,8 @@ public final class WebhookSinks implements SinkCatalog {
                 hook.concurrency(),
                 hook.timeoutMillis(),
                 false,
-                to.routes()::of);
+                to.routes()::of,
+                /* copies= */ 1);
         long failingSince = hook.failingSinceWallMillis();
         return new SinkSpec(to.group(), to.revision(), to.url(), to.ordered(), failingSince, limits, () -> sink(to));
     }

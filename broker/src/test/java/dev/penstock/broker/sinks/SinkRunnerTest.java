@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.penstock.broker.events.Events;
+import dev.penstock.sinks.BatchMemory;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.SinkBatch;
 import dev.penstock.sinks.SinkEvent;
@@ -226,5 +227,44 @@ class SinkRunnerTest {
         assertThat(calls).hasValue(2);
         assertThat(sinks.calls).containsSubsequence("open hanging", "close hanging", "open hanging");
         assertThat(stepped.group("hanging").unsettledRows()).isZero();
+    }
+
+    @Test
+    void shouldCountTheCopiesThatASinkMakes() {
+        List<Long> counted = new ArrayList<>();
+        sinks.add("counting", ordered(), SinkSpec.Limits.DEFAULT, (term, batch) -> {
+            counted.add(stepped.memory.bytes());
+            return accepted(batch);
+        });
+        events.insert(Events.ORDERS, "{\"v\":\"" + "x".repeat(10_000_000) + "\"}");
+
+        start(ordered());
+
+        assertThat(counted).singleElement().satisfies(bytes -> assertThat(bytes).isBetween(30_000_000L, 31_000_000L));
+        assertThat(sent).hasSize(1);
+    }
+
+    @Test
+    void shouldGiveSinksTheMemoryThatTheyAskForInTurn() {
+        List<Long> counted = new ArrayList<>();
+        List<SinkBatch> refused = new ArrayList<>();
+        for (int i = 0; i < 4; i++) {
+            sinks.add("reading" + i, ordered(), SinkSpec.Limits.DEFAULT, (term, batch) -> {
+                if (!batch.memory().reserve(30 << 20)) {
+                    refused.add(batch);
+                    return List.of(BatchMemory.WAITS);
+                }
+                counted.add(stepped.memory.bytes() >> 20);
+                return accepted(batch);
+            });
+        }
+        start(ordered());
+
+        events.insert(Events.ORDERS, 1);
+        stepped.pass(2_000);
+
+        assertThat(counted).containsExactly(30L, 30L, 30L, 30L);
+        assertThat(refused).hasSizeBetween(1, 3);
+        assertThat(stepped.memory.bytes()).isZero();
     }
 }

@@ -1,10 +1,13 @@
 package dev.penstock.broker.webhooks;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.broker.events.Events;
+import dev.penstock.broker.settings.GroupSettings;
 import dev.penstock.storage.command.CommandCodec;
 import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.TaggedFields;
 import dev.penstock.storage.model.Webhook;
 import java.net.URI;
 import java.util.ArrayList;
@@ -63,14 +66,13 @@ class WebhookLimitsTest {
     }
 
     private void create(String name, GroupConfig.Builder config, int batchSize, int concurrency) {
-        create(name, config, Webhook.Format.CLOUDEVENTS, batchSize, concurrency);
+        create(name, config.build(), Webhook.Format.CLOUDEVENTS, batchSize, concurrency);
     }
 
-    private void create(
-            String name, GroupConfig.Builder config, Webhook.Format format, int batchSize, int concurrency) {
+    private void create(String name, GroupConfig config, Webhook.Format format, int batchSize, int concurrency) {
         webhooks.create(
                 name,
-                config.build(),
+                config,
                 new WebhookChange(
                         Optional.of(URI.create("https://example.com/" + name)),
                         Optional.empty(),
@@ -202,7 +204,7 @@ class WebhookLimitsTest {
     @ParameterizedTest
     @CsvSource({"NONE,NATIVE", "NONE,CLOUDEVENTS", "KEY,NATIVE", "KEY,CLOUDEVENTS"})
     void shouldMakeBatchesSmallerUntilTheEndpointTakesThem(GroupConfig.Ordering ordering, Webhook.Format format) {
-        create("hook", of("orders").ordering(ordering), format, 100, 4);
+        create("hook", of("orders").ordering(ordering).build(), format, 100, 4);
         start();
         events.insert(Events.ORDERS, rows(150, 1_900));
         events.insert(Events.ORDERS, rows(1, 200_000));
@@ -247,5 +249,31 @@ class WebhookLimitsTest {
         }
 
         assertThat(webhooks.group("hook").leased()).isEqualTo(4);
+    }
+
+    @ParameterizedTest
+    @EnumSource(GroupConfig.Ordering.class)
+    void shouldCountWhatABodyMakesOfItsEvent(GroupConfig.Ordering ordering) {
+        String body = "{\"body\":\"[" + String.join(",", Collections.nCopies(4, "record.v")) + "]\"}";
+        TaggedFields transform = TaggedFields.NONE.with(GroupSettings.TRANSFORM.tag(), body.getBytes(UTF_8));
+        IntStream.range(0, 6)
+                .forEach(i -> create(
+                        "hook" + i,
+                        of("orders").ordering(ordering).build().withSettings(transform),
+                        Webhook.Format.NATIVE,
+                        1,
+                        16));
+        start();
+
+        events.insert(Events.ORDERS, rows(4, 750_000));
+        webhooks.pass(2_000);
+
+        for (int i = 0; i < 24; i++) {
+            assertThat(open.stream().mapToLong(Sent::bytes).sum())
+                    .isBetween(3_000_000L, Math.min(BUDGET_BYTES, webhooks.memory.bytes()));
+            respond(open.get(0), 200);
+        }
+        assertThat(open).isEmpty();
+        assertThat(webhooks.memory.bytes()).isZero();
     }
 }

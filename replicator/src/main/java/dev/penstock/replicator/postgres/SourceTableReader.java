@@ -12,6 +12,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +38,9 @@ public final class SourceTableReader implements AutoCloseable {
 
     /** @param columns those that the publication sends */
     public record Table(List<Column> columns, List<String> primaryKey) {}
+
+    /** @param byColumn texts in UTF-8, which are all null if they have more bytes together than were asked for */
+    public record Values(long bytes, Map<String, byte @Nullable []> byColumn) {}
 
     /** Before Postgres 15 a publication has no lists of columns, and sends all but the generated ones. */
     private static final String COLUMNS = """
@@ -100,17 +105,10 @@ public final class SourceTableReader implements AutoCloseable {
     }
 
     /** Returns the present values of a row's columns, or nothing if there is no such row. All values are text. */
-    public Optional<Map<String, @Nullable String>> values(
-            TableName table, Map<String, @Nullable String> key, List<String> columns) throws SourceFault, Unreadable {
-        // A cast to text gives another text than the stream has for some types, and format turns null into ''.
-        String sql = columns.stream()
-                        .map(TableName::quoted)
-                        .map(name -> "case when pg_catalog.num_nulls(" + name + ") = 0 then pg_catalog.format('%s', "
-                                + name + ") end")
-                        .collect(Collectors.joining(", ", "select ", " from " + table.sql()))
-                + key.keySet().stream()
-                        .map(name -> TableName.quoted(name) + " = ?")
-                        .collect(Collectors.joining(" and ", " where ", " limit 1"));
+    public Optional<Values> values(
+            TableName table, Map<String, @Nullable String> key, List<String> columns, long maxBytes)
+            throws SourceFault, Unreadable {
+        String sql = selectValues(table, key.keySet(), columns, maxBytes);
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
             int index = 1;
             for (String value : key.values()) {
@@ -132,12 +130,30 @@ public final class SourceTableReader implements AutoCloseable {
         }
     }
 
-    private static Map<String, @Nullable String> values(ResultSet row, List<String> columns) throws SQLException {
-        Map<String, @Nullable String> values = new LinkedHashMap<>();
+    private static String selectValues(TableName table, Set<String> key, List<String> columns, long maxBytes) {
+        StringJoiner texts = new StringJoiner(", ");
+        StringBuilder size = new StringBuilder("cast(0 as bigint)");
+        StringBuilder results = new StringBuilder("bytes");
         for (int i = 0; i < columns.size(); i++) {
-            values.put(columns.get(i), row.getString(i + 1));
+            String name = TableName.quoted(columns.get(i));
+            // A cast to text gives another text than the stream has for some types, and format turns null into ''.
+            texts.add("case when pg_catalog.num_nulls(" + name + ") = 0 then pg_catalog.format('%s', " + name
+                    + ") end as v" + i);
+            size.append(" + coalesce(pg_catalog.octet_length(v" + i + "), 0)");
+            results.append(", case when bytes <= " + maxBytes + " then v" + i + " end");
         }
-        return values;
+        String hasKey =
+                key.stream().map(name -> TableName.quoted(name) + " = ?").collect(Collectors.joining(" and "));
+        return "select " + results + " from (select " + texts + " from " + table.sql() + " where " + hasKey
+                + " limit 1) texts, lateral (select " + size + " as bytes offset 0) size";
+    }
+
+    private static Values values(ResultSet row, List<String> columns) throws SQLException {
+        Map<String, byte @Nullable []> values = new LinkedHashMap<>();
+        for (int i = 0; i < columns.size(); i++) {
+            values.put(columns.get(i), row.getBytes(i + 2));
+        }
+        return new Values(row.getLong(1), values);
     }
 
     @Override

@@ -2,8 +2,10 @@ package dev.penstock.sinks.kafka;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.penstock.sinks.EventParts;
 import dev.penstock.sinks.InvalidEventException;
 import dev.penstock.sinks.SinkEvent;
+import dev.penstock.sinks.json.RawJson;
 import dev.penstock.sinks.kafka.RecordRules.Envelope;
 import dev.penstock.storage.model.Action;
 import java.util.ArrayList;
@@ -59,14 +61,18 @@ final class EventRecords {
         List<ProducerRecord<byte[], byte[]>> records = new ArrayList<>();
         ProducerRecord<byte[], byte[]> main;
         if (rules.envelope() == Envelope.DEBEZIUM) {
-            RawObject update = RawObject.of(event.body());
-            byte[] delete = update.with("after", "null").with("op", "\"d\"").bytes();
+            RawJson update = new RawJson(event.body());
+            byte[] delete = update.with("after", RawJson.of("null"))
+                    .with("op", RawJson.string("d"))
+                    .bytes();
             records.add(record(event, old, delete));
             records.get(0).headers().add("penstock-part", utf8("delete")).add("__debezium.newkey", target.key);
             main = record(
                     event,
                     target,
-                    update.with("before", "null").with("op", "\"c\"").bytes());
+                    update.with("before", RawJson.of("null"))
+                            .with("op", RawJson.string("c"))
+                            .bytes());
             main.headers().add("__debezium.oldkey", old.key);
         } else {
             main = record(event, target, event.body());
@@ -83,41 +89,16 @@ final class EventRecords {
         if (event.key().length == 0 && rules.key().isEmpty()) {
             return Optional.empty();
         }
-        RawObject json = RawObject.of(event.json());
-        RawObject changes = json.object("changes");
-        if (changes.isEmpty()) {
-            return Optional.empty();
-        }
-        byte[] key = event.key().length == 0
-                ? event.key()
-                : RawObject.of(event.key()).overlaidWith(changes).bytes();
-        if (rules.key().isEmpty() && Arrays.equals(key, event.key())) {
+        EventParts parts = new EventParts(event);
+        if (!parts.hasOldValues() || (rules.key().isEmpty() && Arrays.equals(parts.oldKey(), event.key()))) {
             return Optional.empty();
         }
         try {
-            return Optional.of(target(withOldValues(event, json, changes, key)));
+            return Optional.of(target(parts.oldEvent()));
         } catch (InvalidEventException e) {
             // The expressions fail for the old values, so no record was written with them.
             return Optional.empty();
         }
-    }
-
-    private static SinkEvent withOldValues(SinkEvent event, RawObject json, RawObject changes, byte[] key) {
-        RawObject metadata = json.object("metadata");
-        byte[] old = json.with(
-                        "record", json.object("record").overlaidWith(changes).bytes())
-                .with("metadata", (key.length == 0 ? metadata : metadata.with("key", key)).bytes())
-                .bytes();
-        return new SinkEvent(
-                event.offset(),
-                event.id(),
-                event.action(),
-                event.schema(),
-                event.table(),
-                event.commitMicros(),
-                key,
-                old,
-                event.body());
     }
 
     private Target target(SinkEvent event) {
@@ -145,7 +126,7 @@ final class EventRecords {
             return utf8(rules.key().get().apply(event));
         }
         if (event.action() == Action.MESSAGE) {
-            byte[] prefix = RawObject.of(event.json()).object("record").value("prefix");
+            byte[] prefix = new EventParts(event).get("record").member("prefix").bytes();
             return prefix.length == 0 ? null : utf8("{\"prefix\":" + new String(prefix, UTF_8) + "}");
         }
         return event.key().length == 0 ? null : event.key();

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.Proxy;
 import java.net.Socket;
 import java.net.SocketAddress;
 import java.net.SocketException;
@@ -29,7 +28,7 @@ public final class AllowedSockets extends SocketFactory {
 
     @Override
     public Socket createSocket() {
-        return new Socket(Proxy.NO_PROXY) {
+        return new LimitedSocket() {
             @Override
             public void connect(SocketAddress endpoint, int timeoutMillis) throws IOException {
                 if (!(endpoint instanceof InetSocketAddress place)

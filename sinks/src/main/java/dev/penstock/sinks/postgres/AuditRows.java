@@ -1,6 +1,7 @@
 package dev.penstock.sinks.postgres;
 
 import dev.penstock.sinks.SinkEvent;
+import dev.penstock.sinks.json.RawJson;
 import dev.penstock.storage.model.TableName;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -34,19 +35,21 @@ final class AuditRows {
 
     static Change of(SinkEvent event, TableName target, Tables tables) throws SQLException, NotWritten {
         Map<String, RawJson> members = new RawJson(event.json()).members();
-        Map<String, @Nullable String> row = new LinkedHashMap<>();
-        row.put("event_id", event.id());
-        row.put("event_offset", Long.toString(event.offset()));
-        row.put("action", event.action().word());
-        row.put("schema_name", event.table().isEmpty() ? null : event.schema());
-        row.put("table_name", event.table().isEmpty() ? null : event.table());
-        row.put("key", event.key().length == 0 ? null : new RawJson(event.key()).json());
+        Map<String, @Nullable Value> row = new LinkedHashMap<>();
+        row.put("event_id", Value.of(event.id()));
+        row.put("event_offset", Value.of(Long.toString(event.offset())));
+        row.put("action", Value.of(event.action().word()));
+        row.put("schema_name", event.table().isEmpty() ? null : Value.of(event.schema()));
+        row.put("table_name", event.table().isEmpty() ? null : Value.of(event.table()));
+        row.put("key", event.key().length == 0 ? null : Value.of(event.key()));
         row.put(
                 "committed_at",
-                Instant.EPOCH.plus(event.commitMicros(), ChronoUnit.MICROS).toString());
+                Value.of(Instant.EPOCH
+                        .plus(event.commitMicros(), ChronoUnit.MICROS)
+                        .toString()));
         for (String name : List.of("record", "changes", "unchanged", "metadata")) {
             RawJson value = members.get(name);
-            row.put(name, value == null || value.isNull() ? null : value.json());
+            row.put(name, value == null || value.isNull() ? null : new Value(value::writeJson));
         }
         TargetTable table = tables.with(target, row.keySet(), () -> TABLE);
         return new Change(Change.Kind.APPEND, table, target, Map.of(), row, List.of());

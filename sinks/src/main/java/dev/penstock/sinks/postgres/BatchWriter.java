@@ -1,5 +1,6 @@
 package dev.penstock.sinks.postgres;
 
+import dev.penstock.sinks.BatchMemory;
 import dev.penstock.sinks.InvalidEventException;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.Outcome.Fault;
@@ -101,13 +102,20 @@ final class BatchWriter {
 
         private Outcome read(List<Item> items) {
             try {
+                long excessBytes = 0;
                 for (SinkEvent event : batch.events()) {
                     deadline.check();
-                    items.add(new Item(
-                            event.offset(),
-                            settings.mode() == PostgresSettings.Mode.COPY
-                                    ? copies.of(event)
-                                    : Optional.of(AuditRows.of(event, settings.target(event), tables))));
+                    Optional<Change> change = settings.mode() == PostgresSettings.Mode.COPY
+                            ? copies.of(event)
+                            : Optional.of(AuditRows.of(event, settings.target(event), tables));
+                    long bytes = change.map(Change::bytes).orElse(0L);
+                    Change.checkSize(bytes);
+                    // The runner has reserved two copies of each event for the sink.
+                    excessBytes += bytes - 2L * event.json().length;
+                    if (excessBytes > 0 && !batch.memory().reserve(excessBytes)) {
+                        return BatchMemory.WAITS;
+                    }
+                    items.add(new Item(event.offset(), change));
                 }
                 return Outcome.ACCEPTED;
             } catch (InvalidEventException e) {
@@ -158,7 +166,7 @@ final class BatchWriter {
             changes.forEach(change -> targets.put(change.table().name(), change.table()));
             feedback.refusePublished(Stream.concat(position.tables().stream(), targets.keySet().stream())
                     .toList());
-            new ChangeWriter(session, source, bulk, deadline).write(changes);
+            new ChangeWriter(session, source, bulk, deadline, batch.memory()).write(changes);
             // A cast to a column's former type can lose digits without an error. By now the tables are locked.
             if (!new TableCatalog(session).areCurrent(targets.values())) {
                 throw new NotWritten(ALTERED);

@@ -2,7 +2,7 @@ package dev.penstock.sinks.postgres;
 
 import dev.penstock.sinks.Outcome;
 import dev.penstock.storage.model.TableName;
-import java.nio.charset.StandardCharsets;
+import java.io.ByteArrayOutputStream;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
@@ -40,12 +40,12 @@ final class BulkInserts {
         try {
             session.copy(
                     "copy " + table.name().sql() + " (" + Statements.names(columns) + ") from stdin",
-                    lines(set, columns));
+                    set.stream().map(change -> line(change, columns)).iterator());
             session.execute("release bulk");
             return true;
         } catch (SQLException e) {
             Outcome.Fault fault = SqlFailures.of(e).fault();
-            if (fault == Outcome.Fault.DESTINATION) {
+            if (fault == Outcome.Fault.DESTINATION || fault == Outcome.Fault.BATCH_SIZE) {
                 throw e;
             }
             session.execute("rollback to bulk; release bulk");
@@ -58,27 +58,32 @@ final class BulkInserts {
         return setsToSkip.computeIfPresent(table, (name, left) -> left == 0 ? null : left - 1) != null;
     }
 
-    private static byte[] lines(List<Change> set, List<String> columns) {
-        StringBuilder lines = new StringBuilder();
-        for (Change change : set) {
-            for (int i = 0; i < columns.size(); i++) {
-                String value = change.row().get(columns.get(i));
-                lines.append(value == null ? "\\N" : escaped(value)).append(i + 1 < columns.size() ? '\t' : '\n');
+    private static byte[] line(Change change, List<String> columns) {
+        ByteArrayOutputStream line = new ByteArrayOutputStream((int) change.bytes() + 3 * columns.size());
+        for (int i = 0; i < columns.size(); i++) {
+            Value value = change.row().get(columns.get(i));
+            if (value == null) {
+                line.write('\\');
+                line.write('N');
+            } else {
+                escape(value.bytes(), line);
             }
+            line.write(i + 1 < columns.size() ? '\t' : '\n');
         }
-        return lines.toString().getBytes(StandardCharsets.UTF_8);
+        return line.toByteArray();
     }
 
-    private static String escaped(String value) {
-        for (int i = 0; i < value.length(); i++) {
-            char c = value.charAt(i);
-            if (c == '\\' || c < ' ') {
-                return value.replace("\\", "\\\\")
-                        .replace("\t", "\\t")
-                        .replace("\n", "\\n")
-                        .replace("\r", "\\r");
+    private static void escape(byte[] value, ByteArrayOutputStream line) {
+        int from = 0;
+        for (int at = 0; at < value.length; at++) {
+            byte b = value[at];
+            if (b == '\\' || b == '\t' || b == '\n' || b == '\r') {
+                line.write(value, from, at - from);
+                line.write('\\');
+                line.write("\\tnr".charAt("\\\t\n\r".indexOf(b)));
+                from = at + 1;
             }
         }
-        return value;
+        line.write(value, from, value.length - from);
     }
 }

@@ -1,5 +1,6 @@
 package dev.penstock.sinks.postgres;
 
+import dev.penstock.sinks.InvalidEventException;
 import dev.penstock.storage.model.TableName;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -20,8 +21,8 @@ record Change(
         Kind kind,
         TargetTable table,
         TableName source,
-        Map<String, @Nullable String> match,
-        Map<String, @Nullable String> row,
+        Map<String, @Nullable Value> match,
+        Map<String, @Nullable Value> row,
         List<String> unchanged) {
 
     enum Kind {
@@ -42,19 +43,40 @@ record Change(
         TRUNCATE
     }
 
+    /** Throws {@link InvalidEventException} if a row has too many bytes. Escapes can make it larger than its event. */
+    static void checkSize(long bytes) {
+        if (bytes > Source.MAX_ROW_BYTES) {
+            throw new InvalidEventException(
+                    "the row is larger than the limit of " + (Source.MAX_ROW_BYTES >> 20) + " MiB in Postgres' text");
+        }
+    }
+
+    static long bytesOf(Map<String, @Nullable Value> values) {
+        long bytes = 0;
+        for (Value value : values.values()) {
+            bytes += value == null ? 0 : value.length();
+        }
+        return bytes;
+    }
+
+    /** Returns the size of its parameters. */
+    long bytes() {
+        return bytesOf(row) + bytesOf(match);
+    }
+
     /** Returns the key that the row has afterwards. */
-    Map<String, @Nullable String> newKey() {
-        Map<String, @Nullable String> key = new LinkedHashMap<>();
+    Map<String, @Nullable Value> newKey() {
+        Map<String, @Nullable Value> key = new LinkedHashMap<>();
         match.keySet().forEach(column -> key.put(column, row.get(column)));
         return key;
     }
 
     /** Returns a value that is equal for two keys that identify the same row. */
-    static List<Object> identity(TargetTable table, Map<String, @Nullable String> key) {
+    static List<Object> identity(TargetTable table, Map<String, @Nullable Value> key) {
         List<Object> identity = new ArrayList<>(key.size() + 1);
         identity.add(table.name());
         key.forEach((column, value) -> identity.add(
-                value == null ? Optional.empty() : table.column(column).form().comparable(value)));
+                value == null ? Optional.empty() : table.column(column).form().comparable(value.text())));
         return identity;
     }
 
@@ -63,8 +85,8 @@ record Change(
     }
 
     /** Returns the change that writes the new row under its new key, with these values for columns that it lacks. */
-    Change completedBy(Map<String, @Nullable String> values) {
-        Map<String, @Nullable String> more = new LinkedHashMap<>(values);
+    Change completedBy(Map<String, @Nullable Value> values) {
+        Map<String, @Nullable Value> more = new LinkedHashMap<>(values);
         more.keySet().retainAll(unchanged);
         more.putAll(row);
         List<String> lacking =

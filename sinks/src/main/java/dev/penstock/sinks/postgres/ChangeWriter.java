@@ -1,9 +1,11 @@
 package dev.penstock.sinks.postgres;
 
+import dev.penstock.sinks.BatchMemory;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.postgres.Change.Kind;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,19 +16,18 @@ import org.jspecify.annotations.Nullable;
 /** Writes changes within a transaction of the session. */
 final class ChangeWriter {
 
-    /** Rows with values from the source are written when they have this many characters, which bounds their memory. */
-    private static final long MAX_COMPLETED_CHARACTERS = 2 << 20;
-
     private final Session session;
     private final Source source;
     private final BulkInserts bulk;
     private final Deadline deadline;
+    private final BatchMemory memory;
 
-    ChangeWriter(Session session, Source source, BulkInserts bulk, Deadline deadline) {
+    ChangeWriter(Session session, Source source, BulkInserts bulk, Deadline deadline, BatchMemory memory) {
         this.bulk = bulk;
         this.session = session;
         this.source = source;
         this.deadline = deadline;
+        this.memory = memory;
     }
 
     void write(List<Change> changes) throws SQLException, NotWritten {
@@ -84,21 +85,23 @@ final class ChangeWriter {
      */
     private void complete(List<Change> patches) throws SQLException, NotWritten {
         List<Change> completed = new ArrayList<>();
-        long characters = 0;
+        long bytes = 0;
         for (Change patch : patches) {
             deadline.check();
-            Optional<Map<String, @Nullable String>> values =
-                    source.values(patch.source(), patch.newKey(), patch.unchanged());
-            if (values.isPresent()) {
-                completed.add(patch.completedBy(values.get()).as(Kind.UPSERT));
-                characters += values.get().values().stream()
-                        .mapToLong(value -> value == null ? 0 : value.length())
-                        .sum();
+            Map<String, @Nullable String> key = new LinkedHashMap<>();
+            patch.newKey().forEach((column, value) -> key.put(column, value == null ? null : value.text()));
+            Optional<Map<String, byte @Nullable []>> found =
+                    source.values(patch.source(), key, patch.unchanged(), memory);
+            if (found.isPresent()) {
+                Map<String, @Nullable Value> values = new LinkedHashMap<>();
+                found.get().forEach((column, value) -> values.put(column, value == null ? null : Value.of(value)));
+                completed.add(patch.completedBy(values).as(Kind.UPSERT));
+                bytes += Change.bytesOf(values);
             }
-            if (characters > MAX_COMPLETED_CHARACTERS) {
+            if (bytes > BatchMemory.FREE_BYTES) {
                 write(completed);
                 completed.clear();
-                characters = 0;
+                bytes = 0;
             }
         }
         write(completed);

@@ -81,7 +81,6 @@ final class Connections {
         PGProperty.HOST_RECHECK_SECONDS.set(properties, 0);
         // A pooler may give each transaction another session, which lacks the prepared statements.
         PGProperty.PREPARE_THRESHOLD.set(properties, 0);
-        PGProperty.MAX_RESULT_BUFFER.set(properties, "16M");
         PGProperty.LOG_SERVER_ERROR_DETAIL.set(properties, false);
         setTls(server.tls(), properties);
         return properties;

@@ -1,7 +1,9 @@
 package dev.penstock.sinks.postgres;
 
+import dev.penstock.sinks.EventParts;
 import dev.penstock.sinks.InvalidEventException;
 import dev.penstock.sinks.SinkEvent;
+import dev.penstock.sinks.json.RawJson;
 import dev.penstock.sinks.postgres.Change.Kind;
 import dev.penstock.sinks.postgres.PostgresSettings.Option;
 import dev.penstock.storage.model.Action;
@@ -26,8 +28,6 @@ final class CopyChanges {
 
     private static final Logger LOG = LoggerFactory.getLogger(CopyChanges.class);
 
-    private static final RawJson ABSENT = new RawJson(new byte[0]);
-
     /** The members of an event that has a row. */
     private record Parts(
             Map<String, RawJson> record,
@@ -37,23 +37,20 @@ final class CopyChanges {
             List<String> omitted) {
 
         static Parts of(SinkEvent event) {
-            Map<String, RawJson> members = new RawJson(event.json()).members();
-            RawJson whole = members.getOrDefault("metadata", ABSENT);
+            EventParts parts = new EventParts(event);
+            RawJson whole = parts.get("metadata");
             // Only its lists of columns are needed, which few events have.
-            Map<String, RawJson> metadata = whole.contains('[') ? whole.members() : Map.of();
+            Map<String, RawJson> metadata = whole.contains("[") ? whole.members() : Map.of();
             return new Parts(
-                    members.getOrDefault("record", ABSENT).members(),
-                    members.getOrDefault("changes", ABSENT).members(),
-                    names(members, "unchanged"),
+                    parts.get("record").members(),
+                    parts.get("changes").members(),
+                    parts.get("unchanged").names(),
                     names(metadata, "unparsed"),
                     names(metadata, "changes_omitted"));
         }
 
         private static List<String> names(Map<String, RawJson> object, String member) {
-            List<RawJson> names = object.getOrDefault(member, ABSENT).elements();
-            return names.isEmpty()
-                    ? List.of()
-                    : names.stream().map(RawJson::text).toList();
+            return object.getOrDefault(member, RawJson.ABSENT).names();
         }
 
         Set<String> columns() {
@@ -66,8 +63,8 @@ final class CopyChanges {
         }
 
         /** Returns the values of these columns, those from before the change if {@code old} is set. */
-        Map<String, @Nullable String> values(TargetTable table, Collection<String> columns, boolean old) {
-            Map<String, @Nullable String> values = new LinkedHashMap<>();
+        Map<String, @Nullable Value> values(TargetTable table, Collection<String> columns, boolean old) {
+            Map<String, @Nullable Value> values = new LinkedHashMap<>();
             for (String name : columns) {
                 RawJson value = old && changes.containsKey(name) ? changes.get(name) : record.get(name);
                 ValueForm form = unparsed.contains(name)
@@ -117,7 +114,7 @@ final class CopyChanges {
             keyless.add(from);
         }
         TargetTable table = tables.with(settings.target(event), parts.columns(), () -> model(from));
-        Map<String, @Nullable String> row = parts.values(table, parts.record.keySet(), false);
+        Map<String, @Nullable Value> row = parts.values(table, parts.record.keySet(), false);
         List<String> unchanged = new ArrayList<>(parts.unchanged);
         unchanged.removeIf(name -> table.column(name).generated());
         if (eventKey.isEmpty()) {
@@ -126,7 +123,7 @@ final class CopyChanges {
         // If the replica identity is an index, an event does not show the old value of the primary key.
         boolean byIndex = !table.identityIndex().isEmpty() && row.keySet().containsAll(table.identityIndex());
         Collection<String> key = byIndex ? table.identityIndex() : eventKey;
-        Map<String, @Nullable String> match = parts.values(table, key, true);
+        Map<String, @Nullable Value> match = parts.values(table, key, true);
         if (event.action() == Action.DELETE) {
             return new Change(Kind.DELETE, table, from, match, Map.of(), List.of());
         }
@@ -149,7 +146,7 @@ final class CopyChanges {
         }
         refuseOmitted(parts, parts.record.keySet());
         TargetTable table = insert.table();
-        Map<String, @Nullable String> old = parts.values(table, parts.record.keySet(), true);
+        Map<String, @Nullable Value> old = parts.values(table, parts.record.keySet(), true);
         return action == Action.UPDATE
                 ? new Change(Kind.UPDATE_ONE, table, insert.source(), old, insert.row(), List.of())
                 : new Change(Kind.DELETE_ONE, table, insert.source(), old, Map.of(), List.of());

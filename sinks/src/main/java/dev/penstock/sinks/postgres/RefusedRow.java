@@ -39,8 +39,8 @@ final class RefusedRow {
         TargetTable.@Nullable Column tried = null;
         try {
             session.begin();
-            for (Map.Entry<String, @Nullable String> entry : change.row().entrySet()) {
-                String value = entry.getValue();
+            for (Map.Entry<String, @Nullable Value> entry : change.row().entrySet()) {
+                Value value = entry.getValue();
                 tried = change.table().column(entry.getKey());
                 if (value != null && isCutOff(tried, value, session)) {
                     return Optional.of(tried);
@@ -53,14 +53,12 @@ final class RefusedRow {
     }
 
     /** A cast fails for most values that do not fit, but it shortens a text. */
-    private static boolean isCutOff(TargetTable.Column column, String value, Session session) throws SQLException {
-        String stored = session.query(
-                        "select cast(cast(cast(? as text) as " + column.type() + ") as text)",
-                        row -> row.getString(1),
-                        value)
+    private static boolean isCutOff(TargetTable.Column column, Value value, Session session) throws SQLException {
+        String sql = "select pg_catalog.length(stored) < pg_catalog.length(pg_catalog.rtrim(given))"
+                + " from pg_catalog.unnest(cast(? as text[])) given,"
+                + " lateral (select cast(cast(given as " + column.type() + ") as text) as stored) s";
+        boolean isShorter = session.query(sql, row -> row.getBoolean(1), new TextArray(new Value[] {value}))
                 .get(0);
-        return column.type().startsWith("character")
-                && stored.length() < value.stripTrailing().length()
-                && value.startsWith(stored);
+        return isShorter && column.type().startsWith("character");
     }
 }

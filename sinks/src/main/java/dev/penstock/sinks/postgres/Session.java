@@ -7,6 +7,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyIn;
@@ -92,9 +93,12 @@ final class Session {
     }
 
     /** @param lines rows in the text format of COPY, as UTF-8 */
-    void copy(String sql, byte[] lines) throws SQLException {
+    void copy(String sql, Iterator<byte[]> lines) throws SQLException {
         CopyIn copy = connection.unwrap(PGConnection.class).getCopyAPI().copyIn(sql);
-        copy.writeToCopy(lines, 0, lines.length);
+        while (lines.hasNext()) {
+            byte[] line = lines.next();
+            copy.writeToCopy(line, 0, line.length);
+        }
         copy.endCopy();
     }
 

@@ -1,5 +1,6 @@
 package dev.penstock.sinks.postgres;
 
+import dev.penstock.sinks.BatchMemory;
 import dev.penstock.storage.model.TableName;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,9 @@ import org.jspecify.annotations.Nullable;
  * a transform. Only the sink's thread calls it, and a call may block.
  */
 public interface Source {
+
+    /** The limit of a row in Postgres' text, which is twice that of an event. */
+    int MAX_ROW_BYTES = 32 << 20;
 
     /** Tells the source's database from all others. A copy of its server has the system identifier, but not the slot. */
     record Identity(String systemId, String slot, String publication) {}
@@ -34,9 +38,14 @@ public interface Source {
     /** Is empty if the source has no such table. */
     Optional<Table> table(TableName name) throws NotWritten;
 
-    /** Returns some present values of a row, or nothing if there is no such row. All values are Postgres' text. */
-    Optional<Map<String, @Nullable String>> values(
-            TableName table, Map<String, @Nullable String> key, List<String> columns) throws NotWritten;
+    /**
+     * Returns some present values of a row as Postgres' text in UTF-8, or nothing if there is no such row.
+     *
+     * @param memory is asked for twice the size of large values before they are read
+     */
+    Optional<Map<String, byte @Nullable []>> values(
+            TableName table, Map<String, @Nullable String> key, List<String> columns, BatchMemory memory)
+            throws NotWritten;
 
     /** Closes the connection, if there is one. A later call opens another. */
     void disconnect();

@@ -77,6 +77,11 @@ final class SqlFailures {
     }
 
     static Outcome of(SQLException e) {
+        if (chain(e).anyMatch(LimitedSocket.ResponseTooLarge.class::isInstance)) {
+            return Outcome.tooLarge(
+                    "the response of Postgres is larger than the limit of " + (LimitedSocket.MAX_RESPONSE_BYTES >> 20)
+                            + " MiB, as it is if a large value does not fit the type of its column; see the destination's log");
+        }
         Optional<ServerErrorMessage> details = details(e);
         String state = state(e);
         String kind = state.substring(0, 2);

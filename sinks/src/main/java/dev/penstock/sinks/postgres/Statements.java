@@ -44,12 +44,12 @@ final class Statements {
         return arrays.toArray();
     }
 
-    private @Nullable String[] array(Column column, Function<Change, Map<String, @Nullable String>> part) {
-        @Nullable String[] values = new String[changes.size()];
+    private TextArray array(Column column, Function<Change, Map<String, @Nullable Value>> part) {
+        @Nullable Value[] values = new Value[changes.size()];
         for (int i = 0; i < values.length; i++) {
             values[i] = part.apply(changes.get(i)).get(column.name());
         }
-        return values;
+        return new TextArray(values);
     }
 
     /** The last array only gives the number of rows, because a table can have no columns. */

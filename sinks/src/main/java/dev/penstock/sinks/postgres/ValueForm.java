@@ -1,21 +1,25 @@
 package dev.penstock.sinks.postgres;
 
 import dev.penstock.sinks.InvalidEventException;
+import dev.penstock.sinks.json.RawJson;
+import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
-import java.util.StringJoiner;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Turns the JSON of a value back into Postgres' text, for one type of the destination. Pure. */
 sealed interface ValueForm {
 
     /** Returns null for SQL's NULL. */
-    default @Nullable String of(RawJson value) {
-        return value.isNull() ? null : text(value);
+    default @Nullable Value of(RawJson value) {
+        return isNull(value) ? null : new Value(out -> write(value, out));
     }
 
-    String text(RawJson value);
+    default boolean isNull(RawJson value) {
+        return value.isNull();
+    }
+
+    void write(RawJson value, ValueText out);
 
     /** Returns a text that is equal for two values of a key that Postgres takes to be equal. */
     default String comparable(String text) {
@@ -26,13 +30,13 @@ sealed interface ValueForm {
         PLAIN,
         JSON {
             @Override
-            public @Nullable String of(RawJson value) {
-                return value.isNull() && !value.isJsonNull() ? null : text(value);
+            public boolean isNull(RawJson value) {
+                return value.isNull() && !value.isJsonNull();
             }
 
             @Override
-            public String text(RawJson value) {
-                return value.json();
+            public void write(RawJson value, ValueText out) {
+                value.writeJson(out);
             }
         },
         NUMBER {
@@ -50,23 +54,35 @@ sealed interface ValueForm {
         },
         HSTORE {
             @Override
-            public String text(RawJson value) {
-                StringJoiner pairs = new StringJoiner(",");
-                value.members().forEach((key, one) -> pairs.add(quoted(key) + "=>" + quotedOr(PLAIN.of(one), "NULL")));
-                return value.isObject() ? pairs.toString() : value.text();
+            public void write(RawJson value, ValueText out) {
+                if (!value.isObject()) {
+                    value.writeText(out);
+                    return;
+                }
+                Runnable comma = out.separator(",");
+                value.forEachPair((key, one) -> {
+                    comma.run();
+                    out.element(PLAIN, key, "");
+                    out.write("=>");
+                    out.element(PLAIN, one, "NULL");
+                });
             }
         },
         /** The types int2vector and oidvector. */
         VECTOR {
             @Override
-            public String text(RawJson value) {
-                return value.elements().stream().map(RawJson::text).collect(Collectors.joining(" "));
+            public void write(RawJson value, ValueText out) {
+                Runnable space = out.separator(" ");
+                value.forEachElement(one -> {
+                    space.run();
+                    one.writeText(out);
+                });
             }
         };
 
         @Override
-        public String text(RawJson value) {
-            return value.text();
+        public void write(RawJson value, ValueText out) {
+            value.writeText(out);
         }
     }
 
@@ -74,44 +90,64 @@ sealed interface ValueForm {
      * @param elementsAreLists whether the JSON of an element can be an array, which then is no further dimension
      */
     record Array(ValueForm element, String delimiter, boolean elementsAreLists) implements ValueForm {
+
+        /** This is MAXDIM of Postgres. */
+        private static final int MAX_DIMENSIONS = 6;
+
         @Override
-        public String text(RawJson value) {
-            if (!value.isArray()) {
-                return value.text();
+        public void write(RawJson value, ValueText out) {
+            if (value.isArray()) {
+                write(value, out, 1);
+            } else {
+                value.writeText(out);
             }
-            StringJoiner all = new StringJoiner(delimiter, "{", "}");
-            for (RawJson one : value.elements()) {
-                all.add(one.isArray() && !elementsAreLists ? text(one) : quotedOr(element.of(one), "NULL"));
+        }
+
+        private void write(RawJson array, ValueText out, int dimension) {
+            if (dimension > MAX_DIMENSIONS) {
+                throw new InvalidEventException(
+                        "an array has more than the " + MAX_DIMENSIONS + " dimensions that Postgres allows");
             }
-            return all.toString();
+            out.write("{");
+            Runnable separator = out.separator(delimiter);
+            array.forEachElement(one -> {
+                separator.run();
+                if (one.isArray() && !elementsAreLists) {
+                    write(one, out, dimension + 1);
+                } else {
+                    out.element(element, one, "NULL");
+                }
+            });
+            out.write("}");
         }
     }
 
     /** @param attributes in their order */
     record Composite(String type, Map<String, ValueForm> attributes) implements ValueForm {
         @Override
-        public String text(RawJson value) {
+        public void write(RawJson value, ValueText out) {
             if (!value.isObject()) {
-                return value.text();
+                value.writeText(out);
+                return;
             }
-            Map<String, RawJson> members = value.members();
-            if (!attributes.keySet().containsAll(members.keySet())) {
-                throw new InvalidEventException("a value has an attribute that the type " + type + " lacks");
-            }
-            StringJoiner all = new StringJoiner(",", "(", ")");
-            attributes.forEach((name, form) -> {
-                RawJson one = members.get(name);
-                all.add(quotedOr(one == null ? null : form.of(one), ""));
+            Map<String, RawJson> members = new HashMap<>();
+            value.forEachPair((name, one) -> {
+                if (!attributes.containsKey(name.name())) {
+                    throw new InvalidEventException("a value has an attribute that the type " + type + " lacks");
+                }
+                members.put(name.name(), one);
             });
-            return all.toString();
+            out.write("(");
+            String separator = "";
+            for (Map.Entry<String, ValueForm> attribute : attributes.entrySet()) {
+                out.write(separator);
+                separator = ",";
+                RawJson one = members.get(attribute.getKey());
+                if (one != null) {
+                    out.element(attribute.getValue(), one, "");
+                }
+            }
+            out.write(")");
         }
-    }
-
-    private static String quotedOr(@Nullable String text, String ifNull) {
-        return text == null ? ifNull : quoted(text);
-    }
-
-    private static String quoted(String text) {
-        return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
     }
 }

@@ -14,7 +14,7 @@ import java.util.function.LongSupplier;
 /** Makes the requests of one sink, all within the timeout of their batch. For one thread. */
 final class Api {
 
-    /** The limit of a response that has no documents. */
+    /** The limit of a response unless documents are asked for. */
     private static final int SMALL_BYTES = 2 << 20;
 
     private static final byte[] NO_BODY = {};
@@ -71,9 +71,9 @@ final class Api {
         return call("GET", path, "", NO_BODY, maxBytes);
     }
 
-    /** Sends documents. The response may quote each of them, as a JSON string. */
+    /** Sends documents. If the response is too large because it quotes those that are refused, they are at fault. */
     Response upload(String method, String path, String type, byte[] body) {
-        return call(method, path, type, body, SMALL_BYTES + 2 * body.length);
+        return call(method, path, type, body, SMALL_BYTES);
     }
 
     /** Throws {@link RequestFailed} if there is no response, or if a successful one is incomplete. */

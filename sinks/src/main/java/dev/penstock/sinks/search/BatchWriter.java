@@ -1,5 +1,6 @@
 package dev.penstock.sinks.search;
 
+import dev.penstock.sinks.BatchMemory;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.search.SearchServer.Stored;
 import java.util.ArrayList;
@@ -24,17 +25,22 @@ final class BatchWriter {
     private record Chain(List<Change> changes, Change net) {}
 
     private final SearchServer server;
+    private final BatchMemory memory;
     private final Map<Address, Long> confirmed;
     private final Map<Long, Outcome> refused;
     /** Later changes of these documents wait, because an earlier one has not been applied. */
     private final Set<Address> blocked = new HashSet<>();
 
+    /** Memory is reserved for stored documents of this size. */
+    private int readBytes = BatchMemory.FREE_BYTES;
+
     /**
      * @param confirmed has and gets the offset up to which the server has confirmed the changes of each document
      * @param refused gets the outcome for the offset of each event that is at fault
      */
-    BatchWriter(SearchServer server, Map<Address, Long> confirmed, Map<Long, Outcome> refused) {
+    BatchWriter(SearchServer server, BatchMemory memory, Map<Address, Long> confirmed, Map<Long, Outcome> refused) {
         this.server = server;
+        this.memory = memory;
         this.confirmed = confirmed;
         this.refused = refused;
     }
@@ -81,10 +87,30 @@ final class BatchWriter {
     private void complete(List<Chain> chains) {
         List<Address> addresses =
                 chains.stream().flatMap(chain -> chain.net.touched().stream()).toList();
-        Map<Address, Stored> stored = server.read(addresses, chains.size() == 1 ? READ_ONE_BYTES : READ_BYTES);
+        Map<Address, Stored> stored = read(addresses, chains.size() == 1);
         send(chains.stream()
                 .map(chain -> new Chain(chain.changes, completed((Change.Write) chain.net, stored)))
                 .toList());
+    }
+
+    /** The size of stored documents is unknown, so it reads again with more memory until they fit. */
+    private Map<Address, Stored> read(List<Address> addresses, boolean isAlone) {
+        int maxBytes = isAlone ? READ_ONE_BYTES : READ_BYTES;
+        while (true) {
+            try {
+                return server.read(addresses, Math.min(readBytes, maxBytes));
+            } catch (RequestFailed failed) {
+                if (failed.outcome.fault() != Outcome.Fault.BATCH_SIZE || readBytes >= maxBytes) {
+                    throw failed;
+                }
+                int more = Math.min(maxBytes, 4 * readBytes);
+                // The documents are in the response, and then in the request too.
+                if (!memory.reserve(2L * more)) {
+                    throw isAlone ? new RequestFailed(BatchMemory.WAITS) : failed;
+                }
+                readBytes = more;
+            }
+        }
     }
 
     /**

@@ -1,11 +1,11 @@
 package dev.penstock.sinks.search;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.sinks.json.Json;
+import dev.penstock.sinks.json.RawJson;
 import java.util.ArrayList;
 import java.util.List;
 
-/** One thing that an event does to an index. Nobody changes a document after it has become part of a change. */
+/** One thing that an event does to an index. It is immutable. */
 sealed interface Change {
 
     long offset();
@@ -28,7 +28,7 @@ sealed interface Change {
      * @param missing the paths of unchanged large values, which the event does not have
      * @param source the document that has those values; it differs from the address if the key has changed
      */
-    record Write(long offset, Address address, ObjectNode document, List<List<String>> missing, Address source)
+    record Write(long offset, Address address, Json document, List<List<String>> missing, Address source)
             implements Change {
 
         boolean isWhole() {
@@ -51,18 +51,13 @@ sealed interface Change {
         }
 
         /** Takes the missing values from an earlier state of the document. What a whole one lacks does not exist. */
-        Write over(ObjectNode earlier, boolean earlierIsWhole) {
-            ObjectNode merged = document;
-            List<List<String>> stillMissing = new ArrayList<>();
-            for (List<String> path : missing) {
-                JsonNode value = Documents.at(earlier, path);
-                if (!value.isMissingNode()) {
-                    merged = Documents.with(merged, path, value);
-                } else if (!earlierIsWhole) {
-                    stillMissing.add(path);
-                }
+        Write over(Json earlier, boolean earlierIsWhole) {
+            if (isWhole()) {
+                return this;
             }
-            return new Write(offset, address, merged, stillMissing, source);
+            List<List<String>> notFound = new ArrayList<>();
+            Json merged = Documents.filled(document, earlier, missing, 0, notFound);
+            return new Write(offset, address, merged, earlierIsWhole ? List.of() : notFound, source);
         }
     }
 
@@ -78,7 +73,7 @@ sealed interface Change {
             if (next instanceof Write write && net instanceof Write earlier) {
                 net = write.over(earlier.document(), earlier.isWhole());
             } else if (next instanceof Write write) {
-                net = write.over(Documents.empty(), true);
+                net = write.over(RawJson.ABSENT, true);
             } else {
                 net = next;
             }

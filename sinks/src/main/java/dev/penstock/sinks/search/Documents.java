@@ -9,13 +9,17 @@ import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.ByteArrayOutputStream;
+import dev.penstock.sinks.json.Json;
+import dev.penstock.sinks.json.Output;
+import dev.penstock.sinks.json.RawJson;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
-/** Reads, writes and copies JSON without rounding any number. No function changes its arguments. */
+/** Edits documents in place, and reads the other JSON of requests and responses as trees. No function changes its arguments. */
 final class Documents {
 
     /** Limits the recursion over a document. No search server indexes one that is nearly as deep. */
@@ -25,9 +29,13 @@ final class Documents {
     static final String DISPLACED_ID = "penstock_row_id";
 
     /** Postgres' numeric has 131,072 digits before the point and 16,383 after it. */
-    static final int MAX_NUMBER_CHARACTERS = 150_000;
+    private static final int MAX_NUMBER_CHARACTERS = 150_000;
 
-    private static final JsonMapper EVENTS = mapper(MAX_DEPTH);
+    /** Bounds a tree. The response to the largest batch has about half as many tokens if each of its documents is refused. */
+    private static final int MAX_TOKENS = 100_000;
+
+    /** An id has at most 512 bytes, and an escape has six. */
+    private static final int MAX_ID_BYTES = 4_096;
 
     /** Requests and responses put further levels around a document. */
     private static final JsonMapper JSON = mapper(2 * MAX_DEPTH);
@@ -38,6 +46,7 @@ final class Documents {
         return JsonMapper.builder(JsonFactory.builder()
                         .streamReadConstraints(StreamReadConstraints.builder()
                                 .maxNestingDepth(maxDepth)
+                                .maxTokenCount(MAX_TOKENS)
                                 .maxNumberLength(MAX_NUMBER_CHARACTERS)
                                 .maxStringLength(Integer.MAX_VALUE)
                                 .maxNameLength(Integer.MAX_VALUE)
@@ -58,30 +67,21 @@ final class Documents {
 
     /** Returns the missing node if the bytes are not JSON within the limits. The parser's message would quote values. */
     static JsonNode parse(byte[] json) {
-        return parse(JSON, json, 0, json.length);
-    }
-
-    /** Also returns the missing node if the JSON is deeper than {@link #MAX_DEPTH}. */
-    static JsonNode parseEvent(byte[] json) {
-        return parse(EVENTS, json, 0, json.length);
-    }
-
-    private static JsonNode parse(JsonMapper mapper, byte[] json, int from, int to) {
         try {
-            return mapper.readTree(json, from, to - from);
+            return JSON.readTree(json);
         } catch (IOException | NumberFormatException e) {
             return MissingNode.getInstance();
         }
     }
 
-    /** Reads one value from each line that is not empty. */
-    static List<JsonNode> parseLines(byte[] lines) {
-        List<JsonNode> values = new ArrayList<>();
+    /** Returns the lines that are not empty. It stops after one more than expected. */
+    static List<RawJson> lines(byte[] lines, int expected) {
+        List<RawJson> values = new ArrayList<>();
         int start = 0;
-        for (int i = 0; i <= lines.length; i++) {
+        for (int i = 0; i <= lines.length && values.size() <= expected; i++) {
             if (i == lines.length || lines[i] == '\n') {
                 if (i > start) {
-                    values.add(parse(JSON, lines, start, i));
+                    values.add(new RawJson(lines, start, i));
                 }
                 start = i + 1;
             }
@@ -89,7 +89,6 @@ final class Documents {
         return values;
     }
 
-    /** Writes one line, also if a json column has line breaks. */
     static byte[] bytes(Object value) {
         try {
             return JSON.writeValueAsBytes(value);
@@ -98,42 +97,51 @@ final class Documents {
         }
     }
 
-    static byte[] lines(List<? extends JsonNode> values) {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        for (JsonNode value : values) {
-            out.writeBytes(bytes(value));
-            out.write('\n');
-        }
-        return out.toByteArray();
+    /** Returns whether a part of a response is a whole object. */
+    static boolean isObject(RawJson value) {
+        return value.isObject() && value.depth() < Integer.MAX_VALUE;
     }
 
-    static JsonNode at(JsonNode document, List<String> path) {
-        JsonNode value = document;
-        for (String name : path) {
-            value = value.path(name);
-        }
-        return value;
+    /** Reads a value that may be an id or a version, and returns the missing node for a larger one. */
+    static JsonNode parseShort(Json value) {
+        return Output.lengthOf(value::writeTo) <= MAX_ID_BYTES ? parse(value.bytes()) : MissingNode.getInstance();
     }
 
-    static ObjectNode with(JsonNode document, List<String> path, JsonNode value) {
-        ObjectNode copy = copy(document);
-        String name = path.get(0);
-        copy.set(name, path.size() == 1 ? value : with(document.path(name), path.subList(1, path.size()), value));
-        return copy;
-    }
-
-    /** Copies the top level. What is not an object becomes an empty one. */
-    static ObjectNode copy(JsonNode document) {
-        return document instanceof ObjectNode object ? empty().setAll(object) : empty();
+    /**
+     * Returns the document with the values that the earlier one has at these paths.
+     *
+     * @param level how many names of each path lead to the two documents
+     * @param notFound gets the other paths
+     */
+    static Json filled(Json document, Json earlier, List<List<String>> paths, int level, List<List<String>> notFound) {
+        Map<String, List<List<String>>> byName = new LinkedHashMap<>();
+        paths.forEach(path -> byName.computeIfAbsent(path.get(level), name -> new ArrayList<>())
+                .add(path));
+        Map<String, Json> own = document.members(byName.keySet());
+        Map<String, Json> found = earlier.members(byName.keySet());
+        Map<String, Json> edits = new LinkedHashMap<>();
+        byName.forEach((name, below) -> {
+            Json value = found.get(name);
+            if (value == null) {
+                notFound.addAll(below);
+            } else if (below.stream().anyMatch(path -> path.size() == level + 1)) {
+                edits.put(name, value);
+            } else {
+                edits.put(name, filled(own.getOrDefault(name, RawJson.ABSENT), value, below, level + 1, notFound));
+            }
+        });
+        edits.values().removeIf(RawJson.ABSENT::equals);
+        return edits.isEmpty() ? document : document.with(edits);
     }
 
     /** Puts the id into a field. If the field has another value, that value moves to {@link #DISPLACED_ID}. */
-    static ObjectNode withId(ObjectNode document, String field, String id) {
-        ObjectNode copy = copy(document);
-        JsonNode own = document.path(field);
-        if (!own.isMissingNode() && !(own.isValueNode() && own.asText().equals(id))) {
-            copy.set(DISPLACED_ID, own);
+    static Json withId(Json document, String field, String id) {
+        Json own = document.member(field);
+        Json named = document.with(field, RawJson.string(id));
+        if (own.equals(RawJson.ABSENT)) {
+            return named;
         }
-        return copy.put(field, id);
+        JsonNode value = parseShort(own);
+        return value.isValueNode() && value.asText().equals(id) ? named : named.with(DISPLACED_ID, own);
     }
 }

@@ -5,6 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.sinks.Outcome;
+import dev.penstock.sinks.json.Json;
+import dev.penstock.sinks.json.JsonList;
+import dev.penstock.sinks.json.RawJson;
 import dev.penstock.sinks.search.SearchHttp.Response;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -92,12 +95,25 @@ final class Elasticsearch implements SearchServer {
     public Map<Address, Stored> read(List<Address> addresses, int maxBytes) {
         byte[] request = Documents.bytes(
                 Map.of("docs", addresses.stream().map(Elasticsearch::target).toList()));
-        JsonNode docs = success(api.call("POST", "/_mget", "application/json", request, maxBytes))
-                .path("docs");
+        Response response = successful(api.call("POST", "/_mget", "application/json", request, maxBytes));
+        RawJson body = new RawJson(response.body());
+        List<RawJson> docs = new ArrayList<>();
+        if (Documents.isObject(body) && body.member("docs") instanceof RawJson all) {
+            all.forEachElement(doc -> {
+                if (docs.size() < addresses.size()) {
+                    docs.add(doc);
+                }
+            });
+        }
+        if (docs.size() < addresses.size()) {
+            throw new RequestFailed(STATUSES.unreadable());
+        }
         Map<Address, Stored> stored = new HashMap<>();
         for (int i = 0; i < addresses.size(); i++) {
-            JsonNode doc = docs.path(i);
-            if (doc.path("_source") instanceof ObjectNode source) {
+            Json source = docs.get(i).member("_source");
+            JsonNode doc = Documents.parse(
+                    docs.get(i).with("_source", RawJson.of("null")).bytes());
+            if (source.isObject()) {
                 stored.put(
                         addresses.get(i),
                         new Stored(source, OptionalLong.of(doc.path("_version").asLong())));
@@ -146,7 +162,7 @@ final class Elasticsearch implements SearchServer {
     }
 
     private List<Outcome> bulk(List<Change> changes) {
-        List<JsonNode> lines = new ArrayList<>();
+        List<Json> lines = new ArrayList<>();
         for (Change change : changes) {
             // An equal version is written again, so that a replay repairs a document.
             // A write that lacks large values must not replace one that had them.
@@ -154,13 +170,14 @@ final class Elasticsearch implements SearchServer {
             ObjectNode action = target(change.address())
                     .put("version", change.offset())
                     .put("version_type", lacksValues ? "external" : "external_gte");
-            lines.add(Documents.empty().set(change instanceof Change.Write ? "index" : "delete", action));
+            lines.add(new RawJson(
+                    Documents.bytes(Map.of(change instanceof Change.Write ? "index" : "delete", action))));
             if (change instanceof Change.Write write) {
                 lines.add(write.document());
             }
         }
         String path = "/_bulk?filter_path=items.*.status,items.*.error";
-        JsonNode items = success(api.upload("POST", path, "application/x-ndjson", Documents.lines(lines)))
+        JsonNode items = success(api.upload("POST", path, "application/x-ndjson", JsonList.lines(lines)))
                 .path("items");
         if (items.size() != changes.size()) {
             throw new RequestFailed(STATUSES.unreadable());
@@ -228,10 +245,14 @@ final class Elasticsearch implements SearchServer {
     }
 
     private static JsonNode success(Response response) {
+        return Documents.parse(successful(response).body());
+    }
+
+    private static Response successful(Response response) {
         if (!response.isSuccess()) {
             throw new RequestFailed(
                     ElasticsearchErrors.ofRequest(response.status(), type(response), response.retryAfterMillis()));
         }
-        return Documents.parse(response.body());
+        return response;
     }
 }

@@ -3,10 +3,13 @@ package dev.penstock.sinks.search;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.sinks.EventParts;
 import dev.penstock.sinks.InvalidEventException;
 import dev.penstock.sinks.SinkEvent;
+import dev.penstock.sinks.json.Json;
+import dev.penstock.sinks.json.RawJson;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -18,10 +21,13 @@ record EventChanges(SearchSettings.Mapping mapping, Names names) {
     /** Stands for an unchanged value while the body is built. No text of Postgres has the character zero. */
     private static final String MARK = "\0unchanged\0";
 
+    /** An expression cannot name more places. Only a json column that imitates the mark has them. */
+    private static final int MAX_MARKS = 16_384;
+
     /** Throws {@link InvalidEventException} if the event cannot become a document. */
     List<Change> of(SinkEvent event) {
         return switch (event.action()) {
-            case INSERT, UPDATE, READ -> written(event, parse(event.json()));
+            case INSERT, UPDATE, READ -> written(event, new EventParts(event));
             case DELETE -> List.of(new Change.Delete(event.offset(), address(event)));
             case TRUNCATE ->
                 mapping.truncate()
@@ -31,14 +37,14 @@ record EventChanges(SearchSettings.Mapping mapping, Names names) {
         };
     }
 
-    private List<Change> written(SinkEvent event, JsonNode json) {
+    private List<Change> written(SinkEvent event, EventParts parts) {
         Address address = address(event);
-        Address former = json.path("changes").isEmpty() ? address : formerAddress(event, json, address);
-        JsonNode document = mapping.body().isPresent() ? parse(event.body()) : json.path("record");
-        if (!(document instanceof ObjectNode object)) {
+        Address former = parts.hasOldValues() ? formerAddress(parts, address) : address;
+        RawJson document = withinDepth(mapping.body().isPresent() ? new RawJson(event.body()) : parts.get("record"));
+        if (!document.isObject()) {
             throw new InvalidEventException("expected the body to be a JSON object, because it becomes a document");
         }
-        Change write = new Change.Write(event.offset(), address, object, missing(event, json), former);
+        Change write = new Change.Write(event.offset(), address, document, missing(event, parts), former);
         return former.equals(address) ? List.of(write) : List.of(write, new Change.Delete(event.offset(), former));
     }
 
@@ -72,74 +78,57 @@ record EventChanges(SearchSettings.Mapping mapping, Names names) {
     }
 
     /** Asks where the row with its old values belongs, which covers the key and the columns that expressions use. */
-    private Address formerAddress(SinkEvent event, JsonNode json, Address present) {
-        ObjectNode changes = Documents.copy(json.path("changes"));
-        ObjectNode key = Documents.copy(Documents.parse(event.key()));
-        changes.properties().stream()
-                .filter(change -> key.has(change.getKey()))
-                .forEach(change -> key.set(change.getKey(), change.getValue()));
-        byte[] before = event.json();
-        if (mapping.index().isPresent() || mapping.id().isPresent()) {
-            ObjectNode old = Documents.with(json, List.of("metadata", "key"), key);
-            old.set("record", Documents.copy(json.path("record")).setAll(changes));
-            before = Documents.bytes(old);
-        }
+    private Address formerAddress(EventParts parts, Address present) {
+        boolean usesRow = mapping.index().isPresent() || mapping.id().isPresent();
         try {
-            return address(variant(event, Documents.bytes(key), before));
+            return address(usesRow ? parts.oldEvent() : parts.copy(parts.oldKey(), Map.of()));
         } catch (InvalidEventException oldRowHadNoDocument) {
             return present;
         }
     }
 
-    private List<List<String>> missing(SinkEvent event, JsonNode json) {
-        List<String> columns =
-                json.path("unchanged").valueStream().map(JsonNode::asText).toList();
+    private List<List<String>> missing(SinkEvent event, EventParts parts) {
+        List<String> columns = parts.get("unchanged").names();
         if (columns.isEmpty() || mapping.body().isEmpty()) {
             return columns.stream().map(List::of).toList();
         }
-        return missingInBody(event, json, columns, mapping.body().get());
+        return missingInBody(event, parts, columns, mapping.body().get());
     }
 
     /** Builds the body once more with marks for the unchanged values, to learn where the document has them. */
     private static List<List<String>> missingInBody(
-            SinkEvent event, JsonNode json, List<String> columns, Function<SinkEvent, byte[]> body) {
-        ObjectNode record = Documents.copy(json.path("record"));
-        columns.forEach(column -> record.put(column, MARK));
-        ObjectNode marked = Documents.copy(json);
-        marked.set("record", record);
-        marked.putArray("unchanged");
+            SinkEvent event, EventParts parts, List<String> columns, Function<SinkEvent, byte[]> body) {
+        Map<String, Json> marks = new LinkedHashMap<>();
+        columns.forEach(column -> marks.put(column, RawJson.string(MARK)));
+        SinkEvent marked = parts.copy(
+                event.key(), Map.of("record", parts.get("record").with(marks), "unchanged", RawJson.of("[]")));
         List<List<String>> paths = new ArrayList<>();
-        findMarks(parse(body.apply(variant(event, event.key(), Documents.bytes(marked)))), List.of(), paths);
+        findMarks(withinDepth(new RawJson(body.apply(marked))), List.of(), paths);
         return paths;
     }
 
     /** A member that is computed from a mark cannot be made without the value, and cannot be kept either. */
-    private static void findMarks(JsonNode value, List<String> path, List<List<String>> found) {
+    private static void findMarks(RawJson value, List<String> path, List<List<String>> found) {
+        if (!value.contains("u0000unchanged")) {
+            return;
+        }
         if (value.isObject()) {
-            for (Map.Entry<String, JsonNode> member : value.properties()) {
-                findMarks(
-                        member.getValue(),
-                        Stream.concat(path.stream(), Stream.of(member.getKey())).toList(),
-                        found);
-            }
-        } else if (MARK.equals(value.textValue())) {
+            value.forEachPair((name, member) -> findMarks(
+                    member, Stream.concat(path.stream(), Stream.of(name.name())).toList(), found));
+        } else if (MARK.equals(Documents.parseShort(value).textValue())
+                && !path.isEmpty()
+                && found.size() < MAX_MARKS) {
             found.add(path);
-        } else if (value.toString().contains("u0000unchanged")) {
+        } else {
             throw new InvalidEventException("the body needs a large value that the update did not change, and that the"
                     + " event therefore lacks; set REPLICA IDENTITY FULL on the table");
         }
     }
 
-    private static SinkEvent variant(SinkEvent of, byte[] key, byte[] json) {
-        return new SinkEvent(
-                of.offset(), of.id(), of.action(), of.schema(), of.table(), of.commitMicros(), key, json, json);
-    }
-
-    private static JsonNode parse(byte[] json) {
-        JsonNode value = Documents.parseEvent(json);
-        if (value.isMissingNode()) {
-            throw new InvalidEventException("the event has JSON that is nested deeper than " + Documents.MAX_DEPTH
-                    + " levels, or a number with more than " + Documents.MAX_NUMBER_CHARACTERS + " digits");
+    private static RawJson withinDepth(RawJson value) {
+        if (value.depth() > Documents.MAX_DEPTH) {
+            throw new InvalidEventException(
+                    "the event has JSON that is nested deeper than " + Documents.MAX_DEPTH + " levels");
         }
         return value;
     }

@@ -1,8 +1,10 @@
 package dev.penstock.sinks.search;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.sinks.Outcome;
+import dev.penstock.sinks.json.Json;
+import dev.penstock.sinks.json.JsonList;
+import dev.penstock.sinks.json.RawJson;
 import dev.penstock.sinks.search.SearchHttp.Response;
 import java.util.Collections;
 import java.util.HashMap;
@@ -44,9 +46,12 @@ final class Meilisearch implements SearchServer {
         return credentials.apiKey().isEmpty() ? Map.of() : Map.of("authorization", "Bearer " + credentials.apiKey());
     }
 
+    /** It asks for no failed task, whose error can quote a large document. */
     @Override
     public void check() {
-        if (!success(api.call("GET", "/tasks?limit=1")).path("results").isArray()) {
+        if (!success(api.call("GET", "/tasks?limit=1&statuses=enqueued"))
+                .path("results")
+                .isArray()) {
             throw new RequestFailed(STATUSES.otherServer());
         }
     }
@@ -81,7 +86,8 @@ final class Meilisearch implements SearchServer {
                 throw new RequestFailed(STATUSES.readsTooMuch(maxBytes));
             }
             if (!isNotFound(response)) {
-                if (!(success(response) instanceof ObjectNode document)) {
+                RawJson document = new RawJson(successful(response).body());
+                if (!Documents.isObject(document)) {
                     throw new RequestFailed(STATUSES.unreadable());
                 }
                 stored.put(address, new Stored(document, OptionalLong.empty()));
@@ -116,7 +122,7 @@ final class Meilisearch implements SearchServer {
             return api.call("POST", documents + "/delete-batch", ids);
         }
         String field = primaryKey(first.address());
-        byte[] body = Documents.bytes(changes.stream()
+        byte[] body = JsonList.array(changes.stream()
                 .map(change -> document((Change.Write) change, field))
                 .toList());
         String path = documents + "?primaryKey=" + Api.encode(field);
@@ -124,8 +130,8 @@ final class Meilisearch implements SearchServer {
     }
 
     /** A whole number that is the id stays a number, because Meilisearch takes both forms. */
-    private static ObjectNode document(Change.Write write, String field) {
-        JsonNode own = write.document().path(field);
+    private static Json document(Change.Write write, String field) {
+        JsonNode own = Documents.parseShort(write.document().member(field));
         String id = write.address().id();
         boolean isId =
                 own.isIntegralNumber() && own.canConvertToLong() && own.asText().equals(id);
@@ -142,7 +148,16 @@ final class Meilisearch implements SearchServer {
     @Override
     public Map<Address, Long> awaitUnfinished() {
         Task task = unfinished;
-        return task != null && await(task).path("status").asText().equals("succeeded") ? task.offsets : Map.of();
+        try {
+            return task != null && await(task).path("status").asText().equals("succeeded") ? task.offsets : Map.of();
+        } catch (RequestFailed failed) {
+            if (!Statuses.blamesDocuments(failed.outcome)) {
+                throw failed;
+            }
+            // Only the error of a failed task is too large to read, and the present batch is not to blame for it.
+            unfinished = null;
+            return Map.of();
+        }
     }
 
     /** If the wait fails, the next batch goes on with it, so that a slow server does not get the same task again and again. */
@@ -191,11 +206,14 @@ final class Meilisearch implements SearchServer {
     }
 
     private static JsonNode success(Response response) {
-        JsonNode json = Documents.parse(response.body());
+        return Documents.parse(successful(response).body());
+    }
+
+    private static Response successful(Response response) {
         if (response.isSuccess()) {
-            return json;
+            return response;
         }
-        String code = json.path("code").asText();
+        String code = Documents.parse(response.body()).path("code").asText();
         if (code.equals("malformed_payload")) {
             throw new RequestFailed(Outcome.invalid("Meilisearch cannot read the document (malformed_payload)"));
         }

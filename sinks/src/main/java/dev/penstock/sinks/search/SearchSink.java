@@ -60,7 +60,7 @@ final class SearchSink implements Sink {
         List<List<Change>> byEvent =
                 batch.events().stream().map(event -> changes(event, refused)).toList();
         List<Change> all = byEvent.stream().flatMap(List::stream).toList();
-        BatchWriter writer = new BatchWriter(server, confirmed, refused);
+        BatchWriter writer = new BatchWriter(server, batch.memory(), confirmed, refused);
         Outcome unconfirmed = DEFERRED;
         try {
             recall(batch.generation(), all);

@@ -1,8 +1,8 @@
 package dev.penstock.sinks.search;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.penstock.sinks.Outcome;
-import java.util.Map;
+import dev.penstock.sinks.json.Json;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
@@ -16,6 +16,9 @@ import java.util.regex.Pattern;
 record Statuses(String server, String credentials, String sizeLimit) {
 
     private static final Pattern CODE = Pattern.compile("[a-z_]{1,64}");
+
+    /** A message names the field near its start, and can go on with the whole document. */
+    private static final int SEARCHED_CHARACTERS = 2_000;
 
     /** Returns whether other documents, or fewer at a time, can succeed. */
     static boolean blamesDocuments(Outcome outcome) {
@@ -49,18 +52,19 @@ record Statuses(String server, String credentials, String sizeLimit) {
     }
 
     /** Returns the first member of the document that the message quotes, because later quotes are values. */
-    private static String fieldIn(String message, JsonNode document) {
-        String field = "";
-        int first = Integer.MAX_VALUE;
-        for (Map.Entry<String, JsonNode> member : document.properties()) {
-            var quote = Pattern.compile("[\\[`]" + Pattern.quote(member.getKey()) + "[].`]")
-                    .matcher(message);
-            if (quote.find() && quote.start() < first) {
-                first = quote.start();
-                field = member.getKey();
+    private static String fieldIn(String message, Json document) {
+        String head = message.substring(0, Math.min(message.length(), SEARCHED_CHARACTERS));
+        TreeMap<Integer, String> quoted = new TreeMap<>();
+        document.forEachMember((name, value) -> {
+            if (head.contains(name)) {
+                var quote = Pattern.compile("[\\[`]" + Pattern.quote(name) + "[].`]")
+                        .matcher(head);
+                if (quote.find()) {
+                    quoted.putIfAbsent(quote.start(), name);
+                }
             }
-        }
-        return field;
+        });
+        return quoted.isEmpty() ? "" : quoted.firstEntry().getValue();
     }
 
     Outcome otherServer() {

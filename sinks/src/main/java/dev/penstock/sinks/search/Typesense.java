@@ -1,14 +1,16 @@
 package dev.penstock.sinks.search;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.sinks.Outcome;
+import dev.penstock.sinks.json.JsonList;
+import dev.penstock.sinks.json.RawJson;
 import dev.penstock.sinks.search.SearchHttp.Response;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -47,7 +49,9 @@ final class Typesense implements SearchServer {
     /** {@code emplace} also merges nested objects, so it would keep the keys that are removed from a jsonb value. */
     @Override
     public boolean merges(Change.Write write) {
-        return write.isShallow() && write.document().valueStream().noneMatch(JsonNode::isObject);
+        AtomicBoolean hasObject = new AtomicBoolean();
+        write.document().forEachMember((name, value) -> hasObject.compareAndSet(false, value.isObject()));
+        return write.isShallow() && !hasObject.get();
     }
 
     @Override
@@ -62,18 +66,27 @@ final class Typesense implements SearchServer {
     @Override
     public Map<Address, Stored> read(List<Address> addresses, int maxBytes) {
         Map<Address, Stored> stored = new HashMap<>();
-        addresses.stream().collect(Collectors.groupingBy(Address::index)).forEach((index, some) -> {
+        long bytes = 0;
+        for (List<Address> some : addresses.stream()
+                .collect(Collectors.groupingBy(Address::index))
+                .values()) {
+            String index = some.get(0).index();
             Response response = api.get(documents(index) + "/export?" + filter(some), maxBytes);
             if (response.status() == 404) {
-                return;
+                continue;
             }
-            for (JsonNode line : Documents.parseLines(success(response).body())) {
-                if (!(line instanceof ObjectNode document) || !line.has("id")) {
+            bytes += success(response).body().length;
+            if (bytes > maxBytes) {
+                throw new RequestFailed(STATUSES.readsTooMuch(maxBytes));
+            }
+            for (RawJson line : Documents.lines(response.body(), some.size())) {
+                JsonNode id = Documents.parseShort(line.member("id"));
+                if (!Documents.isObject(line) || id.isMissingNode()) {
                     throw new RequestFailed(STATUSES.unreadable());
                 }
-                stored.put(new Address(index, line.path("id").asText()), new Stored(document, OptionalLong.empty()));
+                stored.put(new Address(index, id.asText()), new Stored(line, OptionalLong.empty()));
             }
-        });
+        }
         return stored;
     }
 
@@ -98,7 +111,7 @@ final class Typesense implements SearchServer {
 
     /** Values are coerced, because numeric and large bigint columns arrive as text. */
     private List<Outcome> store(List<Change> changes, String index, String action) {
-        byte[] lines = Documents.lines(changes.stream()
+        byte[] lines = JsonList.lines(changes.stream()
                 .map(Change.Write.class::cast)
                 .map(write ->
                         Documents.withId(write.document(), "id", write.address().id()))
@@ -109,12 +122,12 @@ final class Typesense implements SearchServer {
             create(index);
             response = api.upload("POST", path, "text/plain", lines);
         }
-        List<JsonNode> results = Documents.parseLines(success(response).body());
+        List<RawJson> results = Documents.lines(success(response).body(), changes.size());
         if (results.size() != changes.size()) {
             throw new RequestFailed(STATUSES.unreadable());
         }
         return IntStream.range(0, changes.size())
-                .mapToObj(i -> outcome(results.get(i), changes.get(i)))
+                .mapToObj(i -> outcome(Documents.parse(results.get(i).bytes()), changes.get(i)))
                 .toList();
     }
 

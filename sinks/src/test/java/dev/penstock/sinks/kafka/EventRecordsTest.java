@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.penstock.sinks.EventParts;
 import dev.penstock.sinks.InvalidEventException;
 import dev.penstock.sinks.SinkEvent;
 import dev.penstock.sinks.TestEvents;
@@ -47,7 +48,7 @@ class EventRecordsTest {
 
     private static Function<SinkEvent, String> column(String name) {
         return event -> {
-            String value = text(RawObject.of(event.json()).object("record").value(name));
+            String value = text(new EventParts(event).get("record").member(name).bytes());
             if (value.equals("null")) {
                 throw new InvalidEventException("key: is null");
             }

@@ -286,4 +286,18 @@ class CopyIT {
 
         assertThat(db.rows("orders")).containsExactly("(1,)", "(2,new)", "(5000000000,)");
     }
+
+    @Test
+    void shouldNotReadAnErrorThatQuotesALargeValue() throws SQLException {
+        db.execute("create table docs (id int primary key, n int)");
+        PostgresSink sink = open();
+
+        Outcome quoted = script.insert("docs", ONE, "{'id':1,'n':'" + "x".repeat(3_000_000) + "'}")
+                .failAt(0, sink);
+        script.insert("docs", TWO, "{'id':2,'n':2}").writeTo(sink);
+
+        assertThat(quoted.fault()).isEqualTo(Outcome.Fault.BATCH_SIZE);
+        assertThat(quoted.reason()).contains("limit of 1 MiB");
+        assertThat(db.rows("docs")).containsExactly("(2,2)");
+    }
 }

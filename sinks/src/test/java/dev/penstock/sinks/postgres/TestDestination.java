@@ -1,7 +1,9 @@
 package dev.penstock.sinks.postgres;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.penstock.sinks.BatchMemory;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.Sink;
 import dev.penstock.sinks.postgres.PostgresSettings.Mode;
@@ -58,8 +60,13 @@ final class TestDestination implements BeforeEachCallback, AfterEachCallback {
         }
 
         @Override
-        public Optional<Map<String, String>> values(TableName table, Map<String, String> key, List<String> columns) {
-            return Optional.ofNullable(rows.get(key));
+        public Optional<Map<String, byte[]>> values(
+                TableName table, Map<String, String> key, List<String> columns, BatchMemory memory) {
+            return Optional.ofNullable(rows.get(key)).map(row -> {
+                Map<String, byte[]> values = new HashMap<>();
+                row.forEach((column, text) -> values.put(column, text == null ? null : text.getBytes(UTF_8)));
+                return values;
+            });
         }
 
         @Override

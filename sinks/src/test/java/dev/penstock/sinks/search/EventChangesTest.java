@@ -39,7 +39,7 @@ class EventChangesTest {
         Change.Write write =
                 (Change.Write) changes(Mapping.DEFAULT, rows.insert(record)).get(0);
 
-        assertThat(new String(Documents.bytes(write.document()), UTF_8)).isEqualTo(record);
+        assertThat(new String(write.document().bytes(), UTF_8)).isEqualTo(record);
     }
 
     @Test

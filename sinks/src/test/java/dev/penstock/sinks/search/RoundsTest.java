@@ -34,7 +34,7 @@ class RoundsTest {
 
         assertThat(Rounds.of(changes)).hasSize(1);
         assertThat(net.offset()).isEqualTo(1);
-        assertThat(net.document()).isEqualTo(Rows.json("{'id':1,'n':2,'large':'text'}"));
+        assertThat(Documents.parse(net.document().bytes())).isEqualTo(Rows.json("{'id':1,'n':2,'large':'text'}"));
         assertThat(net.missing()).containsExactly(List.of("huge"));
     }
 

@@ -3,9 +3,9 @@ package dev.penstock.sinks.search;
 import static dev.penstock.sinks.search.Rows.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.Outcome.Fault;
+import dev.penstock.sinks.json.RawJson;
 import dev.penstock.sinks.search.SearchSettings.Credentials;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -17,7 +17,7 @@ class StatusesTest {
 
     private static final Address ADDRESS = new Address("docs", "1");
     private static final Change WRITE =
-            new Change.Write(0, ADDRESS, (ObjectNode) json("{'note':'[note]','age':'x'}"), List.of(), ADDRESS);
+            new Change.Write(0, ADDRESS, RawJson.of("{\"note\":\"[note]\",\"age\":\"x\"}"), List.of(), ADDRESS);
 
     @ParameterizedTest
     @CsvSource({

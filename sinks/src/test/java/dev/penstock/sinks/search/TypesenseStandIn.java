@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeType;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.sinks.json.JsonList;
+import dev.penstock.sinks.json.RawJson;
 import java.net.URLDecoder;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -78,7 +80,8 @@ public final class TypesenseStandIn implements SearchHttp {
         Map<String, ObjectNode> documents = collection.documents;
         return switch (request.method() + " " + String.join("/", path)) {
             case "POST documents/import" ->
-                lines(Documents.parseLines(request.body()).stream()
+                lines(Documents.lines(request.body(), Integer.MAX_VALUE).stream()
+                        .map(line -> Documents.parse(line.bytes()))
                         .map(line -> store(collection, (ObjectNode) line, query.get("action")))
                         .toList());
             case "GET documents/export" ->
@@ -125,7 +128,7 @@ public final class TypesenseStandIn implements SearchHttp {
     }
 
     private static ObjectNode merged(ObjectNode stored, ObjectNode update) {
-        ObjectNode merged = Documents.copy(stored);
+        ObjectNode merged = stored.deepCopy();
         update.forEachEntry((name, value) -> merged.set(
                 name,
                 value instanceof ObjectNode inner && stored.get(name) instanceof ObjectNode old
@@ -139,7 +142,12 @@ public final class TypesenseStandIn implements SearchHttp {
     }
 
     private static Response lines(List<? extends JsonNode> values) {
-        return new Response(200, "", 0, Documents.lines(values));
+        return new Response(
+                200,
+                "",
+                0,
+                JsonList.lines(
+                        values.stream().map(Documents::bytes).map(RawJson::new).toList()));
     }
 
     private static Response error(int status, String message) {

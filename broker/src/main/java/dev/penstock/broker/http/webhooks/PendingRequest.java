@@ -39,6 +39,8 @@ final class PendingRequest {
     /** A server usually reads a body up to this size together with its head. */
     private static final int BUFFERED_BYTES = 8 * 1024;
 
+    private static final int UNCOUNTED_BYTES = 32 * 1024;
+
     private final EndpointRequest request;
     private final String target;
     private final HttpHeaders headers;
@@ -145,9 +147,12 @@ final class PendingRequest {
         }
     }
 
-    /** The connection stays open until the timeout, because many servers cancel their work when it closes. */
+    /**
+     * The connection stays open until the timeout, because many servers cancel their work when it closes. A large request is not
+     * reported early, because its memory is counted only until then.
+     */
     private void reportEarly() {
-        if (openBodies.tryAcquire()) {
+        if (request.body().length <= UNCOUNTED_BYTES && openBodies.tryAcquire()) {
             Ignored.outcome(ended.thenRun(openBodies::release));
             report("the body had not ended " + BODY_MILLIS + " ms after the status");
         }

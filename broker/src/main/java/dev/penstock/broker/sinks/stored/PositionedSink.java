@@ -44,7 +44,12 @@ record PositionedSink(
                 .map(PositionedSink::gapOf);
         long generation = batch.generation();
         CompletableFuture<List<Outcome>> sent = sink.send(new SinkBatch(
-                batch.events(), generation, batch.deliveries(), origin, lowWatermark.applyAsLong(generation)));
+                batch.events(),
+                generation,
+                batch.deliveries(),
+                origin,
+                lowWatermark.applyAsLong(generation),
+                batch.memory()));
         // A record changes the sink's revision, which closes the sink. So it comes after the batch.
         return gap.isEmpty()
                 ? sent

@@ -1,7 +1,10 @@
 package dev.penstock.broker.sinks.types;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.penstock.broker.transform.ColumnRules;
 import dev.penstock.broker.transform.TableRules;
+import dev.penstock.sinks.BatchMemory;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.postgres.NotWritten;
 import dev.penstock.sinks.postgres.Source;
@@ -59,11 +62,12 @@ final class TransformedSource implements Source {
     }
 
     @Override
-    public Optional<Map<String, @Nullable String>> values(
-            TableName table, Map<String, @Nullable String> key, List<String> columns) throws NotWritten {
+    public Optional<Map<String, byte @Nullable []>> values(
+            TableName table, Map<String, @Nullable String> key, List<String> columns, BatchMemory memory)
+            throws NotWritten {
         Optional<TableRules> found = rules.of(table);
         if (found.isEmpty()) {
-            return source.values(table, key, columns);
+            return source.values(table, key, columns, memory);
         }
         TableRules of = found.get();
         Map<String, String> names = ownNames(table, of);
@@ -77,15 +81,18 @@ final class TransformedSource implements Source {
         return source.values(
                         table,
                         ownKey,
-                        own.stream().filter(name -> !of.masks(name)).toList())
+                        own.stream().filter(name -> !of.masks(name)).toList(),
+                        memory)
                 .map(values -> shown(values, own, of));
     }
 
-    private static Map<String, @Nullable String> shown(
-            Map<String, @Nullable String> values, List<String> columns, TableRules rules) {
-        Map<String, @Nullable String> shown = new LinkedHashMap<>();
+    private static Map<String, byte @Nullable []> shown(
+            Map<String, byte @Nullable []> values, List<String> columns, TableRules rules) {
+        Map<String, byte @Nullable []> shown = new LinkedHashMap<>();
         for (String name : columns) {
-            shown.put(rules.shownName(name).orElseThrow(), rules.masks(name) ? TableRules.MASK : values.get(name));
+            shown.put(
+                    rules.shownName(name).orElseThrow(),
+                    rules.masks(name) ? TableRules.MASK.getBytes(UTF_8) : values.get(name));
         }
         return shown;
     }
