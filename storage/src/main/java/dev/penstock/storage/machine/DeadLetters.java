@@ -4,7 +4,6 @@ import dev.penstock.storage.kv.BrokenStateException;
 import dev.penstock.storage.model.BatchHeader;
 import dev.penstock.storage.model.DeadLetter;
 import dev.penstock.storage.model.DeadLetter.Place;
-import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.RedrivenOffset;
 import dev.penstock.storage.model.Retention;
 import dev.penstock.storage.model.StreamState;
@@ -17,7 +16,6 @@ import dev.penstock.storage.table.LogTable;
 import dev.penstock.storage.table.MetaTable;
 import dev.penstock.storage.table.PassedGroupsTable;
 import dev.penstock.storage.table.StreamChain;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -29,9 +27,11 @@ import org.jspecify.annotations.Nullable;
 final class DeadLetters {
 
     private final MachineState state;
+    private final PassedGroups passed;
 
     DeadLetters(MachineState state) {
         this.state = state;
+        this.passed = new PassedGroups(state);
     }
 
     /** Stores the payload of an exhausted message; the caller decides where the dead letter goes. */
@@ -63,6 +63,7 @@ final class DeadLetters {
      */
     DeadLetter takeExhausted(ApplyContext entry, Group group, UnsettledMessage redriven, String reason) {
         DeadLetter before = takeRedriven(entry, group, redriven.offset());
+        passed.keepOrigin(entry, group, before);
         long deliveries = (long) before.deliveries() + redriven.deliveries();
         return new DeadLetter(
                 before.number(),
@@ -77,25 +78,8 @@ final class DeadLetters {
                 before.order());
     }
 
-    /**
-     * Notes that a dead letter leaves a group, so that the columns which this group hides stay hidden. If it returns to a
-     * group, the groups that held it in between are forgotten. Nothing is stored unless a transform is involved.
-     */
     void passOn(ApplyContext entry, Group from, Group to, DeadLetter deadLetter) {
-        List<Integer> passed = PassedGroupsTable.get(entry.tx, deadLetter);
-        byte[] transform = from.config.settings().get(GroupConfig.TRANSFORM_TAG);
-        if (passed.contains(to.id)) {
-            PassedGroupsTable.put(entry.tx, deadLetter, passed.subList(0, passed.indexOf(to.id)));
-        } else if (to != from
-                && to.id != deadLetter.origin()
-                && (!passed.isEmpty()
-                        || transform.length > 0
-                        || to.config.settings().get(GroupConfig.TRANSFORM_TAG).length > 0)) {
-            List<Integer> longer = new ArrayList<>(passed);
-            longer.add(from.id);
-            PassedGroupsTable.put(entry.tx, deadLetter, longer);
-            PassedGroupsTable.keepTransform(entry.tx, from.id, transform);
-        }
+        passed.passOn(entry, from, to, deadLetter);
     }
 
     void keep(ApplyContext entry, Group group, DeadLetter deadLetter) {

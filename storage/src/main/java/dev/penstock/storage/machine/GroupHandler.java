@@ -33,9 +33,11 @@ import org.jspecify.annotations.Nullable;
 final class GroupHandler {
 
     private final MachineState state;
+    private final PassedGroups passed;
 
     GroupHandler(MachineState state) {
         this.state = state;
+        this.passed = new PassedGroups(state);
     }
 
     Reply create(ApplyContext entry, GroupCommand.CreateGroup c) {
@@ -134,6 +136,7 @@ final class GroupHandler {
         TagTable.change(entry.tx, group.id, group.tags, new TreeMap<>());
         AttributeTable.change(entry.tx, group.id, group.attributes, new TreeMap<>());
         SettingsTable.change(entry.tx, SettingsTable.ofGroup(group.id), group.config.settings(), TaggedFields.NONE);
+        passed.keepTransform(entry, group);
         MoveTable.delete(entry.tx, group.id);
         WebhookTable.delete(entry.tx, group.id);
         state.remove(entry.tx, group);

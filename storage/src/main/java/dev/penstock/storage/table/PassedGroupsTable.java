@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 
 /**
  * The groups that a dead letter has passed through, whose transforms still hide columns of its event. Key {@code 25 |
- * stream id 4B | dead letter 8B} for their ids. Key {@code 25 | 0 4B | group id 8B} for the transform with which a group
- * last passed on a dead letter. That row outlives its group, because the dead letters do.
+ * stream id 4B | dead letter 8B} for their ids. Key {@code 25 | 0 4B | group id 8B} for the transform that stands for
+ * a group after its deletion, because dead letters outlive their groups.
  */
 public final class PassedGroupsTable {
 

@@ -129,6 +129,20 @@ class TransformedGroupsApiTest extends OnTestNode {
     }
 
     @Test
+    void shouldKeepALaterRuleWhenTheFirstGroupOfADeadLetterIsDeleted() throws IOException {
+        create("second", "'filter':{'actions':['truncate']}");
+        create("first", "'max_deliveries':1,'dead_letter_group':'second'");
+        users.insert(1, "visible", "secret");
+        changes.commit();
+        exhaust("first");
+        ok(call("PATCH", "/v1/groups/first", "{" + HIDING + "}"));
+
+        assertThat(call("DELETE", "/v1/groups/first", "").status()).isEqualTo(204);
+
+        assertHidden(receive("second", 1));
+    }
+
+    @Test
     void shouldGiveADeadLetterBackToItsGroupAsThatGroupSeesIt() throws IOException {
         create("failed", HIDING + ",'filter':{'actions':['truncate']},'max_deliveries':1");
         create("work", "'max_deliveries':1,'dead_letter_group':'failed'");
