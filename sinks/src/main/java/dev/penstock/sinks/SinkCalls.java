@@ -1,5 +1,6 @@
 package dev.penstock.sinks;
 
+import dev.penstock.storage.model.ForeignText;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -28,7 +29,10 @@ public final class SinkCalls {
         }
         return outcomes.thenApply(all -> checked(all, events)).exceptionally(failure -> {
             Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-            LOG.warn("Sink {} failed, and is opened again for its next batch: {}", name, String.valueOf(cause));
+            LOG.warn(
+                    "Sink {} failed, and is opened again for its next batch: {}",
+                    name,
+                    ForeignText.knownWords(String.valueOf(cause)));
             broken = true;
             return List.of(Outcome.unavailable(String.valueOf(cause)));
         });
@@ -63,7 +67,7 @@ public final class SinkCalls {
                 sink.close();
             }
         } catch (Exception e) {
-            LOG.warn("Cannot close a sink: {}", e.toString());
+            LOG.warn("Cannot close a sink: {}", ForeignText.knownWords(e.toString()));
         }
         sink = null;
     }

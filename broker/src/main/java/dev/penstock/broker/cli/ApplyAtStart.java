@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.Response;
 import dev.penstock.broker.ports.DaemonThreads;
+import dev.penstock.storage.model.ForeignText;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.util.Map;
@@ -47,11 +48,13 @@ record ApplyAtStart(ResourceFile file, BiFunction<String, byte[], Response> post
             } catch (CommandFailed failure) {
                 String why = String.valueOf(failure.getMessage());
                 if (nanoTime.getAsLong() - startNanos > TIMEOUT.toNanos()) {
-                    LOG.error("The resource file was not applied; run 'penstock apply' when this is fixed: {}", why);
+                    LOG.error(
+                            "The resource file was not applied; run 'penstock apply' when this is fixed: {}",
+                            ForeignText.beforeQuote(why));
                     return false;
                 }
                 if (!why.equals(logged)) {
-                    LOG.warn("The resource file is not applied yet: {}", why);
+                    LOG.warn("The resource file is not applied yet: {}", ForeignText.beforeQuote(why));
                     logged = why;
                 }
                 pause.accept(nanos);

@@ -2,6 +2,7 @@ package dev.penstock.broker.cluster;
 
 import dev.penstock.broker.alerts.Alert;
 import dev.penstock.broker.alerts.AlertList;
+import dev.penstock.broker.alerts.SafeSummary;
 import dev.penstock.broker.alerts.Severity;
 import dev.penstock.broker.ports.DaemonThreads;
 import java.util.HashSet;
@@ -37,7 +38,7 @@ final class AlertLog implements AutoCloseable {
         Set<Alert.Key> present = new HashSet<>();
         for (Alert alert : list.alerts()) {
             if (alert.severity() != Severity.INFO && present.add(alert.key()) && !logged.contains(alert.key())) {
-                thread.execute(() -> LOG.warn("Alert {}: {} {}", alert.code(), alert.summary(), alert.fix()));
+                thread.execute(() -> LOG.warn("Alert {}: {} {}", alert.code(), SafeSummary.of(alert), alert.fix()));
             }
         }
         for (Alert.Key key : logged) {

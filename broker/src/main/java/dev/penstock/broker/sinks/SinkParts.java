@@ -2,6 +2,7 @@ package dev.penstock.broker.sinks;
 
 import dev.penstock.broker.groups.GroupService;
 import dev.penstock.broker.ports.AppliedState;
+import dev.penstock.storage.model.ForeignText;
 import java.time.Clock;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
@@ -41,7 +42,8 @@ public record SinkParts(
         try {
             task.run();
         } catch (RuntimeException | VirtualMachineError e) {
-            LoggerFactory.getLogger(SinkParts.class).error("A task of sink {} failed; the sink goes on", group, e);
+            LoggerFactory.getLogger(SinkParts.class)
+                    .error("A task of sink {} failed; the sink goes on", group, ForeignText.forLog(e));
         }
     }
 }

@@ -8,6 +8,7 @@ import dev.penstock.sinks.Sink;
 import dev.penstock.sinks.SinkBatch;
 import dev.penstock.sinks.SinkEvent;
 import dev.penstock.storage.model.Action;
+import dev.penstock.storage.model.ForeignText;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.Arrays;
@@ -65,7 +66,7 @@ record WebhookSink(Endpoint endpoint, EndpointClient client, Clock wallClock, Co
                 .handle((response, bug) -> {
                     if (bug != null) {
                         LoggerFactory.getLogger(WebhookSink.class)
-                                .error("A request to {} failed inside the node", endpoint, bug);
+                                .error("A request to {} failed inside the node", endpoint, ForeignText.forLog(bug));
                     }
                     return responded(bug == null ? response : BROKEN, ids, wallMillis, deliveries);
                 });

@@ -17,6 +17,7 @@ import dev.penstock.storage.model.BackfillState;
 import dev.penstock.storage.model.BackfillState.Phase;
 import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.EventBatch;
+import dev.penstock.storage.model.ForeignText;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourcePosition;
 import java.nio.charset.StandardCharsets;
@@ -413,16 +414,21 @@ public final class Backfills implements AutoCloseable {
                     now.of.id(),
                     now.of.schema(),
                     now.of.table(),
-                    cause.getMessage());
+                    ForeignText.beforeQuote(cause.getMessage()));
             // The reply does not matter: the next check reads the log's state.
             Outcomes.wake(log.failBackfill(now.of.id(), String.valueOf(cause.getMessage())), wake);
             again(now, nowNanos, AFTER_FAULT_NANOS);
             return;
         }
-        String problem = String.valueOf(cause.getMessage());
+        String problem = cause instanceof SourceFault ? String.valueOf(cause.getMessage()) : cause.toString();
         waits.begin(now.of.id(), "is tried again: " + problem, nowNanos);
         if (!problem.equals(lastProblem)) {
-            LOG.warn("backfill {} of {}.{} is tried again: {}", now.of.id(), now.of.schema(), now.of.table(), problem);
+            LOG.warn(
+                    "backfill {} of {}.{} is tried again: {}",
+                    now.of.id(),
+                    now.of.schema(),
+                    now.of.table(),
+                    ForeignText.beforeQuote(problem));
             lastProblem = problem;
         }
         again(now, nowNanos, AFTER_FAULT_NANOS);

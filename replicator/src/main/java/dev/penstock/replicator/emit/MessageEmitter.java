@@ -2,6 +2,7 @@ package dev.penstock.replicator.emit;
 
 import dev.penstock.replicator.emit.EmitServer.Message;
 import dev.penstock.storage.model.Emitted;
+import dev.penstock.storage.model.ForeignText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -158,10 +159,10 @@ public final class MessageEmitter implements AutoCloseable {
             emit(session, jobs);
             return session;
         } catch (EmitFault e) {
-            LOG.debug("A send failed: {}", e.getMessage());
+            LOG.debug("A send failed: {}", ForeignText.beforeQuote(e.getMessage()));
             fault = e;
         } catch (RuntimeException | VirtualMachineError e) {
-            LOG.error("A send failed inside the node; whether it was committed is not known", e);
+            LOG.error("A send failed inside the node; whether it was committed is not known", ForeignText.forLog(e));
             fault = new EmitFault("the send failed inside the node", true, e);
         }
         for (Job job : jobs) {
@@ -195,7 +196,7 @@ public final class MessageEmitter implements AutoCloseable {
             return session;
         } catch (EmitFault e) {
             if (last == null) {
-                LOG.warn("Messages cannot be sent: {}", e.getMessage());
+                LOG.warn("Messages cannot be sent: {}", ForeignText.beforeQuote(e.getMessage()));
             }
             unreachable = new Failure(e, System.nanoTime() + BACKOFF_NANOS);
             throw e;

@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Fault that ends the current connection to the source, by its remedy.
  *
- * <p>The code is stable, for programs; the message is one sentence for people with the remedy. Neither has row values
- * or secrets.
+ * <p>The code is stable, for programs; the message is one sentence for people with the remedy. It can quote Postgres,
+ * and with that a row, so the log gets it only through {@code ForeignText}.
  */
 public abstract sealed class SourceFault extends Exception {
 

@@ -1,6 +1,7 @@
 package dev.penstock.replicator.flow;
 
 import dev.penstock.replicator.feed.SourceFault;
+import dev.penstock.storage.model.ForeignText;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -62,7 +63,7 @@ final class BackgroundProbe<T> {
         response = null;
         return asked.handle((value, failure) -> {
                     if (failure != null) {
-                        LOG.debug("no answer of Postgres, it is asked again", failure);
+                        LOG.debug("no answer of Postgres, it is asked again", ForeignText.forLog(failure));
                     }
                     return Optional.ofNullable(value);
                 })

@@ -4,6 +4,7 @@ import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.feed.SourceProbe;
 import dev.penstock.replicator.postgres.PgServer;
+import dev.penstock.storage.model.ForeignText;
 import dev.penstock.storage.model.Lsn;
 import java.time.Clock;
 import java.util.concurrent.Executors;
@@ -53,12 +54,16 @@ public final class PausedSlot implements AutoCloseable {
         try {
             SourceStatus seen = SourceStatus.paused(config, durable, probe.health(), clock.millis());
             if (!seen.code().equals(status.code())) {
-                LOG.warn("source {}, paused: {}, {}", config.name(), seen.code(), seen.detail());
+                LOG.warn(
+                        "source {}, paused: {}, {}",
+                        config.name(),
+                        seen.code(),
+                        ForeignText.beforeQuote(seen.detail()));
             }
             status = seen;
         } catch (SourceFault | RuntimeException | VirtualMachineError e) {
             // The last status stays, and shows its age.
-            LOG.debug("source {} is paused, and its slot cannot be looked at", config.name(), e);
+            LOG.debug("source {} is paused, and its slot cannot be looked at", config.name(), ForeignText.forLog(e));
         }
     }
 

@@ -11,6 +11,7 @@ import dev.penstock.replicator.log.ReplicatedLog;
 import dev.penstock.replicator.render.EventTooLargeException;
 import dev.penstock.replicator.render.JsonBytes;
 import dev.penstock.storage.model.EventBatch;
+import dev.penstock.storage.model.ForeignText;
 import dev.penstock.storage.model.SourceState;
 import java.time.Clock;
 import java.util.Map;
@@ -191,7 +192,7 @@ final class SourceLoop {
      * Errors of the JVM can pass too, such as a lack of direct memory for a read.
      */
     private long afterFailure(Throwable e, long nowNanos) {
-        LOG.error("source {}: unexpected failure", config.name(), e);
+        LOG.error("source {}: unexpected failure", config.name(), ForeignText.forLog(e));
         disconnect();
         if (closing) {
             phase = Phase.HALTED;
@@ -269,7 +270,7 @@ final class SourceLoop {
             // The log has moved, or the source is stopped already: start again.
             throw new SourceFault.Retry("log_moved", "the log is not where the gap was to be recorded: " + decided);
         }
-        LOG.error("source {}: GAP, {}", config.name(), stoppingFor);
+        LOG.error("source {}: GAP, {}", config.name(), ForeignText.beforeQuote(stoppingFor));
         return 0;
     }
 
@@ -357,7 +358,11 @@ final class SourceLoop {
         Optional<SourceFault> doubt = fault instanceof SourceFault.Gap gap ? doubt(gap) : Optional.empty();
         disconnect();
         if (fault instanceof SourceFault.Stop) {
-            LOG.error("source {} stopped, {}: {}", config.name(), fault.code(), fault.getMessage());
+            LOG.error(
+                    "source {} stopped, {}: {}",
+                    config.name(),
+                    fault.code(),
+                    ForeignText.beforeQuote(fault.getMessage()));
             board.state(State.STOPPED, fault.code(), String.valueOf(fault.getMessage()));
             refuse("there is no gap yet: the source was retried, and stopped: " + fault.getMessage());
             phase = Phase.HALTED;
@@ -392,7 +397,11 @@ final class SourceLoop {
 
     private long retry(SourceFault fault, long wait, long nowNanos) {
         if (!fault.code().equals(board.status().code())) {
-            LOG.warn("source {} is retried, {}: {}", config.name(), fault.code(), fault.getMessage());
+            LOG.warn(
+                    "source {} is retried, {}: {}",
+                    config.name(),
+                    fault.code(),
+                    ForeignText.beforeQuote(fault.getMessage()));
         }
         board.state(State.RETRYING, fault.code(), String.valueOf(fault.getMessage()));
         phase = Phase.CONNECT;
@@ -407,7 +416,10 @@ final class SourceLoop {
      */
     private long recordGap(SourceFault.Gap gap) {
         stoppingFor = gap.code() + ": " + gap.getMessage();
-        LOG.warn("source {}: apparent gap, being recorded in the log, {}", config.name(), stoppingFor);
+        LOG.warn(
+                "source {}: apparent gap, being recorded in the log, {}",
+                config.name(),
+                ForeignText.beforeQuote(stoppingFor));
         board.state(State.RETRYING, gap.code(), String.valueOf(gap.getMessage()));
         phase = Phase.CONNECT;
         Optional<SourceState> state = log.state();

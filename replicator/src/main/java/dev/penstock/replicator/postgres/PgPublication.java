@@ -247,7 +247,7 @@ final class PgPublication {
                 throw new SourceFault.Retry(
                         "table_missing",
                         "a table to be published does not exist: correct the list of tables, or create it ("
-                                + e.getMessage() + ")",
+                                + SqlFaults.reported(e) + ")",
                         e);
             }
             throw SqlFaults.of(e, settings, "creating publication '" + settings.publication() + "'");

@@ -377,7 +377,7 @@ final class PgRowReader implements RowReader {
     private SourceFault refusedOrFault(SQLException e, Request request, String doing) throws BackfillRefused {
         String state = e.getSQLState() == null ? "" : e.getSQLState();
         String table = request.schema() + "." + request.table();
-        String reported = String.valueOf(e.getMessage()).strip().replaceAll("\\s+", " ");
+        String reported = SqlFaults.reported(e);
         if (state.equals("42501") && reported.contains("row-level security")) {
             throw new BackfillRefused("a policy hides rows of table " + table + " from role '" + settings.user()
                     + "': ALTER ROLE " + SqlFaults.quoted(settings.user()) + " BYPASSRLS (" + reported + ")");

@@ -40,7 +40,7 @@ final class SqlFaults {
     /** Fault of the stream. A change that cannot be sent fails each time: it stops the source instead of a retry. */
     static SourceFault ofReading(SQLException error, PgSettings settings) {
         String doing = "reading slot '" + settings.slot() + "'";
-        String reported = reported(error, String.valueOf(error.getSQLState()));
+        String reported = reported(error);
         if (reported.contains("invalid memory alloc request size") || reported.contains("string buffer")) {
             return new SourceFault.Stop(
                     SourceFault.TOO_LARGE,
@@ -81,7 +81,7 @@ final class SqlFaults {
 
     static SourceFault of(SQLException error, PgSettings settings, String doing) {
         String state = error.getSQLState() == null ? "" : error.getSQLState();
-        String reported = reported(error, state);
+        String reported = reported(error);
         if (state.startsWith("08") && (reported.contains("SSL") || reported.contains("hostnameverifier"))) {
             return tls(error, settings, reported);
         }
@@ -250,8 +250,9 @@ final class SqlFaults {
         return new SourceFault.Retry(code, message, error);
     }
 
-    /** The server's message on one line, with its SQLSTATE. */
-    private static String reported(SQLException error, String state) {
+    /** The server's message on one line, after its SQLSTATE, by which {@code ForeignText} finds the quote. */
+    static String reported(SQLException error) {
+        String state = error.getSQLState() == null ? "" : error.getSQLState();
         String text = error.getMessage() == null ? "no message" : error.getMessage();
         return "SQLSTATE " + (state.isEmpty() ? "none" : state) + ": "
                 + text.strip().replaceAll("\\s+", " ");

@@ -1,6 +1,7 @@
 package dev.penstock.sinks.postgres;
 
 import dev.penstock.sinks.postgres.PostgresSettings.Option;
+import dev.penstock.storage.model.ForeignText;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -116,7 +117,7 @@ final class Session {
         try {
             connection.close();
         } catch (SQLException e) {
-            LOG.debug("Cannot close a connection to a destination", e);
+            LOG.debug("Cannot close a connection to a destination", ForeignText.forLog(e));
         }
     }
 }

@@ -26,6 +26,7 @@ public final class ForeignText {
             "^(?:[a-z0-9]+\\.)+[\\w$]*(?:Exception|Error)\\b",
             "^no request succeeded since [-0-9T:.]+Z",
             "^the cluster was restored from a backup",
+            "cluster\\.master_key",
             "cannot connect",
             "the connection to Postgres failed",
             "the TLS handshake with Kafka failed",

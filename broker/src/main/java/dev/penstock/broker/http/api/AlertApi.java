@@ -2,6 +2,7 @@ package dev.penstock.broker.http.api;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.penstock.broker.alerts.Alert;
+import dev.penstock.broker.alerts.SafeSummary;
 import dev.penstock.broker.alerts.Subject;
 import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.Response;
@@ -34,7 +35,7 @@ final class AlertApi implements RouteHandler {
             out.writeArrayFieldStart("alerts");
             for (Alert alert : known.list().alerts()) {
                 if (maySee(exchange.identity(), alert.subject())) {
-                    write(out, alert);
+                    write(out, alert, exchange.identity().may(Scope.ADMIN));
                 }
             }
             out.writeEndArray();
@@ -53,7 +54,7 @@ final class AlertApi implements RouteHandler {
                 };
     }
 
-    private static void write(JsonGenerator out, Alert alert) throws IOException {
+    private static void write(JsonGenerator out, Alert alert, boolean wholeCause) throws IOException {
         out.writeStartObject();
         out.writeStringField("code", alert.code());
         out.writeStringField("severity", alert.severity().word());
@@ -64,7 +65,7 @@ final class AlertApi implements RouteHandler {
                 Instant.ofEpochMilli(alert.sinceWallMillis())
                         .truncatedTo(ChronoUnit.SECONDS)
                         .toString());
-        out.writeStringField("summary", alert.summary());
+        out.writeStringField("summary", wholeCause ? alert.summary() : SafeSummary.of(alert));
         out.writeStringField("fix", alert.fix());
         out.writeEndObject();
     }

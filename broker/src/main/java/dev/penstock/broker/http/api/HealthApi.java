@@ -6,6 +6,7 @@ import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.auth.Identity;
 import dev.penstock.broker.http.auth.Scope;
 import dev.penstock.broker.http.route.RouteHandler;
+import dev.penstock.storage.model.ForeignText;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -39,11 +40,23 @@ final class HealthApi {
             return render(
                     "sources",
                     new NodeHealth.Health(found.checks().stream()
-                            .map(check -> identity.may(Scope.MONITOR) || identity.sees(Scope.READ, check.name())
-                                    ? check
-                                    : new NodeHealth.Check(check.name(), check.ok(), check.code(), ""))
+                            .map(check -> shownTo(identity, check))
                             .toList()));
         });
+    }
+
+    private static NodeHealth.Check shownTo(Identity identity, NodeHealth.Check check) {
+        if (identity.may(Scope.ADMIN)) {
+            return check;
+        }
+        return identity.may(Scope.MONITOR) || identity.sees(Scope.READ, check.name())
+                ? new NodeHealth.Check(
+                        check.name(),
+                        check.ok(),
+                        check.code(),
+                        ForeignText.beforeQuote(check.detail()),
+                        check.coverage())
+                : new NodeHealth.Check(check.name(), check.ok(), check.code(), "");
     }
 
     private static void write(JsonGenerator out, NodeHealth.Coverage coverage) throws IOException {

@@ -6,6 +6,7 @@ import dev.penstock.broker.ports.Refused;
 import dev.penstock.broker.sinks.types.Destination;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.Sink;
+import dev.penstock.storage.model.ForeignText;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
@@ -72,7 +73,7 @@ public final class SinkTester {
         try {
             sink.close();
         } catch (Exception e) {
-            LOG.warn("Cannot close a sink after its test: {}", e.toString());
+            LOG.warn("Cannot close a sink after its test: {}", ForeignText.knownWords(e.toString()));
         }
     }
 }

@@ -14,6 +14,7 @@ import dev.penstock.sinks.Outcome.Fault;
 import dev.penstock.sinks.SinkBatch;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.ErrorText;
+import dev.penstock.storage.model.ForeignText;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
@@ -203,8 +204,10 @@ public final class StoredSinks implements SinkCatalog {
         }
         GroupChange pause = new GroupChange.Builder().paused(true).build().withSettings(fields);
         return write(sink, pause)
-                .thenRun(() ->
-                        LOG.warn("Sink {} is disabled: {}; resume it once its test succeeds", sink.group(), reason));
+                .thenRun(() -> LOG.warn(
+                        "Sink {} is disabled: {}; 'penstock sinks show' has the whole reason. Resume it once its test succeeds",
+                        sink.group(),
+                        ForeignText.knownWords(reason)));
     }
 
     @Override

@@ -5625,7 +5625,7 @@ components:
     Scope: { type: string,
         description: '`admin`, `monitor`, `view`, `consume:<group>`, `read:<stream>` or `send:<queue>`; `*` in a name stands for any characters.' }
     Withheld: { type: array, items: { type: string },
-        description: 'Members that a key with only the scope `view` does not get, even if they are otherwise required. Of `url` it gets the origin.' }
+        description: 'Members that a key with only the scope `view` or `monitor` does not get, even if they are otherwise required. Of `url` it gets the origin.' }
     Key:
       type: object
       required: [id, origin, state, scopes]
