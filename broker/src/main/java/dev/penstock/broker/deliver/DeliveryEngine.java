@@ -178,10 +178,28 @@ final class DeliveryEngine {
         if (!phase.isInFlight() && group.hasDueAcks(nowNanos)) {
             submitAcks(group);
         }
-        group.takeReceives(receive -> receive.response().isDone()
-                        || (phase.endsWaits() && receive.isOver(nowNanos, phase.foundNothing())))
-                .forEach(receive -> effects.add(new DeliveryEffect.RespondEmpty(receive)));
+        if (group.endsWaitWithoutPlan(nowNanos)) {
+            try (MachineView view = state.openView()) {
+                group.sawExhausted(
+                        view.group(group.name).map(GroupState::exhausted).orElse(0L) > 0);
+            } catch (Refused refused) {
+                refuse(group, refused);
+            }
+        }
+        group.takeReceives(receive -> receive.response().isDone() || group.isOver(receive, nowNanos))
+                .forEach(receive -> effects.add(
+                        group.awaitsDeadLetters(receive)
+                                ? new DeliveryEffect.Refuse(receive, deadLettersLate(group))
+                                : new DeliveryEffect.RespondEmpty(receive)));
         return group.nextTimer(nowNanos);
+    }
+
+    private static Refused deadLettersLate(WaitingGroup group) {
+        return new Refused(
+                ErrorCode.OVERLOADED,
+                "failed messages of group '" + group.name + "' were not stored as dead letters within "
+                        + PendingReceive.DEAD_LETTERS_MILLIS
+                        + " ms, because the log is busy or a disk is full; repeat the receive");
     }
 
     // ---- plans ----
@@ -211,6 +229,7 @@ final class DeliveryEngine {
             groups.use(group, null);
             throw GroupCommandExecutor.unknownGroup(view, group.name);
         }
+        group.sawExhausted(of.exhausted() > 0);
         ReadCursor cursor = cursorFor(group, of);
         long logMillis = state.logTimeMillis();
         List<Round.Expected> expected = List.of();

@@ -198,7 +198,8 @@ final class ReceiveService implements AutoCloseable {
 
     private void perform(DeliveryEffect effect, long nowNanos) {
         if (effect instanceof DeliveryEffect.Respond respond) {
-            responder.read(respond.grant(), reading(respond.receive()));
+            responder.read(
+                    respond.grant(), ShortLeases.endedAfter(reading(respond.receive()), respond.grant(), submitter));
         } else if (effect instanceof DeliveryEffect.RespondPrefetched respond) {
             respondPrefetched(respond.receive(), respond.grant(), respond.small());
         } else if (effect instanceof DeliveryEffect.RespondEmpty respond) {

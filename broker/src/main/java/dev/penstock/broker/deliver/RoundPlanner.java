@@ -24,9 +24,6 @@ final class RoundPlanner {
     /** At about 20 bytes each, this many messages stay below the 512 KiB of an entry of leases. */
     static final int MAX_MESSAGES_PER_ENTRY = 20_000;
 
-    /** The lease for a visibility timeout of 0 where the message would be gone before the response could read it. */
-    private static final long SHORT_LEASE_MILLIS = 1_000;
-
     /**
      * @param served the receives that get messages, by the first commands
      * @param evaluatedTo no event from the read position up to this offset is available
@@ -129,7 +126,7 @@ final class RoundPlanner {
         long visibilityMillis = request.visibilityMillis(group);
         boolean movesOnAtOnce =
                 visibilityMillis == 0 && Arrays.stream(plan.retries()).anyMatch(this::isLastOfDeadLetter);
-        Command.Grant grant = plan.grant(group, movesOnAtOnce ? SHORT_LEASE_MILLIS : visibilityMillis);
+        Command.Grant grant = plan.grant(group, movesOnAtOnce ? ShortLeases.MILLIS : visibilityMillis);
         Optional<ReceiveAttempt> attempt = request.attemptIn(group);
         return attempt.isPresent() ? new Command.GrantAttempt(attempt.get(), grant) : grant;
     }

@@ -34,6 +34,9 @@ final class WaitingGroup {
     /** Messages may become available at this time although nothing is applied. */
     private OptionalLong wakeNanos = OptionalLong.empty();
 
+    /** Whether messages are about to become dead letters. The group is woken when the last of them is stored. */
+    private boolean hasExhausted;
+
     private long acksDueNanos;
     private long backOffUntilNanos;
     private long lastUsedNanos;
@@ -144,6 +147,33 @@ final class WaitingGroup {
         wakeNanos = nextWakeNanos;
     }
 
+    void sawExhausted(boolean any) {
+        hasExhausted = any;
+    }
+
+    /** An empty response tells a client that its failed messages are dead letters. A sink, which has a gate, does not ask. */
+    boolean awaitsDeadLetters(PendingReceive receive) {
+        return hasExhausted && receive.request().gate().isEmpty();
+    }
+
+    /** Whether the receive ends without messages. */
+    boolean isOver(PendingReceive receive, long nowNanos) {
+        return phase.endsWaits() && nowNanos - deadlineNanos(receive) >= 0;
+    }
+
+    /** Whether a receive ends although no plan has shown that the group has no messages. */
+    boolean endsWaitWithoutPlan(long nowNanos) {
+        return phase.endsWaits()
+                && !phase.foundNothing()
+                && receives.stream().anyMatch(receive -> isOver(receive, nowNanos));
+    }
+
+    private long deadlineNanos(PendingReceive receive) {
+        return awaitsDeadLetters(receive)
+                ? receive.deadLettersDeadlineNanos()
+                : receive.deadlineNanos(phase.foundNothing());
+    }
+
     void backOff(long nowNanos) {
         backOffUntilNanos = nowNanos + BACK_OFF_NANOS;
     }
@@ -176,7 +206,7 @@ final class WaitingGroup {
         }
         if (phase.endsWaits()) {
             for (PendingReceive receive : receives) {
-                due = earlier(due, receive.deadlineNanos(phase.foundNothing()));
+                due = earlier(due, deadlineNanos(receive));
             }
         }
         return OptionalLong.of(due);

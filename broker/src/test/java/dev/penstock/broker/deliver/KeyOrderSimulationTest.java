@@ -395,10 +395,15 @@ class KeyOrderSimulationTest {
     }
 
     private void settle(SteppedGroups groups, int offset) {
-        ReceiptResults response = groups.service()
-                .ack("g", List.of(receipts.getOrDefault(offset, "")))
-                .join();
-        if (response.results().get(0) == ItemOutcome.OK) {
+        CompletableFuture<ReceiptResults> response =
+                groups.service().ack("g", List.of(receipts.getOrDefault(offset, "")));
+        // The acknowledgements of a busy group wait for its next round.
+        for (int i = 0; i < 100 && !response.isDone(); i++) {
+            nanos.addAndGet(1_000_000);
+            groups.round();
+        }
+        assertThat(response).isDone();
+        if (response.join().results().get(0) == ItemOutcome.OK) {
             checker.settled(offset);
         }
         receipts.remove(offset);

@@ -10,7 +10,8 @@ import java.util.Set;
  *
  * @param replies replies in the order of the commands
  * @param grownStreams streams with new events
- * @param freedGroups groups with newly available messages, and created, moved or deleted groups
+ * @param freedGroups groups with newly available messages, groups whose last exhausted message is gone, and created,
+ *     moved or deleted groups
  * @param exhausted true if the deliveries of a message were exhausted, which becomes a dead letter next
  * @param freedKeys keys of acknowledged messages by ordered group, and subjects without unsettled messages
  */

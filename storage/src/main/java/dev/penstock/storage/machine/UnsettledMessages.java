@@ -363,6 +363,9 @@ final class UnsettledMessages {
 
     private void leave(ApplyContext entry, Group group, UnsettledMessage message) {
         count(group, message, -1);
+        if (message.state() == State.EXHAUSTED && group.exhausted == 0) {
+            entry.freedGroups.add(group.id);
+        }
         removeIndexRow(entry, group.id, group.generation, message);
     }
 
