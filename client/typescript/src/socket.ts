@@ -3,6 +3,9 @@ type WebSocketWithHeaders = new (url: string, options: {headers: Record<string, 
 
 const UTF8 = new TextDecoder();
 
+/** A node limits the connections from one address, and a consumer without a backlog needs no socket. */
+const IDLE_MILLIS = 5_000;
+
 /** Where a socket leads. */
 export interface Endpoint {
     url: string;
@@ -19,14 +22,15 @@ export interface Endpoint {
 export class RequestSocket {
     readonly #endpoint: Endpoint;
     readonly #pending: ((response: unknown) => void)[] = [];
-    readonly #handshake: ReturnType<typeof setTimeout>;
+    /** Closes the socket if the handshake takes too long, or if it is idle. */
+    #closing: ReturnType<typeof setTimeout>;
     #socket: WebSocket | undefined;
     #isClosed = false;
 
     /** Connects in the background. */
     constructor(endpoint: Endpoint) {
         this.#endpoint = endpoint;
-        this.#handshake = setTimeout(() => { this.close(); }, endpoint.answerMillis);
+        this.#closing = setTimeout(() => { this.close(); }, endpoint.answerMillis);
         this.#connect().catch(() => { this.close(); });
     }
 
@@ -43,7 +47,7 @@ export class RequestSocket {
         const socket = new (WebSocket as unknown as WebSocketWithHeaders)(this.#endpoint.url, {headers});
         this.#socket = socket;
         socket.binaryType = 'arraybuffer';
-        socket.onopen = () => { clearTimeout(this.#handshake); };
+        socket.onopen = () => { this.#closeWhenIdle(); };
         socket.onmessage = ({data}: MessageEvent<ArrayBuffer>) => { this.#take(data); };
         socket.onerror = socket.onclose = () => { this.close(); };
     }
@@ -52,8 +56,16 @@ export class RequestSocket {
         try {
             const response: unknown = JSON.parse(UTF8.decode(data));
             this.#pending.shift()?.(response);
+            this.#closeWhenIdle();
         } catch {
             this.close();
+        }
+    }
+
+    #closeWhenIdle(): void {
+        clearTimeout(this.#closing);
+        if (this.#pending.length === 0 && !this.#isClosed) {
+            this.#closing = setTimeout(() => { this.close(); }, IDLE_MILLIS);
         }
     }
 
@@ -73,6 +85,7 @@ export class RequestSocket {
                 resolve(undefined);
                 return;
             }
+            clearTimeout(this.#closing);
             const timer = setTimeout(() => {
                 this.#endpoint.onSilence();
                 this.close();
@@ -91,7 +104,7 @@ export class RequestSocket {
             return;
         }
         this.#isClosed = true;
-        clearTimeout(this.#handshake);
+        clearTimeout(this.#closing);
         this.#socket?.close();
         this.#pending.splice(0).forEach((respond) => { respond(undefined); });
     }

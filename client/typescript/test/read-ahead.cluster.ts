@@ -7,6 +7,7 @@ import {connect, createServer, type AddressInfo} from 'node:net';
 import {test, type TestContext} from 'node:test';
 import type {Leased} from '../src/groups.js';
 import {PenstockClient, type ConsumeOptions, type GroupSettings, type Message} from '../src/index.js';
+import {RequestSocket} from '../src/socket.js';
 import {problem, serve} from './server.js';
 
 const {PENSTOCK_URL: NODE = '', PENSTOCK_TOKEN: TOKEN = '', PENSTOCK_FROM: FROM = ''} = process.env;
@@ -272,4 +273,28 @@ test('reads nothing ahead in a group that delivers a message only once', PATIENC
     await backlog.consume(3 * BATCH);
 
     assert.equal(backlog.handshakes.length, 0);
+});
+
+test('closes a socket that is idle, but not while a receive waits', PATIENCE, async (context) => {
+    const backlog = await Backlog.create(context, {filter: {tables: ['public.nothing']}});
+    const [connection, requests] = await new Promise<[WebSocket, RequestSocket]>((resolve) => {
+        globalThis.WebSocket = class extends RealWebSocket {
+            constructor(url: string | URL, options?: string | string[]) {
+                super(url, options);
+                this.addEventListener('open', () => { resolve([this, socket]); });
+            }
+        };
+        const socket = new RequestSocket({
+            url: `ws://${new URL(NODE).host}/v1/groups/${backlog.group}/receive`,
+            token: () => Promise.resolve(TOKEN),
+            isCurrent: () => true,
+            answerMillis: 30_000,
+            onSilence: () => undefined,
+        });
+    });
+
+    assert.notEqual(await requests.request({wait: '6s'}), undefined);
+
+    await once(connection, 'close');
+    assert.equal(requests.isOver, true);
 });

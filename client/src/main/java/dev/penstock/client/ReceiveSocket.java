@@ -24,7 +24,11 @@ final class ReceiveSocket implements WebSocket.Listener {
     /** This many receipts fit into the 64 KiB that a node takes in one message. */
     static final int MAX_ACKS = 1_000;
 
+    /** A node limits the connections from one address, and a consumer without a backlog needs no socket. */
+    private static final Duration IDLE = Duration.ofSeconds(5);
+
     private final Duration timeout;
+    private final Duration idle;
     private final BooleanSupplier isAtLeader;
     private final Runnable onSilence;
     private final Queue<CompletableFuture<List<Message>>> pending = new ConcurrentLinkedQueue<>();
@@ -33,6 +37,9 @@ final class ReceiveSocket implements WebSocket.Listener {
 
     /** The JDK takes one message at a time, so each waits for the one before. Guarded by this. */
     private CompletableFuture<WebSocket> sent = opened;
+
+    /** When the socket was opened, or last had a response. */
+    private volatile long usedNanos;
 
     /** The response that is arriving. The JDK calls a listener's methods one after the other. */
     private byte[] response = new byte[0];
@@ -44,7 +51,13 @@ final class ReceiveSocket implements WebSocket.Listener {
      * @param onSilence called when a receive has no response within the timeout
      */
     ReceiveSocket(Duration timeout, BooleanSupplier isAtLeader, Runnable onSilence) {
+        this(timeout, IDLE, isAtLeader, onSilence);
+    }
+
+    /** @param idle the socket closes when it has had no receive for this long */
+    ReceiveSocket(Duration timeout, Duration idle, BooleanSupplier isAtLeader, Runnable onSilence) {
         this.timeout = timeout;
+        this.idle = idle;
         this.isAtLeader = isAtLeader;
         this.onSilence = onSilence;
     }
@@ -80,7 +93,19 @@ final class ReceiveSocket implements WebSocket.Listener {
     @Override
     public void onOpen(WebSocket socket) {
         socket.request(Long.MAX_VALUE);
+        usedNanos = System.nanoTime();
         opened.complete(socket);
+        closeWhenIdle();
+    }
+
+    /** Holds the lock, because the messages of a receive that left during the close would stay leased. */
+    private synchronized void closeWhenIdle() {
+        long leftNanos = idle.toNanos() - (pending.isEmpty() ? System.nanoTime() - usedNanos : 0);
+        if (leftNanos <= 0) {
+            close();
+        } else if (!closed) {
+            CompletableFuture.delayedExecutor(leftNanos, TimeUnit.NANOSECONDS).execute(this::closeWhenIdle);
+        }
     }
 
     @Override
@@ -91,6 +116,7 @@ final class ReceiveSocket implements WebSocket.Listener {
         }
         part.get(response, length, part.remaining());
         length = last ? 0 : end;
+        usedNanos = System.nanoTime();
         CompletableFuture<List<Message>> oldest = last ? pending.poll() : null;
         if (oldest != null) {
             complete(oldest, end);
