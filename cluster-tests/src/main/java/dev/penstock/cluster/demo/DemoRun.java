@@ -5,6 +5,7 @@ import dev.penstock.cluster.load.Consumer;
 import dev.penstock.cluster.load.ConsumerRecord;
 import dev.penstock.cluster.load.Ledger;
 import dev.penstock.cluster.load.Workload;
+import dev.penstock.cluster.process.NodeSpec;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.sql.SQLException;
@@ -55,10 +56,15 @@ public final class DemoRun {
     }
 
     private int show(Demo demo, ShutdownSignal ending) throws IOException, InterruptedException {
+        LimitWarnings warnings = new LimitWarnings(
+                demo.parts().cluster().specs().stream().map(NodeSpec::log).toList());
         screen.text(Banner.text(demo, options, screen.elapsedSeconds()));
         if (!options.load()) {
-            while (!ending.awaitAsked(Duration.ofHours(1))) {
-                screen.step("still running");
+            for (long seconds = 1; !ending.awaitAsked(Duration.ofSeconds(1)); seconds++) {
+                warnings.next().forEach(screen::error);
+                if (seconds % 3_600 == 0) {
+                    screen.step("still running");
+                }
             }
             return EXIT_OK;
         }
@@ -76,6 +82,7 @@ public final class DemoRun {
             workload.start();
             Duration pause = screen.terminal() ? Duration.ofSeconds(1) : Duration.ofSeconds(5);
             while (!ending.awaitAsked(pause)) {
+                warnings.next().forEach(screen::error);
                 screen.live(line.text());
             }
         } finally {

@@ -51,7 +51,9 @@ public final class DevRun {
         ending.install();
         try (workspace) {
             ManagedProcess node = start();
+            LimitWarnings warnings = new LimitWarnings(List.of(node.log()));
             while (!ending.awaitAsked(Duration.ofSeconds(1))) {
+                warnings.next().forEach(screen::error);
                 if (!node.isAlive()) {
                     throw new StoppedException(
                             "the node ended with status " + node.exitCode() + ":\n" + node.logTail());

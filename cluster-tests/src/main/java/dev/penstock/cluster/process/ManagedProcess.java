@@ -27,6 +27,10 @@ public final class ManagedProcess {
         this.process = process;
     }
 
+    public Path log() {
+        return log;
+    }
+
     /** @param log appended to */
     public static ManagedProcess start(String name, List<String> command, Path directory, Path log) throws IOException {
         List<String> words = new ArrayList<>(Watchdog.ownSession());
