@@ -62,8 +62,13 @@ public record Response(
             return false;
         }
 
-        /** Returns whether the message that is being written has become too old to be finished. */
+        /** Returns whether a message that is being written, or waits for that, has become too old to be finished. */
         default boolean isOverdue() {
+            return false;
+        }
+
+        /** Returns whether this is a pipeline that only waits for the next request. */
+        default boolean isIdle() {
             return false;
         }
 

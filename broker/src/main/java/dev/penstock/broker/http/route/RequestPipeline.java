@@ -205,7 +205,13 @@ public final class RequestPipeline implements Response.Feed, Response.Listener {
 
     @Override
     public boolean isOverdue() {
-        return writing != null && writing.tooLate();
+        return (writing != null && writing.tooLate())
+                || pending.stream().anyMatch(request -> request.response != null && request.response.tooLate());
+    }
+
+    @Override
+    public boolean isIdle() {
+        return !draining && pending.isEmpty() && writing == null;
     }
 
     @Override

@@ -12,11 +12,9 @@ import dev.penstock.broker.ports.ErrorCode;
 import io.netty.channel.Channel;
 import java.net.InetAddress;
 import java.util.LinkedHashSet;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -28,6 +26,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A connection above a limit stays open until its first request, because that may be a health check. A trusted proxy
  * has no limit per address: each of its requests counts as a connection of its client until it is answered.
+ *
+ * <p>The WebSockets of consumers are counted apart too, with the limits of clients. A consumer has one beside its other
+ * connection and can do without it, so it must not take the place of another consumer's only connection.
  */
 final class ConnectionGate {
 
@@ -40,10 +41,11 @@ final class ConnectionGate {
     private final HttpCounters counters;
     private final Supplier<Set<InetAddress>> memberAddresses;
     private final TrustedProxies proxies;
-    private final AtomicInteger clients = new AtomicInteger();
-    private final AtomicInteger peers = new AtomicInteger();
+    private final ConnectionCount clients = new ConnectionCount();
+    private final ConnectionCount peers = new ConnectionCount();
+    private final ConnectionCount pipelines = new ConnectionCount();
     private final LineLimit lines = new LineLimit(System::nanoTime);
-    private final Map<InetAddress, Integer> perAddress = new ConcurrentHashMap<>();
+    private final Set<InetAddress> exempted = ConcurrentHashMap.newKeySet();
 
     /** The oldest comes first. Guarded by itself. */
     private final Set<Admission> excess = new LinkedHashSet<>();
@@ -62,56 +64,28 @@ final class ConnectionGate {
 
     /** Counts a new connection until it closes. */
     Admission admit(Channel channel, InetAddress remote) {
-        Admission admission = new Admission(channel, remote, count(channel, remote));
+        Admission admission = new Admission(channel, remote);
         onClose(channel, admission::endRequest);
         if (admission.isExcess()) {
             keepExcess(admission);
+        } else {
+            counters.connectionOpened();
+            onClose(channel, () -> {
+                admission.leave.run();
+                counters.connectionClosed();
+            });
         }
         return admission;
     }
 
-    /** Returns the limit that the connection exceeds, in which case it is not counted. */
-    private Optional<Limit> count(Channel channel, InetAddress remote) {
-        if (memberAddresses.get().contains(remote)) {
-            return count(channel, peers, limits.maxPeerConnections(), () -> {})
-                    ? Optional.empty()
-                    : Optional.of(Limit.PEER_CONNECTIONS);
+    /** Clients on the machine of a node or proxy have no limit per address, so they would first meet it in production. */
+    private void warnOfExemption(InetAddress address) {
+        if (exempted.add(address)) {
+            LOG.warn(
+                    "Clients at {} have more than {}. That is allowed on the machine of a node or a trusted proxy, but would be refused from another machine",
+                    address.getHostAddress(),
+                    named(Limit.CONNECTIONS_PER_ADDRESS));
         }
-        boolean limited = !proxies.contains(remote);
-        if (limited && !enter(remote)) {
-            return Optional.of(Limit.CONNECTIONS_PER_ADDRESS);
-        }
-        Runnable leave = limited ? () -> leave(remote) : () -> {};
-        return count(channel, clients, limits.maxConnections(), leave)
-                ? Optional.empty()
-                : Optional.of(Limit.CONNECTIONS);
-    }
-
-    private boolean count(Channel channel, AtomicInteger open, int limit, Runnable leave) {
-        if (open.incrementAndGet() > limit) {
-            open.decrementAndGet();
-            leave.run();
-            return false;
-        }
-        counters.connectionOpened();
-        onClose(channel, () -> {
-            open.decrementAndGet();
-            leave.run();
-            counters.connectionClosed();
-        });
-        return true;
-    }
-
-    private boolean enter(InetAddress address) {
-        if (perAddress.merge(address, 1, Integer::sum) > limits.maxConnectionsPerAddress()) {
-            leave(address);
-            return false;
-        }
-        return true;
-    }
-
-    private void leave(InetAddress address) {
-        perAddress.computeIfPresent(address, (key, count) -> count == 1 ? null : count - 1);
     }
 
     private void keepExcess(Admission admission) {
@@ -175,12 +149,53 @@ final class ConnectionGate {
         /** The client behind a proxy for whom the current request counts. */
         private @Nullable InetAddress counted;
 
-        private Admission(Channel channel, InetAddress remote, Optional<Limit> exceeded) {
+        /** Gives back the place that the connection has. */
+        private Runnable leave = () -> {};
+
+        private Admission(Channel channel, InetAddress remote) {
             this.channel = channel;
             this.remote = remote;
             this.fromProxy = proxies.contains(remote);
-            this.exceeded = exceeded;
             this.client = remote;
+            this.exceeded = memberAddresses.get().contains(remote)
+                    ? moveTo(peers, limits.maxPeerConnections(), Limit.PEER_CONNECTIONS)
+                    : moveTo(clients, limits.maxConnections(), Limit.CONNECTIONS);
+        }
+
+        /** Takes a place in this count instead of the present one, or returns the limit that forbids it. */
+        private Optional<Limit> moveTo(ConnectionCount count, int max, Limit ofAll) {
+            InetAddress address = client;
+            boolean limited = !proxies.contains(address);
+            boolean entered = limited && count.enter(address, limits.maxConnectionsPerAddress());
+            if (limited && !entered) {
+                if (!memberAddresses.get().contains(address)) {
+                    return Optional.of(Limit.CONNECTIONS_PER_ADDRESS);
+                }
+                warnOfExemption(address);
+            }
+            Runnable leaveAddress = entered ? () -> count.leave(address) : () -> {};
+            if (!count.enter(max)) {
+                leaveAddress.run();
+                return Optional.of(ofAll);
+            }
+            leave.run();
+            leave = () -> {
+                count.leave();
+                leaveAddress.run();
+            };
+            return Optional.empty();
+        }
+
+        /** Counts the connection as a consumer's WebSocket. Throws {@link HttpFailure} if there are too many of these. */
+        void becomePipeline() {
+            // A closed connection has given its place back, although its handlers may not know yet.
+            if (channel.isOpen()) {
+                Optional<Limit> reached = moveTo(pipelines, limits.maxConnections(), Limit.CONNECTIONS);
+                if (reached.isPresent()) {
+                    throw refusal(reached.get());
+                }
+                endRequest();
+            }
         }
 
         /** Whether the connection is above a limit, and so may carry one health check and nothing else. */
@@ -198,17 +213,20 @@ final class ConnectionGate {
             if (isExcess()) {
                 throw refusal();
             }
-            if (fromProxy && !proxies.contains(client)) {
-                if (!enter(client)) {
+            if (fromProxy) {
+                if (clients.enter(client, limits.maxConnectionsPerAddress())) {
+                    counted = client;
+                } else if (proxies.contains(client)) {
+                    warnOfExemption(client);
+                } else {
                     throw refusal(Limit.CONNECTIONS_PER_ADDRESS);
                 }
-                counted = client;
             }
         }
 
         void endRequest() {
             if (counted != null) {
-                leave(counted);
+                clients.leave(counted);
                 counted = null;
             }
         }

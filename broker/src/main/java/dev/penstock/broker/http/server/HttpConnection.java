@@ -183,8 +183,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
             return;
         }
         if (response.listener().isPresent()) {
-            Response head = new Response(response.status(), response.headers(), List.of(), Optional.empty());
-            switchTo(context, new ProtocolSwitch.Accepted(head, new WebSocketConnection(response, limits, counters)));
+            openWebSocket(context, response);
             return;
         }
         Response sent = response;
@@ -200,6 +199,19 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
                         && request.head().keepsAlive()
                         && receiver.isWhole()
                         && sent.feed().isEmpty());
+    }
+
+    private void openWebSocket(ChannelHandlerContext context, Response response) {
+        try {
+            if (response.listener().orElseThrow().isPipeline()) {
+                admission.becomePipeline();
+            }
+            Response head = new Response(response.status(), response.headers(), List.of(), Optional.empty());
+            switchTo(context, new ProtocolSwitch.Accepted(head, new WebSocketConnection(response, limits, counters)));
+        } catch (HttpFailure tooMany) {
+            response.releaseMessages(counters);
+            refuse(context, tooMany);
+        }
     }
 
     /** Refuses a request that is not well-formed, too large or too slow, and ends the connection. */

@@ -67,6 +67,7 @@ final class WebSocketConnection extends SimpleChannelInboundHandler<WebSocketFra
     private long countedBytes;
     private int unsentPongs;
     private long lastReadNanos = System.nanoTime();
+    private long lastBusyNanos = lastReadNanos;
     private boolean closing;
 
     /** @param response has a feed and a listener */
@@ -111,7 +112,18 @@ final class WebSocketConnection extends SimpleChannelInboundHandler<WebSocketFra
         } else if (client.isOverdue()) {
             Ignored.outcome(context.close());
         } else {
+            endIfIdle();
             scheduleStallCheck(context);
+        }
+    }
+
+    /** Pings and pongs do not keep a pipeline open. */
+    private void endIfIdle() {
+        if (!client.isIdle()) {
+            lastBusyNanos = System.nanoTime();
+        } else if (System.nanoTime() - lastBusyNanos > limits.idle().toNanos()) {
+            counters.hit(HttpCounters.Limit.IDLE);
+            client.drain();
         }
     }
 
@@ -218,6 +230,7 @@ final class WebSocketConnection extends SimpleChannelInboundHandler<WebSocketFra
         if (frame instanceof PingWebSocketFrame) {
             pong(context, frame);
         } else if (frame instanceof TextWebSocketFrame text && text.isFinalFragment()) {
+            lastBusyNanos = lastReadNanos;
             client.received(text.text());
         } else if (frame instanceof CloseWebSocketFrame end) {
             int code = end.statusCode();

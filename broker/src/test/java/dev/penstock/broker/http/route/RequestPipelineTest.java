@@ -1,15 +1,23 @@
 package dev.penstock.broker.http.route;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.penstock.broker.http.Headers;
+import dev.penstock.broker.http.HttpCounters;
+import dev.penstock.broker.http.HttpLimits;
 import dev.penstock.broker.http.InMemoryGroups;
 import dev.penstock.broker.http.RawClient;
+import dev.penstock.broker.http.Request;
+import dev.penstock.broker.http.RequestHead;
 import dev.penstock.broker.http.TestNode;
 import dev.penstock.broker.http.WebSocketHandshake;
+import dev.penstock.broker.http.peer.Ignored;
 import dev.penstock.storage.model.GroupConfig;
+import io.netty.channel.DefaultEventLoop;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;
@@ -24,10 +32,13 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Receives over a WebSocket, spoken by the client of the JDK. */
 @Timeout(60)
@@ -125,6 +136,52 @@ class RequestPipelineTest {
         assertThat(groups.leased("orders")).isEqualTo(2);
     }
 
+    private static TestNode leaderWith(HttpLimits limits) throws IOException {
+        TestNode node = TestNode.start(limits);
+        node.groups.with("orders", GroupConfig.Ordering.NONE);
+        node.leader.leads("n1");
+        return node;
+    }
+
+    @Test
+    void shouldCloseAnIdleSocketButNotOneWhoseReceiveWaits() throws Exception {
+        Duration minute = Duration.ofMinutes(1);
+        try (TestNode node =
+                leaderWith(HttpLimits.defaults().withTimes(minute, minute, Duration.ofSeconds(2), minute))) {
+            Client waiting = new Client(node, TestNode.CONSUMER).send(WAITING);
+            Client idle = new Client(node, TestNode.CONSUMER).send("{}");
+
+            assertThat(idle.closed.get(20, TimeUnit.SECONDS)).isEqualTo(WebSocketHandshake.COME_AGAIN);
+
+            assertThat(node.counters.hits(HttpCounters.Limit.IDLE)).isOne();
+            node.groups.insert(1);
+            assertThat(waiting.next().path("messages")).hasSize(1);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10, 2", "2, 10"})
+    void shouldCountSocketsApartFromOtherConnections(int total, int perAddress) throws Exception {
+        try (TestNode node = leaderWith(HttpLimits.defaults().withConnections(total, perAddress, 10))) {
+            Client first = new Client(node, TestNode.CONSUMER);
+            Client second = new Client(node, TestNode.CONSUMER);
+
+            try (RawClient client = node.connect()) {
+                assertThat(client.call("POST", RECEIVE, TestNode.CONSUMER, "{}").status())
+                        .isEqualTo(200);
+                assertThatThrownBy(() -> new Client(node, TestNode.CONSUMER))
+                        .rootCause()
+                        .hasMessageContaining("503");
+            }
+
+            first.socket.abort();
+            second.socket.abort();
+            await().until(() -> node.counters.openConnections() == 0);
+            assertThat(new Client(node, TestNode.CONSUMER).send("{}").next().has("messages"))
+                    .isTrue();
+        }
+    }
+
     @Test
     void shouldForwardOneReceiveAtATimeUnlessItIsALongPoll() throws Exception {
         groups.insert(200);
@@ -198,6 +255,31 @@ class RequestPipelineTest {
 
         assertThat(client.next().path("code").asText()).isEqualTo("ANSWER_TOO_LATE");
         await().until(() -> groups.state("orders").ready() == 1);
+    }
+
+    @Test
+    void shouldGiveUpBeforeTheLeasesOfAResponseEndThatWaitsForItsTurn() {
+        groups.insert(1);
+        Headers key = new Headers(List.of(new Headers.Header("Authorization", TestNode.CONSUMER)));
+        Request get = new Request(new RequestHead("GET", RECEIVE, true, key), new byte[0], false);
+        DefaultEventLoop loop = new DefaultEventLoop();
+        Exchange handshake = new Exchange(get, Optional.empty(), "id", loop, response -> {});
+        RequestPipeline pipeline =
+                new RequestPipeline(handshake, leader.router, HttpLimits.defaults(), leader.counters);
+        try {
+            loop.execute(() -> pipeline.received("{}"));
+            await().until(() -> leader.answered.contains(200));
+
+            groups.clock.by = Duration.ofSeconds(20);
+
+            await().until(() -> loop.submit(pipeline::isOverdue).get());
+        } finally {
+            loop.execute(pipeline::closed);
+            Ignored.outcome(loop.shutdownGracefully());
+        }
+        await().until(() -> groups.state("orders").ready() == 1);
+        assertThat(groups.receive("orders", 1).deliveries().get(0).deliveryCount())
+                .isOne();
     }
 
     private Client whileAGrantIsInTheLog() {
