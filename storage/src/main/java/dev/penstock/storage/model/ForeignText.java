@@ -28,6 +28,7 @@ public final class ForeignText {
             "^the cluster was restored from a backup",
             "cluster\\.master_key",
             "cannot connect",
+            "correct the settings database and password",
             "the connection to Postgres failed",
             "the TLS handshake with Kafka failed",
             "Kafka (?:refused the login|refuses a setting|did not confirm|does not let this user (?:write|use the transactional id))",
