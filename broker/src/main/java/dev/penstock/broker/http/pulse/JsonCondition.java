@@ -1,6 +1,7 @@
 package dev.penstock.broker.http.pulse;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.Json;
 import dev.penstock.broker.plan.filter.JsonSlice;
@@ -196,7 +197,8 @@ final class JsonCondition {
         Like like = pattern.apply(value.textValue());
         return tested(
                 JsonSlice::isString,
-                (found, row) -> like.test(path.isMissingNode() ? found.written() : found.text(), row));
+                (found, row) ->
+                        like.test(path.isMissingNode() ? new TextNode(found.text()).toString() : found.text(), row));
     }
 
     private Condition element(String index, JsonNode wanted) {
