@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
 @Isolated("it silences the loggers that other tests listen to")
 class BrokerSimulationTest {
 
-    private static final long DEFAULT_SEEDS = 50;
+    private static final long DEFAULT_SEEDS = 65;
     private static final int DEFAULT_STEPS = 14_000;
     private static final int STEPS = Integer.getInteger("penstock.sim.steps", DEFAULT_STEPS);
 
