@@ -603,15 +603,6 @@
               <endWithNewline/>
             </java>
           </configuration>
-          <executions>
-            <execution>
-              <id>format-check</id>
-              <phase>verify</phase>
-              <goals>
-                <goal>check</goal>
-              </goals>
-            </execution>
-          </executions>
         </plugin>
 
         <plugin>

@@ -11,10 +11,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine.ParameterException;
 
 /** The program takes the commands that the console shows. A test of the console keeps their list true. */
+@Tag("slow")
 class ConsoleCommandsTest {
 
     private static final Path COMMANDS = Path.of("src/test/console/logic/commands.txt");

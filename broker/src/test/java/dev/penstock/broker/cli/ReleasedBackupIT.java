@@ -16,10 +16,12 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** This version restores a backup that the program of a release wrote. The README beside the files describes what it has. */
+@Tag("slow")
 class ReleasedBackupIT {
 
     private static final ObjectMapper JSON = new ObjectMapper();

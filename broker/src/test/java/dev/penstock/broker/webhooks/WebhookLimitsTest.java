@@ -20,12 +20,14 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The memory and the connections that webhooks share, and the size of their batches, in virtual time. */
+@Tag("slow")
 class WebhookLimitsTest {
 
     private static final int CONNECTIONS = 200;

@@ -26,6 +26,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
@@ -39,6 +40,7 @@ import software.amazon.awssdk.services.sqs.model.ReceiveMessageRequest;
 
 /** What consumers are promised, through every node, over a change of the leader. */
 @OnSharedCluster
+@Tag("slow")
 class ConsumersClusterIT {
     private static final Duration LEASE = Duration.ofSeconds(8);
 

@@ -14,9 +14,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Slots and publications that somebody else has created, or uses. */
+@Tag("slow")
 class AdoptionAndRemovalIT extends PostgresTestBase {
 
     private static final String PUBLISH = "create publication penstock for table t";

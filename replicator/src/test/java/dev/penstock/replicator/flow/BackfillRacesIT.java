@@ -24,9 +24,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Rows that change while they are read, where the change alone lacks some of their values. */
+@Tag("slow")
 class BackfillRacesIT extends PostgresTestBase {
 
     private final ExecutorService writers = Executors.newCachedThreadPool();

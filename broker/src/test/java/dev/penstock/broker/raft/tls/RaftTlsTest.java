@@ -43,6 +43,7 @@ import org.apache.ratis.thirdparty.io.netty.handler.ssl.util.InsecureTrustManage
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,6 +51,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.LoggerFactory;
 
 /** Two nodes: n1 has a port, n2 connects to it as Ratis does. */
+@Tag("slow")
 class RaftTlsTest {
     private final Instant now = Instant.now();
     private final CertificateAuthority ours = CertificateAuthority.create("ours", now);
