@@ -111,6 +111,9 @@
     <!-- NullAway refuses JSpecify mode on JDK 17; the profile jdk25 turns it on. -->
     <nullaway.jspecify-mode>false</nullaway.jspecify-mode>
 
+    <!-- The bill of materials takes half a minute, so only the workflow of a release makes it. -->
+    <cyclonedx.skip>true</cyclonedx.skip>
+
     <!-- Set by jacoco:prepare-agent with -Pcoverage. -->
     <jacoco.argLine/>
     <!--

@@ -52,7 +52,7 @@ jobs:
           url=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY
           out=$RUNNER_TEMP/packages
           mkdir "$out"
-          mvn -DskipTests -Dpenstock.url="$url" -Dpenstock.email="${EMAIL:?set the variable MAINTAINER_EMAIL}" package
+          mvn -DskipTests -Dcyclonedx.skip=false -Dpenstock.url="$url" -Dpenstock.email="${EMAIL:?set the variable MAINTAINER_EMAIL}" package
           cp "deploy/target/penstock-$version.tar.gz" deploy/target/*.deb target/penstock-sbom.json "$out"
           mvn -Prelease -pl client,client/testcontainers -Dpenstock.url="$url" -DaltDeploymentRepository="out::file://$out/maven" deploy
           (cd client/typescript && npm ci && npm pkg set repository.url="git+$url.git" && npm pack --pack-destination "$out")
