@@ -1039,8 +1039,7 @@ paths:
                 timeout: { $ref: '#/components/schemas/DurationInput', default: 15s, description: 'Time limit of a request, up to 1h.' }
                 batch_size: { type: integer, minimum: 1, maximum: 100, default: 1, description: Maximum number of events in a request. Above 1 the body is an array. }
                 concurrency: { type: integer, minimum: 1, maximum: 256, default: 16, description: Maximum number of concurrent requests. }
-                headers: { type: object, maxProperties: 20, additionalProperties: { type: [string, 'null'], maxLength: 4096 },
-                    description: Additional header fields of each request; null removes one. Values are stored encrypted. }
+                headers: { $ref: '#/components/schemas/WebhookHeaders' }
                 proxy: { $ref: '#/components/schemas/WebhookProxy' }
                 client_certificate: { $ref: '#/components/schemas/WebhookClientCertificate' }
                 # settings: routes of a webhook
@@ -1131,8 +1130,7 @@ paths:
                 timeout: { $ref: '#/components/schemas/DurationInput' }
                 batch_size: { type: integer, minimum: 1, maximum: 100 }
                 concurrency: { type: integer, minimum: 1, maximum: 256 }
-                headers: { type: object, maxProperties: 20, additionalProperties: { type: [string, 'null'], maxLength: 4096 },
-                    description: Additional header fields of each request; null removes one. Values are stored encrypted. }
+                headers: { $ref: '#/components/schemas/WebhookHeaders' }
                 proxy: { $ref: '#/components/schemas/WebhookProxy' }
                 client_certificate: { $ref: '#/components/schemas/WebhookClientCertificate' }
             examples:
@@ -1186,8 +1184,7 @@ paths:
                 timeout: { $ref: '#/components/schemas/DurationInput' }
                 batch_size: { type: integer, minimum: 1, maximum: 100 }
                 concurrency: { type: integer, minimum: 1, maximum: 256 }
-                headers: { type: object, maxProperties: 20, additionalProperties: { type: [string, 'null'], maxLength: 4096 },
-                    description: Additional header fields of each request; null removes one. Values are stored encrypted. }
+                headers: { $ref: '#/components/schemas/WebhookHeaders' }
                 proxy: { $ref: '#/components/schemas/WebhookProxy' }
                 client_certificate: { $ref: '#/components/schemas/WebhookClientCertificate' }
                 # settings: routes of a webhook
@@ -2434,8 +2431,7 @@ paths:
           headers: { penstock-log-index: { $ref: '#/components/headers/LogIndex' } }
           content:
             application/json:
-              schema: { type: object, additionalProperties: { type: array, items: { type: object, additionalProperties: true } },
-                  description: 'The lists of a resource file, such as `groups`, with values in place of references. A secret that is `true` keeps its stored value.' }
+              schema: { $ref: '#/components/schemas/Resources' }
               examples:
                 all:
                   value: { streams: [{ name: main, retention: {} }] }
@@ -2458,8 +2454,7 @@ paths:
               additionalProperties: false
               required: [resources]
               properties:
-                resources: { type: object, additionalProperties: { type: array, items: { type: object, additionalProperties: true } },
-                    description: 'The lists of a resource file, such as `groups`, with values in place of references. A secret that is `true` keeps its stored value.' }
+                resources: { $ref: '#/components/schemas/Resources' }
                 prune: { type: boolean, default: false, description: Delete the resources that the document does not have. }
             examples:
               one_queue:
@@ -2504,8 +2499,7 @@ paths:
               additionalProperties: false
               required: [resources]
               properties:
-                resources: { type: object, additionalProperties: { type: array, items: { type: object, additionalProperties: true } },
-                    description: 'The lists of a resource file, such as `groups`, with values in place of references. A secret that is `true` keeps its stored value.' }
+                resources: { $ref: '#/components/schemas/Resources' }
                 prune: { type: boolean, default: false, description: Delete the resources that the document does not have. }
                 allow_replace: { type: boolean, default: false, description: Allow changes by which a group loses its position. }
             examples:
@@ -4521,8 +4515,7 @@ components:
               failure: { type: [string, 'null'], description: Why there was no response. }
               took: { $ref: '#/components/schemas/Duration' }
               body: { type: string, description: The first bytes of the response. }
-              headers: { type: object, additionalProperties: { type: string },
-                  description: 'Header fields that explain the response, such as `location`, by name in lower case.' }
+              headers: { $ref: '#/components/schemas/WebhookResponseHeaders' }
           examples:
             nothing:
               value: { ok: true, status: 200, failure: null, took: 12ms, body: ok, headers: {} }
@@ -4698,7 +4691,6 @@ components:
       headers: { Retry-After: { $ref: '#/components/headers/RetryAfter' } }
       content: { application/json: { schema: { $ref: '#/components/schemas/SequinProblem' } } }
 
-  # Maps are written where they are used, because OpenAPI Generator makes Java that does not compile of a named one.
   schemas:
     Name: { type: string, pattern: '^[A-Za-z0-9_-]{1,75}$' }
     GroupName: { type: string, pattern: '^([A-Za-z0-9_-]{1,80}|[A-Za-z0-9_-]{1,75}[.](fifo|standard))$' }
@@ -5127,12 +5119,9 @@ components:
         What a reader gets of each event, in at most 65,536 bytes. The rules name columns as Postgres does, and `format` or `body` sees the result.
         With one of these two, the message takes the place of the event object in every response, and may be any JSON value.
       properties:
-        include: { type: object, maxProperties: 1000,
-            additionalProperties: { type: array, items: { type: string, minLength: 1, maxLength: 63 } }, description: Only these columns of these tables are shown. }
-        exclude: { type: object, maxProperties: 1000,
-            additionalProperties: { type: array, items: { type: string, minLength: 1, maxLength: 63 } }, description: These columns are left out. }
-        mask: { type: object, maxProperties: 1000,
-            additionalProperties: { type: array, items: { type: string, minLength: 1, maxLength: 63 } }, description: These columns have the value `***`. }
+        include: { $ref: '#/components/schemas/ColumnsByTable', description: Only these columns of these tables are shown. }
+        exclude: { $ref: '#/components/schemas/ColumnsByTable', description: These columns are left out. }
+        mask: { $ref: '#/components/schemas/ColumnsByTable', description: These columns have the value `***`. }
         rename:
           type: object
           maxProperties: 1000
@@ -5141,6 +5130,11 @@ components:
         format: { enum: [native, row, cloudevents, debezium] }
         body: { type: string, description: An expression that builds the whole message. It excludes `format`. }
         allow_unknown: { type: boolean, description: Names that are not published give a warning instead of an error. }
+
+    ColumnsByTable:
+      type: object
+      maxProperties: 1000
+      additionalProperties: { type: array, items: { type: string, minLength: 1, maxLength: 63 } }
 
     GroupChange:
       type: object
@@ -5268,6 +5262,8 @@ components:
         description: URL of the endpoint. Redirects are not followed. Private addresses are refused unless the nodes allow them. }
     WebhookMethod: { enum: [POST, PUT] }
     WebhookFormat: { enum: [native, cloudevents], description: 'Events as in this API, or in CloudEvents 1.0.' }
+    WebhookHeaders: { type: object, maxProperties: 20, additionalProperties: { type: [string, 'null'], maxLength: 4096 },
+        description: Additional header fields of each request; null removes one. Values are stored encrypted. }
     WebhookProxy: { type: [string, 'null'], maxLength: 2048,
         description: 'URL of an HTTP proxy, or `none`; null stands for the default of the nodes. Its user and password are stored encrypted and never returned.' }
     WebhookClientCertificate:
@@ -5278,6 +5274,8 @@ components:
       properties:
         certificate: { type: string, description: 'The certificate and its intermediates, in PEM.' }
         key: { type: string, description: 'Its private key, in PEM (PKCS #8, not encrypted).' }
+    WebhookResponseHeaders: { type: object, additionalProperties: { type: string },
+        description: 'Header fields that explain the response, such as `location`, by name in lower case.' }
     Webhook:
       type: object
       required: [name, url, method, format, timeout, batch_size, concurrency, headers, state, reason, failing_since, paused_until, stream, ordering,
@@ -5526,8 +5524,7 @@ components:
         status: { type: [integer, 'null'] }
         failure: { type: [string, 'null'], description: 'Why there was no response, or why its body could not be read.' }
         took: { $ref: '#/components/schemas/Duration' }
-        headers: { type: object, additionalProperties: { type: string },
-            description: 'Header fields that explain the response, such as `location`, by name in lower case.' }
+        headers: { $ref: '#/components/schemas/WebhookResponseHeaders' }
         body: { type: string, description: The first bytes of the response. }
         withheld: { $ref: '#/components/schemas/Withheld' }
 
@@ -5641,6 +5638,13 @@ components:
         created_at: { $ref: '#/components/schemas/Time' }
         changed_at: { $ref: '#/components/schemas/Time' }
         previous_valid_for: { $ref: '#/components/schemas/Duration' }
+    Resources:
+      type: object
+      description: >-
+        The lists `sources`, `streams`, `groups`, `queues`, `webhooks`, `sinks` and `keys` of a resource file, with values in place of references.
+        A secret that is `true` keeps its stored value.
+      additionalProperties: { type: array, items: { type: object, additionalProperties: true } }
+
     ResourceProblem:
       type: object
       required: [key, message]
