@@ -127,7 +127,7 @@
     <test.jvm.args>-Xmx2g -XX:+UseParallelGC -XX:TieredStopAtLevel=1 -Dfile.encoding=UTF-8 --enable-native-access=ALL-UNNAMED</test.jvm.args>
     <test.jvm.args.jdk/>
     <!-- Tests that only the profile of their tag runs. -->
-    <test.excluded-tags>benchmarks, browser, deploy, faults, peers, sinks, slow</test.excluded-tags>
+    <test.excluded-tags>benchmarks, browser, deploy, faults, generated-client, peers, sinks, slow</test.excluded-tags>
     <!-- Only failures and totals are printed. What the tests log, errors that they cause too, is in target/*-reports. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <surefire.printSummary>false</surefire.printSummary>
@@ -953,7 +953,7 @@
     <profile>
       <id>benchmarks</id>
       <properties>
-        <test.excluded-tags>browser, deploy, faults, peers, sinks, slow</test.excluded-tags>
+        <test.excluded-tags>browser, deploy, faults, generated-client, peers, sinks, slow</test.excluded-tags>
       </properties>
     </profile>
     <!-- Only the longest tests, and those that need more than a JDK, Maven and Node.js. -->

@@ -248,6 +248,10 @@
     -->
     <profile>
       <id>generated-client</id>
+      <properties>
+        <test.excluded-tags/>
+        <groups>generated-client</groups>
+      </properties>
       <build>
         <plugins>
           <plugin>

@@ -19,12 +19,10 @@ import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A client that OpenAPI Generator makes of the document, over the JDK's HTTP client, compiles and works. Run by the profile {@code generated-client}. */
-@EnabledIfSystemProperty(named = "penstock.generated-client", matches = ".+")
-@Tag("slow")
+@Tag("generated-client")
 class GeneratedClientTest extends OnTestNode {
 
     private static final Duration PATIENCE = Duration.ofMinutes(1);
