@@ -5,7 +5,7 @@
 #   docker compose -f deploy/compose.yaml up --build --detach
 #   docker compose -f deploy/compose.yaml exec n1 sh -c 'set -a; . /etc/penstock/client.env; penstock status'
 #
-# For production give each node a machine of its own: docs/install.md
+# For production give each node a machine of its own: docs/production/install.md
 name: penstock
 
 x-image: &image

@@ -1,4 +1,4 @@
-# The release NAME needs the Secrets NAME-1, NAME-2 and so on, with the files of each node: docs/install.md#kubernetes
+# The release NAME needs the Secrets NAME-1, NAME-2 and so on, with the files of each node: docs/production/install.md#kubernetes
 # If there is a Secret NAME-environment, all nodes get its entries as environment variables.
 
 image:
@@ -8,7 +8,7 @@ image:
   tag: ""
   pullSecrets: []
 
-# The number of pods. It does not change the members of a running cluster: docs/members.md
+# The number of pods. It does not change the members of a running cluster: docs/production/members.md
 replicas: 3
 
 # The entries of its Secret that a node gets in /etc/penstock. Every Secret must have all of them.

@@ -31,7 +31,7 @@ tests:
           - exp_labels: { job: penstock, code: disk_full, subject: n1, severity: critical }
             exp_annotations: &disk_full
               summary: Penstock reports disk_full for n1. Run penstock status for the cause and the fix.
-              runbook_url: docs/runbook.md#disk_full
+              runbook_url: docs/production/runbook.md#disk_full
           - exp_labels: { job: crm/penstock, code: disk_full, subject: n1, severity: critical }
             exp_annotations: *disk_full
       - { alertname: PenstockCritical, eval_time: 90s, exp_alerts: [] }
@@ -47,7 +47,7 @@ tests:
           - exp_labels: { job: penstock, code: messages_lost, subject: mail, severity: warning }
             exp_annotations:
               summary: Penstock reports messages_lost for mail. Run penstock status for the cause and the fix.
-              runbook_url: docs/runbook.md#messages_lost
+              runbook_url: docs/production/runbook.md#messages_lost
       - { alertname: PenstockWarning, eval_time: 3m, exp_alerts: [] }
 
   - name: a dead cluster is one alert, and a dead node of another cluster is another
@@ -64,14 +64,14 @@ tests:
           - exp_labels: { job: penstock, severity: critical }
             exp_annotations:
               summary: Prometheus can scrape no node of penstock.
-              runbook_url: docs/runbook.md#no-node-can-be-scraped
+              runbook_url: docs/production/runbook.md#no-node-can-be-scraped
       - alertname: PenstockNodeDown
         eval_time: 1m
         exp_alerts:
           - exp_labels: { job: crm/penstock, instance: x, severity: warning }
             exp_annotations:
               summary: Prometheus cannot scrape the node at x.
-              runbook_url: docs/runbook.md#one-node-cannot-be-scraped
+              runbook_url: docs/production/runbook.md#one-node-cannot-be-scraped
 
   - name: one of two clusters disappears from service discovery
     interval: 15s
@@ -85,7 +85,7 @@ tests:
           - exp_labels: { job: crm/penstock, severity: critical }
             exp_annotations:
               summary: Prometheus has no targets for crm/penstock.
-              runbook_url: docs/runbook.md#prometheus-has-no-targets
+              runbook_url: docs/production/runbook.md#prometheus-has-no-targets
 
   - name: the job has a name that the rules do not select
     interval: 15s
@@ -98,7 +98,7 @@ tests:
           - exp_labels: { severity: critical }
             exp_annotations:
               summary: Prometheus has no targets for Penstock.
-              runbook_url: docs/runbook.md#prometheus-has-no-targets
+              runbook_url: docs/production/runbook.md#prometheus-has-no-targets
 
   - name: a node restarts between the scrapes, and each time there is an election
     interval: 1m
@@ -114,7 +114,7 @@ tests:
           - exp_labels: { job: penstock, instance: a, severity: warning }
             exp_annotations:
               summary: The node at a has started 3 times in 15 minutes.
-              runbook_url: docs/runbook.md#a-node-restarts-again-and-again
+              runbook_url: docs/production/runbook.md#a-node-restarts-again-and-again
       - { alertname: PenstockFrequentElections, eval_time: 5m, exp_alerts: [] }
       - alertname: PenstockFrequentElections
         eval_time: 6m
@@ -122,4 +122,4 @@ tests:
           - exp_labels: { job: penstock, severity: warning }
             exp_annotations:
               summary: The cluster penstock has had 6 or more elections in 15 minutes.
-              runbook_url: docs/runbook.md#elections-are-frequent
+              runbook_url: docs/production/runbook.md#elections-are-frequent

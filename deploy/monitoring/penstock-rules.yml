@@ -1,4 +1,4 @@
-# Alert rules for Prometheus 2.42 or later. They treat each job as one cluster. See docs/monitoring.md.
+# Alert rules for Prometheus 2.42 or later. They treat each job as one cluster. See docs/production/monitoring.md.
 groups:
   # The cluster finds these problems itself, so the two rules also cover the codes of later versions.
   # keep_firing_for bridges the seconds in which a new leader has not raised an alert again.
@@ -10,7 +10,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: 'Penstock reports {{ $labels.code }} for {{ $labels.subject }}. Run penstock status for the cause and the fix.'
-          runbook_url: 'docs/runbook.md#{{ $labels.code }}'
+          runbook_url: 'docs/production/runbook.md#{{ $labels.code }}'
 
       - alert: PenstockWarning
         expr: max by (job, code, subject) (penstock_alert{severity="warning"})
@@ -20,7 +20,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: 'Penstock reports {{ $labels.code }} for {{ $labels.subject }}. Run penstock status for the cause and the fix.'
-          runbook_url: 'docs/runbook.md#{{ $labels.code }}'
+          runbook_url: 'docs/production/runbook.md#{{ $labels.code }}'
 
   # A cluster cannot report these problems, because it is down or does not remember its past.
   - name: penstock-observed
@@ -31,7 +31,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: 'Prometheus can scrape no node of {{ $labels.job }}.'
-          runbook_url: 'docs/runbook.md#no-node-can-be-scraped'
+          runbook_url: 'docs/production/runbook.md#no-node-can-be-scraped'
 
       - alert: PenstockNodeDown
         expr: up{job=~".*penstock.*"} == 0 and on (job) up{job=~".*penstock.*"} == 1
@@ -39,7 +39,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: 'Prometheus cannot scrape the node at {{ $labels.instance }}.'
-          runbook_url: 'docs/runbook.md#one-node-cannot-be-scraped'
+          runbook_url: 'docs/production/runbook.md#one-node-cannot-be-scraped'
 
       - alert: PenstockTargetsMissing
         # The first part names a cluster that has disappeared. The second finds a Prometheus that knows of none.
@@ -50,14 +50,14 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: 'Prometheus has no targets for {{ or $labels.job "Penstock" }}.'
-          runbook_url: 'docs/runbook.md#prometheus-has-no-targets'
+          runbook_url: 'docs/production/runbook.md#prometheus-has-no-targets'
 
       - alert: PenstockNodeRestarting
         expr: changes(process_start_time_seconds{job=~".*penstock.*"}[15m]) >= 3
         labels: { severity: warning }
         annotations:
           summary: 'The node at {{ $labels.instance }} has started {{ $value }} times in 15 minutes.'
-          runbook_url: 'docs/runbook.md#a-node-restarts-again-and-again'
+          runbook_url: 'docs/production/runbook.md#a-node-restarts-again-and-again'
 
       - alert: PenstockFrequentElections
         # A rolling restart of five nodes takes up to five elections.
@@ -65,4 +65,4 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: 'The cluster {{ $labels.job }} has had {{ $value }} or more elections in 15 minutes.'
-          runbook_url: 'docs/runbook.md#elections-are-frequent'
+          runbook_url: 'docs/production/runbook.md#elections-are-frequent'

@@ -1,4 +1,4 @@
-# Scrapes one Penstock cluster. Merge it into your own configuration, as docs/monitoring.md describes.
+# Scrapes one Penstock cluster. Merge it into your own configuration, as docs/production/monitoring.md describes.
 global:
   evaluation_interval: 15s
 

@@ -8,7 +8,7 @@ rm -f /etc/dpkg/dpkg.cfg.d/* /usr/sbin/policy-rc.d
 dpkg --no-triggers -i "$1"
 test "$(stat -c '%U %a' /var/lib/penstock)" = 'penstock 700'
 test "$(stat -c '%G %a' /etc/penstock)" = 'penstock 750'
-test -s /usr/share/penstock/docs/install.md
+test -s /usr/share/penstock/docs/production/install.md
 program=$(sed -n 's/^ExecStart=\([^ ]*\).*/\1/p' /lib/systemd/system/penstock.service)
 (cd / && setpriv --reuid penstock --regid penstock --clear-groups "$program" --version)
 

@@ -17,7 +17,7 @@ await() {
 
 # Runs the command of the runbook that begins with $1.
 from_runbook() {
-    line=$(grep -m 1 "^sudo penstock-as-node $1" "$DEPLOY/../docs/runbook.md")
+    line=$(grep -m 1 "^sudo penstock-as-node $1" "$DEPLOY/../docs/production/runbook.md")
     ${line#sudo }
 }
 

@@ -55,7 +55,7 @@ while (true) {
 }`;
 
 /** @param {Target} target */
-const typeScript = ({base, group, token}) => `// Install penstock-client from Penstock's repository, as docs/typescript.md describes.
+const typeScript = ({base, group, token}) => `// Install penstock-client from Penstock's repository, as docs/recipes/typescript.md describes.
 import {PenstockClient} from "penstock-client";
 
 const client = new PenstockClient({

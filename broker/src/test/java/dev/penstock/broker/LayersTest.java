@@ -14,7 +14,7 @@ import dev.penstock.storage.model.EventBatch;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Layers between packages, and the packages that may use each third-party library (docs/architecture.md). */
+/** Layers between packages, and the packages that may use each third-party library (docs/internals/architecture.md). */
 class LayersTest {
 
     private static final JavaClasses CLASSES = new ClassFileImporter()

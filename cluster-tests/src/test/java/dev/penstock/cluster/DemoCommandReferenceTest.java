@@ -8,9 +8,9 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
-/** The end of docs/commands.md has the help of this module's commands. CommandReferenceTest writes the rest. */
+/** The end of docs/reference/commands.md has the help of this module's commands. CommandReferenceTest writes the rest. */
 class DemoCommandReferenceTest {
-    private static final Path PAGE = Path.of("..", "docs", "commands.md");
+    private static final Path PAGE = Path.of("..", "docs", "reference", "commands.md");
 
     @Test
     void shouldBeTheEndOfThePageInDocs() throws IOException {
@@ -30,7 +30,7 @@ class DemoCommandReferenceTest {
 
         // then
         assertThat(PAGE)
-                .as("docs/commands.md is generated: see the comment at its top")
+                .as("docs/reference/commands.md is generated: see the comment at its top")
                 .usingCharset("UTF-8")
                 .hasContent(generated.toString());
     }

@@ -11,9 +11,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Holds docs/guarantees.md and the tests that it names together. */
+/** Holds docs/reference/guarantees.md and the tests that it names together. */
 class GuaranteesTest {
-    private static final Path PAGE = Path.of("../docs/guarantees.md");
+    private static final Path PAGE = Path.of("../docs/reference/guarantees.md");
     private static final Pattern SENTENCE = Pattern.compile("^([0-9]+)\\. \\*\\*(.+)\\*\\*$");
     private static final Pattern TEST = Pattern.compile("^ {3}- \\[`(\\w+)\\.(\\w+)`]\\((.+)\\)$");
     private static final int PROMISES = 9;

@@ -59,7 +59,11 @@ class ArchiveIT {
 
     @Test
     void shouldCaptureTheFirstChangeAfterReadyAndLeaveNothingBehind() throws Exception {
-        assertThat(List.of("docs/install.md", "CHANGELOG.md", "deploy/penstock.service", "completion/penstock.bash"))
+        assertThat(List.of(
+                        "docs/production/install.md",
+                        "CHANGELOG.md",
+                        "deploy/penstock.service",
+                        "completion/penstock.bash"))
                 .allSatisfy(file -> assertThat(directory.resolve(file)).isNotEmptyFile());
         Shell.Job dev = dev(ports + " --env-file dev.env");
 

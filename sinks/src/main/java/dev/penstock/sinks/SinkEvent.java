@@ -10,7 +10,7 @@ import dev.penstock.storage.model.Action;
  * @param table empty if the event has no table
  * @param commitMicros the time of the commit, since 1970
  * @param key the row's key as a JSON object; empty if the event has none
- * @param json the event as docs/http-api.md describes it, for a sink that reads its values
+ * @param json the event as docs/reference/http-api.md describes it, for a sink that reads its values
  * @param body the message, for a sink that passes it on
  */
 public record SinkEvent(

@@ -12,7 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Appends each event to a file as one line. It is the example of docs/writing-a-sink.md. */
+/** Appends each event to a file as one line. It is the example of docs/internals/writing-a-sink.md. */
 public final class FileSink implements Sink {
 
     private final Path file;

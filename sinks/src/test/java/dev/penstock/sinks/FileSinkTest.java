@@ -49,7 +49,7 @@ class FileSinkTest extends SinkContract {
         String source = Files.readString(Path.of("src/test/java/dev/penstock/sinks/FileSink.java"));
 
         assertThat(source.lines()).hasSizeLessThan(100);
-        assertThat(Files.readString(Path.of("../docs/writing-a-sink.md")))
+        assertThat(Files.readString(Path.of("../docs/internals/writing-a-sink.md")))
                 .contains(source.substring(source.indexOf("final class")));
     }
 }

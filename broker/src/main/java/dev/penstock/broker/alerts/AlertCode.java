@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * The catalogue: every alert with its severity, and the time for which its condition must hold before it is raised. A released
- * code never changes its meaning. docs/runbook.md has a section for each one.
+ * code never changes its meaning. docs/production/runbook.md has a section for each one.
  */
 public enum AlertCode {
     NO_LEADER(CRITICAL, Delay.FAIL_OVER),

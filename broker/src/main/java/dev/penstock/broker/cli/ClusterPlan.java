@@ -38,13 +38,13 @@ record ClusterPlan(
     private static final String PASSWORD_VARIABLE = "PENSTOCK_DB_PASSWORD";
 
     private static final String OPEN_HTTP = """
-              # Not encrypted without http.tls (docs/security.md): allow connections from your private network only.
+              # Not encrypted without http.tls (docs/production/security.md): allow connections from your private network only.
               insecure: true
             """;
 
     private static final String RAFT_TLS =
             """
-              # With these certificates nodes authenticate each other. To renew them: docs/security.md
+              # With these certificates nodes authenticate each other. To renew them: docs/production/security.md
               tls:
                 certificate_file: %s
                 key_file: %s
@@ -122,13 +122,13 @@ record ClusterPlan(
         String dataDir = dataDirectory.isEmpty() ? "data" : dataDirectory;
         return "# Node " + id(node) + " of cluster " + clusterId + ", for "
                 + http.get(node).host() + ".\n"
-                + "# Contains secrets: keep its mode at 0600. All settings: docs/configuration.md\n"
+                + "# Contains secrets: keep its mode at 0600. All settings: docs/reference/configuration.md\n"
                 + "cluster:\n"
                 + "  id: " + quoted(clusterId) + "\n"
                 + "  secret: { value: " + quoted(clusterSecret) + " }\n"
                 + "  # Encrypts stored secrets, such as keys. The same on all nodes. Keep a copy.\n"
                 + "  master_key: { value: " + quoted(masterKey) + " }\n"
-                + "  # From this percentage of the smallest disk on, new streams delete acknowledged events: docs/retention.md\n"
+                + "  # From this percentage of the smallest disk on, new streams delete acknowledged events: docs/production/retention.md\n"
                 + "  disk_share: " + DiskShare.RECOMMENDED_PERCENT + "\n"
                 + "\nnode:\n"
                 + "  id: " + id(node) + "\n"

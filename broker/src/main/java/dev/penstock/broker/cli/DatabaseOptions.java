@@ -94,7 +94,7 @@ final class DatabaseOptions {
             throw new CommandFailed(
                     ExitCode.USAGE,
                     e.problems().stream().map(ConfigProblem::toString).collect(Collectors.joining("\n")),
-                    "see docs/configuration.md");
+                    "see docs/reference/configuration.md");
         }
     }
 

@@ -33,7 +33,7 @@ import picocli.CommandLine.Spec;
             "          ./penstock doctor --config penstock.yaml",
             "The password is taken from --password-file, the URL or PGPASSWORD.",
             "Exit codes: 0 no check failed, 1 a check failed, 2 usage, 6 the server cannot be reached.",
-            "See docs/postgres.md for what Penstock needs, and for hosted Postgres."
+            "See docs/get-started/postgres.md for what Penstock needs, and for hosted Postgres."
         })
 final class DoctorCommand implements Callable<Integer> {
 

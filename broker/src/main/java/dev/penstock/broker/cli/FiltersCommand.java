@@ -24,7 +24,8 @@ final class FiltersCommand extends ParentCommand {
         @Parameters(
                 paramLabel = "EXPRESSION",
                 arity = "0..1",
-                description = "Filter expression (docs/filters.md). Without it only tables and actions are filtered.")
+                description =
+                        "Filter expression (docs/recipes/filters.md). Without it only tables and actions are filtered.")
         private @Nullable String where;
 
         @Option(

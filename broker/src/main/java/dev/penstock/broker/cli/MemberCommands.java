@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
 final class MemberCommands {
 
     static final String ADDRESS = "HOST[:PORT]";
-    private static final String MANUAL = "See docs/members.md for all steps.";
+    private static final String MANUAL = "See docs/production/members.md for all steps.";
 
     private MemberCommands() {}
 

@@ -135,7 +135,7 @@ final class NodeTemplate {
         List<Member> peers = new ArrayList<>(others);
         peers.add(new Member(id, "", http.toString(), raft.toString()));
         return "# Node " + id + ", for " + http.host() + ".\n"
-                + "# Contains secrets: keep its mode at 0600. All settings: docs/configuration.md\n"
+                + "# Contains secrets: keep its mode at 0600. All settings: docs/reference/configuration.md\n"
                 + text(own)
                 + peers.stream()
                         .sorted(Comparator.comparing(Member::id))

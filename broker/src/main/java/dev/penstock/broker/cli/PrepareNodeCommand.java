@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "Example: ./penstock cluster prepare-node n4 --address d.example --dir shop",
-            "See docs/members.md for all steps."
+            "See docs/production/members.md for all steps."
         })
 final class PrepareNodeCommand extends MemberCommands.OfMembers implements Runnable {
 
@@ -126,7 +126,7 @@ final class PrepareNodeCommand extends MemberCommands.OfMembers implements Runna
                         ExitCode.CONFLICT,
                         member.id() + " at " + member.http() + " and " + id + " at " + http
                                 + " could not reach each other, because one address is valid on its own machine only",
-                        "give each node a network address first: docs/members.md#from-one-node-to-three");
+                        "give each node a network address first: docs/production/members.md#from-one-node-to-three");
             }
         }
         return others;

@@ -21,7 +21,7 @@ import picocli.CommandLine.Spec;
         footer = {
             "",
             "Example: ./penstock cluster recover --config n1.yaml --yes",
-            "See docs/upgrade.md for how to choose the node, and what to do afterwards."
+            "See docs/production/upgrade.md for how to choose the node, and what to do afterwards."
         })
 final class RecoverCommand implements Runnable {
 
@@ -54,7 +54,7 @@ final class RecoverCommand implements Runnable {
                     .commandLine()
                     .getErr()
                     .println("node " + alone.nodeId() + " is the only member of its cluster: start it, then add the"
-                            + " other nodes again, each with an empty data directory (docs/members.md)");
+                            + " other nodes again, each with an empty data directory (docs/production/members.md)");
         });
     }
 }

@@ -68,7 +68,7 @@ final class StartCommand implements Callable<Integer> {
             err.println("penstock: " + config + " has " + count + (count == 1 ? " problem" : " problems")
                     + "; nothing was started");
             e.problems().forEach(problem -> err.println("  " + problem));
-            err.println("  see: docs/configuration.md");
+            err.println("  see: docs/reference/configuration.md");
             return ExitCode.USAGE;
         }
         loaded.warnings().forEach(warning -> err.println("penstock: warning: " + warning));

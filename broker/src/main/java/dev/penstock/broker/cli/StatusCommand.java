@@ -61,7 +61,7 @@ final class StatusCommand extends ClientCommand implements Callable<Integer> {
                 .forEach(out::println);
         boolean served = printSourcesAndGroups(out, preferred);
         if (answers.needsAction()) {
-            session.err().println("next: docs/runbook.md says what to do");
+            session.err().println("next: docs/production/runbook.md says what to do");
         }
         return served || answers.exitCode() != ExitCode.OK ? answers.exitCode() : ExitCode.UNAVAILABLE;
     }

@@ -228,7 +228,7 @@ final class StoredBackupCommands {
             footer = {
                 "",
                 "Example: ./penstock backup restore /mnt/backups --config n1/penstock.yaml",
-                "See docs/backup.md for all steps."
+                "See docs/production/backup.md for all steps."
             })
     static final class Restore extends OfTarget {
 
@@ -237,7 +237,7 @@ final class StoredBackupCommands {
                 Then run ./penstock status. If Postgres no longer has the changes since the
                 backup, the source records a gap and stops. To continue and read all rows again:
                   ./penstock sources resync SOURCE --yes
-                Sinks and saved offsets may be ahead of the backup: see docs/backup.md.""";
+                Sinks and saved offsets may be ahead of the backup: see docs/production/backup.md.""";
 
         @Mixin
         private final StoppedNode node = new StoppedNode();

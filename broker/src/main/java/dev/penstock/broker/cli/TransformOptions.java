@@ -65,7 +65,7 @@ class TransformOptions {
                 names = "--transform",
                 paramLabel = "JSON",
                 converter = AsJson.class,
-                description = "Transform as in the HTTP API (docs/transforms.md). The other options add to it.")
+                description = "Transform as in the HTTP API (docs/recipes/transforms.md). The other options add to it.")
         private @Nullable Object json;
 
         /** @param otherwise applies if {@code --transform} is not given */

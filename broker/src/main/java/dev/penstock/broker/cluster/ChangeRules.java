@@ -174,7 +174,7 @@ record ChangeRules(String clusterId, List<Member> members, Set<String> inStep) {
             throw refused(local + " has the address " + (newIsLocal ? address.http() : memberHttp) + ", which "
                     + (newIsLocal ? member.nodeId() : id) + " cannot reach from another machine; give " + local
                     + " a network address in its `peers`, `http.bind` and `raft.bind`, and restart it"
-                    + " (docs/members.md#from-one-node-to-three)");
+                    + " (docs/production/members.md#from-one-node-to-three)");
         }
     }
 

@@ -170,7 +170,7 @@ public final class OwnMembership implements AutoCloseable {
                 StartRefused.Reason.REMOVED,
                 "Node " + identity.nodeId() + " was removed from cluster " + identity.clusterId()
                         + ", or another node has replaced it, so it serves nothing any more. To use it again, empty its data"
-                        + " directory " + directory.root() + " and add it as a new node (docs/members.md).");
+                        + " directory " + directory.root() + " and add it as a new node (docs/production/members.md).");
     }
 
     @Override

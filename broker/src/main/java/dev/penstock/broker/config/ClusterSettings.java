@@ -23,14 +23,14 @@ public record ClusterSettings(
         @Setting(
                 key = "master_key",
                 doc =
-                        "[Encrypts stored secrets](security.md#master-key). At least 32 characters. Without it there are only the keys of this file.",
+                        "[Encrypts stored secrets](../production/security.md#master-key). At least 32 characters. Without it there are only the keys of this file.",
                 inlineSecret = true)
         Optional<Secret> masterKey,
 
         @Setting(
                 key = "finalize_upgrade_after",
                 doc =
-                        "Time without a restart of a node after which an [upgrade](upgrade.md#upgrade-the-cluster) is finished. The default spans a weekend; `3650d` leaves it to you.",
+                        "Time without a restart of a node after which an [upgrade](../production/upgrade.md#upgrade-the-cluster) is finished. The default spans a weekend; `3650d` leaves it to you.",
                 fallback = "3d",
                 atLeast = "0s",
                 atMost = "3650d")
@@ -38,8 +38,9 @@ public record ClusterSettings(
 
         @Setting(
                 key = "disk_share",
-                doc = "The [disk share](retention.md#the-disk-share) that new streams get, in percent; with 0 they keep"
-                        + " everything. `penstock init` writes 70.",
+                doc =
+                        "The [disk share](../production/retention.md#the-disk-share) that new streams get, in percent; with 0 they keep"
+                                + " everything. `penstock init` writes 70.",
                 fallback = "0",
                 atLeast = "0",
                 atMost = "90")

@@ -19,7 +19,7 @@ public record HttpSettings(
         @Setting(key = "advertise", doc = "Address for clients and nodes. Default: that in `peers`, else `http.bind`.")
         Optional<Address> advertise,
 
-        @Setting(key = "tls", doc = "[HTTPS](security.md#http-port), on all nodes or on none.")
+        @Setting(key = "tls", doc = "[HTTPS](../production/security.md#http-port), on all nodes or on none.")
         Optional<TlsSettings> tls,
 
         @Setting(
@@ -39,7 +39,7 @@ public record HttpSettings(
         @Setting(
                 key = "trusted_proxies",
                 doc =
-                        "Addresses and networks of [proxies](proxy.md) that may name the client in `X-Forwarded-For`, such as"
+                        "Addresses and networks of [proxies](../production/proxy.md) that may name the client in `X-Forwarded-For`, such as"
                                 + " `10.1.2.0/24`.")
         List<String> trustedProxies) {
 

@@ -14,7 +14,7 @@ public record LogSettings(
 
         @Setting(
                 key = "format",
-                doc = "With `json` each entry is [one line of JSON](monitoring.md#logs).",
+                doc = "With `json` each entry is [one line of JSON](../production/monitoring.md#logs).",
                 fallback = "text")
         Format format,
 

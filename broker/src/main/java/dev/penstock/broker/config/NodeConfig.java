@@ -48,14 +48,14 @@ public record NodeConfig(
         @Setting(key = "sqs", doc = "Names of queues in SQS. The same on all nodes.")
         SqsSettings sqs,
 
-        @Setting(key = "webhooks", doc = "How [webhooks](webhooks.md) are sent. The same on all nodes.")
+        @Setting(key = "webhooks", doc = "How [webhooks](../recipes/webhooks.md) are sent. The same on all nodes.")
         WebhookSettings webhooks,
 
         @Setting(key = "storage", doc = "Memory and disk.") StorageSettings storage,
 
         @Setting(
                 key = "backup",
-                doc = "Scheduled [backups](backup.md); without it there are none. The same on all nodes.")
+                doc = "Scheduled [backups](../production/backup.md); without it there are none. The same on all nodes.")
         Optional<BackupSettings> backup,
 
         @Setting(key = "timeouts", doc = "How long a node waits.")

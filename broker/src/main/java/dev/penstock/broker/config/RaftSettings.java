@@ -18,7 +18,7 @@ public record RaftSettings(
         @Setting(key = "advertise", doc = "Address for the other nodes. Default: that in `peers`, else `raft.bind`.")
         Optional<Address> advertise,
 
-        @Setting(key = "tls", doc = "[Mutual TLS](security.md#raft-port) between the nodes.")
+        @Setting(key = "tls", doc = "[Mutual TLS](../production/security.md#raft-port) between the nodes.")
         Optional<RaftTlsSettings> tls,
 
         @Setting(

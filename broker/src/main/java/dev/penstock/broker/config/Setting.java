@@ -19,7 +19,7 @@ import java.lang.annotation.Target;
     /** Key within its section. */
     String key();
 
-    /** Meaning, and when to change it: one or two sentences for docs/configuration.md. */
+    /** Meaning, and when to change it: one or two sentences for docs/reference/configuration.md. */
     String doc();
 
     /** Default, as in the file. Not used for sections, lists and optional values. */

@@ -23,7 +23,7 @@ public record SourceSettings(
                 key = "url",
                 doc = "`postgresql://user@host:port/database`, without the password; several hosts as `a,b:5433`."
                         + " Parameters: sslmode, sslrootcert, sslcert, sslkey, sslNegotiation, channelBinding, gssEncMode,"
-                        + " connectTimeout, targetServerType. See [TLS](postgres.md#tls).")
+                        + " connectTimeout, targetServerType. See [TLS](../get-started/postgres.md#tls).")
         DatabaseUrl url,
 
         @Setting(key = "password", doc = "If Postgres wants one.", change = Setting.Change.RECONNECT)
@@ -32,7 +32,7 @@ public record SourceSettings(
         @Setting(
                 key = "slot",
                 doc =
-                        "Replication slot, created or [adopted](postgres.md#adopt-a-slot) at the first start. Each cluster needs"
+                        "Replication slot, created or [adopted](../get-started/postgres.md#adopt-a-slot) at the first start. Each cluster needs"
                                 + " its own.",
                 fallback = SourceSettings.DEFAULT_SLOT,
                 pattern = SourceSettings.SLOT,

@@ -22,7 +22,7 @@ import java.util.Set;
 
 /**
  * Plans grants for a batch before it is stored, so that both take one commit:
- * docs/decisions.md#grants-follow-the-append-that-they-are-for. Applying does not check the offsets that a grant skips, so
+ * docs/internals/decisions.md#grants-follow-the-append-that-they-are-for. Applying does not check the offsets that a grant skips, so
  * the plan must know which batch will lie there. It does if the batch continues the applied stream, no other append of the
  * stream can be applied first, and the grants are in the batch's entry. Only the engine's thread uses it.
  */

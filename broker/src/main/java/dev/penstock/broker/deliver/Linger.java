@@ -5,7 +5,7 @@ import java.util.concurrent.TimeUnit;
 /**
  * The wait of a busy group's next round for the consumers that the last one has served: an entry costs far more than a
  * request in it. It ends when as many requests have come, and at the latest after a few times that round's commit:
- * docs/decisions.md#one-round-of-grants-per-group. One thread at a time.
+ * docs/internals/decisions.md#one-round-of-grants-per-group. One thread at a time.
  */
 final class Linger {
     private static final long MAX_NANOS = TimeUnit.MILLISECONDS.toNanos(10);

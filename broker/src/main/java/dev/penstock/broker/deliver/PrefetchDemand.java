@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The receives that a busy group can expect: its consumers will ask for as many messages as they have acknowledged.
- * docs/decisions.md#busy-groups-prefetch has the reasons. One thread at a time.
+ * docs/internals/decisions.md#busy-groups-prefetch has the reasons. One thread at a time.
  */
 final class PrefetchDemand implements PrefetchPolicy {
     /** For larger receives the commit is a small part of the time. */

@@ -24,7 +24,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Leases messages for the receives that a group's {@link PrefetchPolicy} expects: docs/decisions.md#busy-groups-prefetch.
+ * Leases messages for the receives that a group's {@link PrefetchPolicy} expects: docs/internals/decisions.md#busy-groups-prefetch.
  * Each committed grant goes to exactly one receive, or is released uncounted. Only the engine's thread uses it.
  */
 final class Prefetcher {

@@ -13,7 +13,7 @@ import javax.crypto.spec.SecretKeySpec;
 
 /**
  * Encrypts secrets before they enter the log: AES-256-GCM with a key derived from the master key, bound to the object
- * that the secret belongs to. The result is stored format (docs/stored-format.md). Immutable.
+ * that the secret belongs to. The result is stored format (docs/internals/stored-format.md). Immutable.
  */
 public final class MasterKey {
 

@@ -1,7 +1,7 @@
 package dev.penstock.broker.metrics;
 
 /**
- * All metrics of Penstock with their names in Prometheus. docs/metrics.md is generated from this list. Names end with
+ * All metrics of Penstock with their names in Prometheus. docs/reference/metrics.md is generated from this list. Names end with
  * their unit.
  */
 enum Metric {

@@ -1,4 +1,4 @@
-/** What a node measures, in Prometheus' format. Micrometer is seen here only; the page docs/metrics.md is generated. */
+/** What a node measures, in Prometheus' format. Micrometer is seen here only; the page docs/reference/metrics.md is generated. */
 @NullMarked
 package dev.penstock.broker.metrics;
 

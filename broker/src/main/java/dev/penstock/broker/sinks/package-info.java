@@ -1,4 +1,4 @@
-/** Sinks are consumer groups whose messages the leader sends to a destination. See docs/writing-a-sink.md. */
+/** Sinks are consumer groups whose messages the leader sends to a destination. See docs/internals/writing-a-sink.md. */
 @NullMarked
 package dev.penstock.broker.sinks;
 

@@ -18,7 +18,7 @@ class RunbookAlertsTest {
 
     @Test
     void shouldHaveASectionWithTheSeverityForEachAlertAndNoOther() throws IOException {
-        List<String> sections = SECTION.matcher(Files.readString(Path.of("../docs/runbook.md")))
+        List<String> sections = SECTION.matcher(Files.readString(Path.of("../docs/production/runbook.md")))
                 .results()
                 .map(section -> (section.group(1) + " " + section.group(2)).toLowerCase(Locale.ROOT))
                 .toList();

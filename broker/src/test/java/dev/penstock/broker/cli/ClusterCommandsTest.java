@@ -50,7 +50,7 @@ class ClusterCommandsTest extends OnFakeApi {
         assertThat(run.exitCode()).isEqualTo(1);
         assertThat(run.out())
                 .contains("\n         no longer in the publication, so that changes are missing: public.items\n");
-        assertThat(run.err()).contains("docs/runbook.md");
+        assertThat(run.err()).contains("docs/production/runbook.md");
         assertThat(run("status", "--json").exitCode()).isEqualTo(1);
     }
 

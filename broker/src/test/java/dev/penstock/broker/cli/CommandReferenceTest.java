@@ -13,7 +13,7 @@ import picocli.CommandLine;
 
 class CommandReferenceTest {
 
-    private static final Path PAGE = Path.of("..", "docs", "commands.md");
+    private static final Path PAGE = Path.of("..", "docs", "reference", "commands.md");
 
     @Test
     void shouldBeThePageInDocs() throws IOException {
@@ -34,7 +34,7 @@ class CommandReferenceTest {
                 .contains("\n### groups create\n", "| `--max-deliveries N` |")
                 .containsOnlyOnce("| `--token-file FILE` |");
         assertThat(PAGE)
-                .as("docs/commands.md is generated: see the comment at its top")
+                .as("docs/reference/commands.md is generated: see the comment at its top")
                 .usingCharset("UTF-8")
                 .hasContent(generated);
     }

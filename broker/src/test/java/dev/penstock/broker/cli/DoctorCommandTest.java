@@ -42,7 +42,7 @@ class DoctorCommandTest {
         Path file = Files.writeString(home.resolve("penstock.yaml"), "cluster: { id: c1 }\n");
         CliRun run = CliRun.of(home, "doctor", "--config", file.toString());
         assertThat(run.exitCode()).isEqualTo(2);
-        assertThat(run.err()).contains("keys").contains("docs/configuration.md");
+        assertThat(run.err()).contains("keys").contains("docs/reference/configuration.md");
     }
 
     @Test

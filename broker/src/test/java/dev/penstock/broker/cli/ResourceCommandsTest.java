@@ -341,7 +341,8 @@ class ResourceCommandsTest {
 
     @Test
     void shouldAcceptTheExampleOfTheManual() throws IOException {
-        String example = Files.readString(Path.of("../docs/resources.md")).split("```(yaml)?\n", -1)[2];
+        String example =
+                Files.readString(Path.of("../docs/production/resources.md")).split("```(yaml)?\n", -1)[2];
         Pattern.compile("env: (\\w+)")
                 .matcher(example)
                 .results()

@@ -29,7 +29,7 @@ class StartCommandTest {
                 .hasSize(9)
                 .startsWith("penstock: " + file + " has 7 problems; nothing was started")
                 .contains("  " + file + ":2: http.bnid: unknown key; did you mean http.bind?")
-                .endsWith("  see: docs/configuration.md");
+                .endsWith("  see: docs/reference/configuration.md");
         assertThat(directory.resolve("data")).doesNotExist();
     }
 

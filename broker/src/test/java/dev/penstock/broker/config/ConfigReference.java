@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** Writes docs/configuration.md from the records, so that the page cannot disagree with the program. */
+/** Writes docs/reference/configuration.md from the records, so that the page cannot disagree with the program. */
 final class ConfigReference {
 
     private static final String HEAD = """

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ConfigReferenceTest {
 
-    private static final Path PAGE = Path.of("..", "docs", "configuration.md");
+    private static final Path PAGE = Path.of("..", "docs", "reference", "configuration.md");
 
     @Test
     void shouldBeThePageInDocs() throws IOException {
@@ -26,7 +26,7 @@ class ConfigReferenceTest {
 
         // then
         assertThat(Files.readString(PAGE))
-                .as("docs/configuration.md is generated: see the comment at its top")
+                .as("docs/reference/configuration.md is generated: see the comment at its top")
                 .isEqualTo(generated);
     }
 

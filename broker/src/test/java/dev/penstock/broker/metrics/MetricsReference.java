@@ -1,6 +1,6 @@
 package dev.penstock.broker.metrics;
 
-/** Writes docs/metrics.md from {@link Metric}, so that the page cannot disagree with the program. */
+/** Writes docs/reference/metrics.md from {@link Metric}, so that the page cannot disagree with the program. */
 final class MetricsReference {
 
     private static final String HEAD = """
@@ -10,7 +10,7 @@ final class MetricsReference {
                  mvn -pl broker -am package -Dtest=MetricsReferenceTest -Dsurefire.failIfNoSpecifiedTests=false -Dpenstock.docs.write=true -->
 
             `GET /metrics` on every node has them in Prometheus' text format, for a key with the scope `monitor`, or for anybody
-            with `metrics.public: true`. [Monitoring](monitoring.md) has alert rules and a dashboard for them.
+            with `metrics.public: true`. [Monitoring](../production/monitoring.md) has alert rules and a dashboard for them.
 
             Names in `_total` are counters, histograms have `_count`, `_sum`, `_bucket` and `_max`, and all others are gauges. Only
             the leader has metrics of groups, sending, webhooks and members behind, so take the sum or the maximum over the nodes,

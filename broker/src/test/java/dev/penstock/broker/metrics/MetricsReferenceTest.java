@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class MetricsReferenceTest {
 
-    private static final Path PAGE = Path.of("..", "docs", "metrics.md");
+    private static final Path PAGE = Path.of("..", "docs", "reference", "metrics.md");
 
     @Test
     void shouldBeThePageInDocs() throws IOException {
@@ -26,7 +26,7 @@ class MetricsReferenceTest {
 
         // then
         assertThat(Files.readString(PAGE))
-                .as("docs/metrics.md is generated: see the comment at its top")
+                .as("docs/reference/metrics.md is generated: see the comment at its top")
                 .isEqualTo(generated);
     }
 
@@ -51,7 +51,7 @@ class MetricsReferenceTest {
         Set<String> metrics =
                 Arrays.stream(Metric.values()).map(Metric::prometheusName).collect(Collectors.toSet());
         Set<String> alerts = Pattern.compile("\\bpenstock_\\w+")
-                .matcher(Files.readString(PAGE.resolveSibling("runbook.md")))
+                .matcher(Files.readString(PAGE.resolveSibling("../production/runbook.md")))
                 .results()
                 .map(MatchResult::group)
                 .collect(Collectors.toSet());

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class SettingsReferenceTest {
 
     private static final Path DOCUMENT = Path.of("src/main/resources/dev/penstock/broker/http/api/openapi.yaml");
-    private static final Path PAGE = Path.of("..", "docs", "settings.md");
+    private static final Path PAGE = Path.of("..", "docs", "reference", "settings.md");
 
     /** A first line, its indentation and the name of the part, and the last line. */
     private static final Pattern PART = Pattern.compile(

@@ -26,14 +26,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the commands of {@code docs/quickstart.md} as they stand there, then each of its programs with the key that they made, and
- * those with the Java client in {@code docs/consuming.md}.
+ * Runs the commands of {@code docs/get-started/quickstart.md} as they stand there, then each of its programs with the key that they made, and
+ * those with the Java client in {@code docs/get-started/consuming.md}.
  */
 @OnSharedCluster
 @Tag("slow")
 class FirstConsumerClusterIT {
-    private static final Path PAGE = Path.of("../docs/quickstart.md");
-    private static final Path JAVA_CLIENT_PAGE = Path.of("../docs/consuming.md");
+    private static final Path PAGE = Path.of("../docs/get-started/quickstart.md");
+    private static final Path JAVA_CLIENT_PAGE = Path.of("../docs/get-started/consuming.md");
     private static final Pattern BLOCK = Pattern.compile("```(\\w+)\n(.*?)```", Pattern.DOTALL);
     private static final String GROUP = "my-service";
     private static final List<String> JAVA = List.of("java", "-cp", System.getProperty("java.class.path"));

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The steps of docs/members.md, with the files that {@code init} writes, under load. */
+/** The steps of docs/production/members.md, with the files that {@code init} writes, under load. */
 @Tag("faults")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs more loopback addresses than 127.0.0.1")
 class MembersClusterIT {

@@ -106,7 +106,7 @@ class PulseClusterIT {
     void shouldSurviveTheLossOfItsNodeDuringAHandlerWithTheLoopOfTheManual() throws Exception {
         List<URI> nodes =
                 rig.nodes().stream().map(node -> URI.create(node.url())).toList();
-        String manual = Path.of("../docs/pulse.md").toAbsolutePath().toString();
+        String manual = Path.of("../docs/recipes/pulse.md").toAbsolutePath().toString();
         try (Balancer balancer = Balancer.before(nodes);
                 Reader reader = new Reader(
                         balancer.uri().toString(),

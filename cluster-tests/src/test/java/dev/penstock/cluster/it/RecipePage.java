@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Runs the recipes of {@code docs/recipes.md} on tables of their own, in the schema {@code recipes}, which stands for the
+ * Runs the recipes of {@code docs/recipes/recipes.md} on tables of their own, in the schema {@code recipes}, which stands for the
  * page's {@code public}.
  */
 final class RecipePage implements AutoCloseable {
@@ -43,7 +43,7 @@ final class RecipePage implements AutoCloseable {
 
     /** Returns the code in this language under the heading. */
     static String code(String heading, String language) throws IOException {
-        String page = Files.readString(Path.of("../docs/recipes.md"));
+        String page = Files.readString(Path.of("../docs/recipes/recipes.md"));
         assertThat(page).contains("\n## " + heading + "\n");
         String section =
                 page.substring(page.indexOf("\n## " + heading + "\n") + 1).split("\n## ", 2)[0];

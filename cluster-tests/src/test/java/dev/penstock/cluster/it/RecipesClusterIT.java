@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The recipes of {@code docs/recipes.md} that need no server of a sink. A local receiver stands for each service. */
+/** The recipes of {@code docs/recipes/recipes.md} that need no server of a sink. A local receiver stands for each service. */
 @OnSharedCluster
 @Tag("slow")
 class RecipesClusterIT {

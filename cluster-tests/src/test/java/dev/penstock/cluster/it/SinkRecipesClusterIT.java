@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The recipes of {@code docs/recipes.md} that write to a sink's server. */
+/** The recipes of {@code docs/recipes/recipes.md} that write to a sink's server. */
 @Tag("sinks")
 @OnSharedCluster
 class SinkRecipesClusterIT {

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 @OnSharedCluster
 @Tag("slow")
 class TypeScriptExamplesClusterIT {
-    private static final Path PAGE = Path.of("../docs/typescript.md");
+    private static final Path PAGE = Path.of("../docs/recipes/typescript.md");
     private static final Pattern PROGRAM = Pattern.compile("(?s)```ts\n(.*?)```");
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 

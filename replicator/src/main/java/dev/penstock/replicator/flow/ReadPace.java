@@ -4,7 +4,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * The pauses of a source while consumers wait too long for the log. They also stop Postgres' decoding, once the socket is
- * full: docs/decisions.md#a-source-yields-to-consumers. One thread.
+ * full: docs/internals/decisions.md#a-source-yields-to-consumers. One thread.
  */
 final class ReadPace {
     /** The source rests so many times as long as it has worked. Waits for changes count too. */

@@ -5,7 +5,7 @@ import java.util.concurrent.TimeUnit;
 /**
  * The pace of small batches while transactions come faster than the log commits: one at a time, with a pause. Without it appends
  * keep the nodes busy, and a consumer is never back in time for a grant in the entry of an append:
- * docs/decisions.md#grants-follow-the-append-that-they-are-for. One thread.
+ * docs/internals/decisions.md#grants-follow-the-append-that-they-are-for. One thread.
  */
 final class BatchPace {
 

@@ -33,7 +33,7 @@ class RunbookTest {
         codes.removeAll(NO_STATE);
         assertThat(codes).hasSizeGreaterThan(20);
 
-        String runbook = Files.readString(Path.of("../docs/runbook.md"));
+        String runbook = Files.readString(Path.of("../docs/production/runbook.md"));
 
         assertThat(codes).allSatisfy(code -> assertThat(runbook).contains("`" + code + "`"));
     }

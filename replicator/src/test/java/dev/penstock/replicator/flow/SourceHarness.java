@@ -68,7 +68,7 @@ final class SourceHarness implements AutoCloseable {
             statement.execute("do $$ begin if not exists (select from pg_roles where rolname = '" + ROLE
                     + "') then create role " + ROLE + " login replication password '" + PASSWORD
                     + "'; end if; end $$");
-            // Like docs/postgres.md: the role gets no privileges of PUBLIC.
+            // Like docs/get-started/postgres.md: the role gets no privileges of PUBLIC.
             String name = what.substring(0, what.indexOf(' '));
             statement.execute("revoke all on database " + name + " from public");
             statement.execute("grant connect on database " + name + " to " + ROLE);

@@ -13,7 +13,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 
-/** The file that lists the data files of a backup. It is written last. docs/stored-format.md has the bytes. */
+/** The file that lists the data files of a backup. It is written last. docs/internals/stored-format.md has the bytes. */
 record Manifest(BackupSummary summary, List<DataFile> files) {
 
     private static final String WHAT = "manifest of a backup";

@@ -4,7 +4,7 @@ import dev.penstock.storage.model.BatchHeader;
 import dev.penstock.storage.model.EventBatch;
 
 /**
- * Codec of batches, byte by byte in docs/stored-format.md: a frame of fixed width, then header section, index block and
+ * Codec of batches, byte by byte in docs/internals/stored-format.md: a frame of fixed width, then header section, index block and
  * compressed bodies. Nothing that only apply knows, such as the base offset, is part of it: the replicator's bytes are
  * stored unchanged. Stateless.
  *

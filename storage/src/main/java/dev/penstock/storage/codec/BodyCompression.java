@@ -6,7 +6,7 @@ import java.util.Arrays;
 
 /**
  * Compression of a batch's bodies. The code is stored format: never renumber.
- * docs/decisions.md#batches-are-compressed-once-with-zstd explains why zstd level 1 and not lz4. Another version of
+ * docs/internals/decisions.md#batches-are-compressed-once-with-zstd explains why zstd level 1 and not lz4. Another version of
  * zstd may compress the same bodies to other bytes, so only uncompressed bodies are ever compared.
  */
 enum BodyCompression {

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Codec of a Raft entry, byte by byte in docs/stored-format.md: an envelope of fixed width with a checksum, then
+ * Codec of a Raft entry, byte by byte in docs/internals/stored-format.md: an envelope of fixed width with a checksum, then
  * commands, each with its tag and length. A newer version, an unknown tag or flag is an {@link UnknownFormatException}:
  * a node that skipped a command would diverge. Stateless.
  */
@@ -19,7 +19,7 @@ public final class CommandCodec {
 
     /**
      * Feature level of this program; {@link Command.RaiseFeatureLevel} makes it the cluster's. It rises with the first
-     * new command, or new form of a row, after a release: docs/stored-format.md has the recipe.
+     * new command, or new form of a row, after a release: docs/internals/stored-format.md has the recipe.
      */
     public static final int FEATURE_LEVEL = 6;
 

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the latest writes in memory, and gives them to another store as one. Most leases end before that, and never
- * reach it: docs/decisions.md#short-leases-stay-in-memory. Keeps the arrays of changes, which nobody may change afterwards.
+ * reach it: docs/internals/decisions.md#short-leases-stay-in-memory. Keeps the arrays of changes, which nobody may change afterwards.
  * Any thread reads, one thread writes; flushes and checkpoints run beside both.
  */
 public final class BufferedStore implements KeyValueStore {

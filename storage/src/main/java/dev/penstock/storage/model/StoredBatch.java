@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * Stored batch: the bytes that the replicator encoded, and the metadata that apply added.
  *
- * @param encoded batch bytes (docs/stored-format.md); callers must not change them
+ * @param encoded batch bytes (docs/internals/stored-format.md); callers must not change them
  * @param logIndex Raft index of the append
  * @param stampMillis log time of the append
  * @param wallMillis wall-clock time of the append, for people

@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Page of rows that one node sends to another, by key. docs/stored-format.md has the bytes.
+ * Page of rows that one node sends to another, by key. docs/internals/stored-format.md has the bytes.
  *
  * @param last true if no row of the range follows
  */

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Ratio and CPU of compressing the bodies of realistic batches: rows as the replicator renders them, 150 to 200 bytes with
- * their key. The figures are in docs/decisions.md. Run it by hand after {@code mvn -pl storage package}, with
+ * their key. The figures are in docs/internals/decisions.md. Run it by hand after {@code mvn -pl storage package}, with
  * the jars from the local Maven repository; lz4-java is needed for its lines only:
  *
  * <pre>{@code

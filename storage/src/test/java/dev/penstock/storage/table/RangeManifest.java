@@ -19,7 +19,7 @@ import java.util.List;
 /**
  * Digests of the batches of a state, in ranges of each stream: golden tests compare whole states by them.
  *
- * <p>Encoded: frame {@code PM} with flags 0 (docs/stored-format.md); term, index, state digest (8 each), feature level
+ * <p>Encoded: frame {@code PM} with flags 0 (docs/internals/stored-format.md); term, index, state digest (8 each), feature level
  * (2); streams, each: id (4), earliest, end (varints), chain (8), ranges, each: from, to, batches, bytes (varints),
  * SHA-256 (32).
  *

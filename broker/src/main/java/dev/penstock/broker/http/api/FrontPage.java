@@ -26,7 +26,7 @@ final class FrontPage {
         <li>/v1/cluster, /v1/streams, /v1/groups
         </ul>
         <p>Keys are made by whoever runs the cluster: <code>penstock keys create my-service --scope consume</code>. The demo prints one.
-        <p>How to begin: <code>docs/quickstart.md</code>, installed with the program.
+        <p>How to begin: <code>docs/get-started/quickstart.md</code>, installed with the program.
         </html>
         """;
 

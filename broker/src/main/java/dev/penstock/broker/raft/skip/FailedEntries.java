@@ -59,7 +59,7 @@ public final class FailedEntries {
         return "the Raft entry of " + entry + " could not be applied: " + shortened
                 + ". If all nodes end at it, a version of Penstock that can apply it is the way on. Only if there is none:"
                 + " penstock cluster skip-entry --term " + entry.term() + " --index " + entry.index()
-                + " on each node; docs/runbook.md says what is lost";
+                + " on each node; docs/production/runbook.md says what is lost";
     }
 
     /** @param index up to which this node has applied the log: what failed there was got over */

@@ -134,7 +134,7 @@ final class Formation {
                     "The data directory of node " + nodeId + " is empty, but node " + peer
                             + " says that the cluster is formed already: mount its disk, if that is missing, or, if its"
                             + " content is lost for good, start this node once with --join. No backup of it can be used."
-                            + " If the node is new, set 'node.join: true' and add it (docs/members.md)."));
+                            + " If the node is new, set 'node.join: true' and add it (docs/production/members.md)."));
         }
         return Optional.empty();
     }

@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * shows its old name after a power cut is read as the open one.
  *
  * <p>It must stand before ratis-server on the class path; the node asserts at start that it does. Why this way:
- * docs/decisions.md#a-vote-is-durable. The class alone is null-marked: the rest of the package is Ratis'.
+ * docs/internals/decisions.md#a-vote-is-durable. The class alone is null-marked: the rest of the package is Ratis'.
  */
 @NullMarked
 class RaftStorageMetadataFileImpl implements RaftStorageMetadataFile {

@@ -3878,7 +3878,7 @@ paths:
         - { name: to, in: query, description: The key before which the range ends., schema: { type: string, default: ff } }
       responses:
         '200':
-          description: A page of rows, as docs/stored-format.md describes it.
+          description: A page of rows, as docs/internals/stored-format.md describes it.
           content:
             application/octet-stream:
               schema: { type: string, format: binary }

@@ -38,12 +38,12 @@ import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.Message;
 
-/** Runs the configuration in docs/proxy.md in front of a follower. Only its addresses are replaced. */
+/** Runs the configuration in docs/production/proxy.md in front of a follower. Only its addresses are replaced. */
 @Tag("slow")
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class NginxIT {
 
-    private static final Path PAGE = Path.of("..", "docs", "proxy.md");
+    private static final Path PAGE = Path.of("..", "docs", "production", "proxy.md");
 
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();

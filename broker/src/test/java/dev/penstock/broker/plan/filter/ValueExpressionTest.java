@@ -36,7 +36,7 @@ class ValueExpressionTest {
 
     @Test
     void shouldDoWhatTheManualShows() throws IOException {
-        String manual = Files.readString(Path.of("../docs/expressions.md"));
+        String manual = Files.readString(Path.of("../docs/reference/expressions.md"));
         List<Matcher> rows =
                 manual.lines().map(EXAMPLE::matcher).filter(Matcher::matches).toList();
 

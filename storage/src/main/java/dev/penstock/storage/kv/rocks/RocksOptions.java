@@ -17,7 +17,7 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.SstPartitionerFixedPrefixFactory;
 
 /**
- * Native options of one store; closed after the database, in reverse order. docs/architecture.md, "State", describes
+ * Native options of one store; closed after the database, in reverse order. docs/internals/architecture.md, "State", describes
  * the state that they serve.
  */
 final class RocksOptions implements AutoCloseable {
@@ -115,7 +115,7 @@ final class RocksOptions implements AutoCloseable {
      * Options for batches, which are written by rising key and never changed: no filter, no compression (they are
      * compressed), and no rewrite of a file that can be moved to the next level. Each file belongs to one stream, and
      * the first level is small, so that flushed files of several streams are merged with little and then moved:
-     * docs/decisions.md#small-table-files-are-merged.
+     * docs/internals/decisions.md#small-table-files-are-merged.
      */
     private ColumnFamilyOptions logOptions(RocksTuning tuning) {
         return own(new ColumnFamilyOptions())

@@ -27,7 +27,7 @@ import org.rocksdb.WriteOptions;
 
 /**
  * Prints what each way to merge the table files of the LOG column family costs. The figures are in
- * docs/decisions.md. A get reads a batch of 50 KiB anywhere in the log, a scan one source from its
+ * docs/internals/decisions.md. A get reads a batch of 50 KiB anywhere in the log, a scan one source from its
  * begin to its end. Run it by hand after {@code mvn -pl storage package}, with the jar from the local Maven repository:
  *
  * <pre>{@code
