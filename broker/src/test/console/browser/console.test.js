@@ -32,7 +32,7 @@ describe('the console', () => {
 
     describe('on a node without a source', () => walkSuite(world));
     describe('with events', () => eventsSuite(world));
-    describe('with consumers', () => consumersSuite(world));
+    describe('with groups', () => consumersSuite(world));
     describe('with other keys', () => accessSuite(world));
     describe('with a cluster that changes', () => clusterSuite(world));
 });

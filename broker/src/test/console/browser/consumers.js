@@ -1,4 +1,4 @@
-// What an operator does to a consumer.
+// What an operator does to a group.
 import assert from 'node:assert/strict';
 import {it} from 'node:test';
 import {api, sql} from './programs.js';
@@ -25,19 +25,19 @@ async function receive(demo, name, count) {
 }
 
 /** @type {Scene} */
-async function replay(tab, demo) {
+async function seek(tab, demo) {
     await groupWithRows(demo, 'replayed');
     await api(demo, 'POST', 'groups/replayed/ack', {receipts: (await receive(demo, 'replayed', 3)).receipts});
-    await press(tab, 'Consumers');
+    await press(tab, 'Groups');
     await type(tab, 'Name', 'PLAY');
     await sees(tab, '1 to 1 of 1');
     await assertAccessible(tab);
     await press(tab, 'replayed');
-    await press(tab, 'Replay');
+    await press(tab, 'Seek');
     await tick(tab, /^The beginning/);
     await sees(tab, '3 events will be delivered again.');
     await sees(tab, 'penstock groups seek replayed --to earliest');
-    await press(tab.getByRole('dialog'), 'Replay');
+    await press(tab.getByRole('dialog'), 'Seek');
     await sees(tab, 'replayed continues at offset 0.');
     assert.deepEqual((await receive(demo, 'replayed', 3)).notes, ['one', 'three', 'two']);
     await assertAccessible(tab);
@@ -82,7 +82,7 @@ async function repair(tab, demo) {
     assert.equal((await api(demo, 'GET', 'groups/stuck')).state, 'paused');
 
     await press(tab, 'Delete');
-    await sees(tab, 'Delete the consumer stuck?');
+    await sees(tab, 'Delete the group stuck?');
     await tab.keyboard.press('Escape');
     assert.equal(await tab.locator(':focus').innerText(), 'Delete');
     await press(tab, 'Delete');
@@ -93,7 +93,7 @@ async function repair(tab, demo) {
 
 /** @param {World} world */
 export function consumersSuite(world) {
-    it('should replay a group after a preview', () => play(world, replay));
+    it('should seek a group after a preview', () => play(world, seek));
     it('should show a dead letter with its error, and redrive it', () => play(world, redrive));
     it('should discard, retry and pause, and ask before it deletes', () => play(world, repair));
 }

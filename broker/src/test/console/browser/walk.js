@@ -49,7 +49,7 @@ async function consume(tab, url) {
     await tick(tab, /^In order for each row/);
     await sees(tab, 'penstock groups create billing --stream main --table public.invoices --where \'record.amount > 100\' --ordering key');
     await assertAccessible(tab);
-    await press(tab, 'Create the consumer');
+    await press(tab, 'Create the group');
 
     await press(tab, 'Generate a key');
     await sees(tab, 'The code below contains your new key.');
@@ -76,7 +76,7 @@ async function push(tab, endpoint, requests) {
     await press(tab, 'Send a test request');
     await sees(tab, 'The endpoint answered with the status 204');
     assert.doesNotMatch(await tab.locator('main').textContent() ?? '', /sesame/);
-    await press(tab, 'Create the consumer');
+    await press(tab, 'Create the group');
     await sees(tab, /^whsec_/);
     await until('the existing row', () => requests.some((request) => /^sesame .*"Ada"/.test(request)));
 
@@ -112,10 +112,10 @@ async function copyTable(tab, copy) {
     await sees(tab, 'accepts the settings');
     assert.doesNotMatch(await tab.locator('main').textContent() ?? '', /hunter2/);
     await assertAccessible(tab);
-    await press(tab, 'Create the consumer');
+    await press(tab, 'Create the group');
     await until('the copied row', async () => (await sql(copy, 'select name from people').catch(() => []))[0]?.name === '***');
 
-    await press(tab, 'Open the consumer');
+    await press(tab, 'Open the group');
     await sees(tab, 'masks name');
     await press(tab, 'Edit the destination');
     await tab.getByText('More settings').press('Enter');
@@ -182,6 +182,6 @@ export function walkSuite(world) {
 
     it('should add a table and backfill it', () => signedIn(addTable));
 
-    it('should limit the retention, edit consumers, rotate a key, resync after a gap and accept a loss',
+    it('should limit the retention, edit groups, rotate a key, resync after a gap and accept a loss',
         () => signedIn(async (tab) => operate(tab, await address(), url())));
 }

@@ -46,7 +46,7 @@ export const page = component(({route}) => {
                 && notice('warn', `The entries of ${listed(data.unanswered)} are missing, because it did not answer.`),
             data.entries.length > 0 ? list(data.entries) : key || chosen
                 ? empty('audit', 'No entry matches', 'Try the whole id of a key, or another outcome.')
-                : empty('audit', 'Nothing was changed or denied yet', 'Each change, such as a new consumer or key, appears here.'),
+                : empty('audit', 'Nothing was changed or denied yet', 'Each change, such as a new group or key, appears here.'),
             Boolean(cursor ?? data.next)
                 && pager('Newest first', cursor !== undefined && ['Newest', at('')], !!data.next && ['Older', at(data.next)]),
         ])),

@@ -21,7 +21,7 @@ const LISTED = 100;
 
 /** @type {[scope: string, meaning: string, names?: string][]} */
 const SCOPES = [
-    ['consume', 'Receives and acknowledges messages.', 'Consumers'],
+    ['consume', 'Receives and acknowledges messages.', 'Groups'],
     ['read', 'Reads and follows all events of a stream.', 'Streams'],
     ['send', 'Sends messages to queues.', 'Queues'],
     ['view', 'Looks at everything but the contents of rows, and changes nothing.'],
@@ -98,7 +98,7 @@ export const page = component(({route}) => {
     const refused = refusal(me(), ['view', 'admin']);
     const state = useQuery(!refused && queries.keys(), {everyMillis: 15_000});
     return [
-        PageHead({title: 'Keys', lead: 'Give each program a key of its own, with only the scopes that it needs.',
+        PageHead({title: 'Keys', help: 'security', lead: 'Give each program a key of its own, with only the scopes that it needs.',
             actions: dialogButton({label: 'Create a key', look: 'primary', icon: 'plus'}, 'Create a key', NewKey({}))}),
         Boolean(search || (state.data?.keys.length ?? 0) > 10)
             && h('div.narrow', Field({label: 'Id or scope', type: 'search', value: search, onInput: (text) => amend({search: text})})),

@@ -16,7 +16,7 @@ import {loaded, notice, PageHead, tabs} from '../ui/layout.js';
 import {rangeSwitch} from '../ui/range.js';
 import {badge, isolated, prose} from '../ui/text.js';
 import {DeadLetters} from './dead-letters.js';
-import {Replay, Settings} from './dialogs.js';
+import {Seek, Settings} from './dialogs.js';
 import {Messages} from './messages.js';
 import {sinkCard} from './sink.js';
 import {Charts, groupFigures, settingsCard} from './summary.js';
@@ -35,9 +35,9 @@ function buttons(group, destination) {
                 () => `${name} runs again.`)
             : actionButton({label: 'Pause', icon: 'pause'}, actions.controlGroup(group, 'pause'),
                 () => `${name} is paused. Its events wait.`),
-        dialogButton({label: 'Replay', icon: 'history'}, `Replay ${name}`, Replay({group})),
+        dialogButton({label: 'Seek', icon: 'history'}, `Seek ${name}`, Seek({group})),
         confirmButton({label: 'Delete', look: 'danger'}, {
-            question: `Delete the consumer ${name}?`,
+            question: `Delete the group ${name}?`,
             consequence: `This deletes its position, ${counted(unfinished, 'unacknowledged message')} and `
                 + `${counted(group.dead_letters ?? 0, 'dead letter')}, and cannot be undone. The stream keeps its events.`,
             action: actions.deleteGroup(group), done: () => `${name} is deleted.`, next: () => go('#/consumers'),
@@ -62,7 +62,7 @@ function body(route, group, destination) {
         group.warnings?.map((warning) => notice('warn', prose(warning))),
         groupFigures(group),
         h('div.tab-row',
-            tabs('Views of the consumer', [
+            tabs('Views of the group', [
                 link('Overview', ''), link('Messages', 'messages'), link('Dead letters', 'dead-letters', group.dead_letters),
                 ...(group.delivery === 'webhook' ? [link('Attempts', 'attempts')] : []),
             ]),
@@ -82,7 +82,7 @@ export const page = component(({route}) => {
     const destination = webhook ?? sink;
     return [
         PageHead({
-            title: name, parent: ['Consumers', '#/consumers'],
+            title: name, parent: ['Groups', '#/consumers'],
             status: group && badge(destination?.state === 'disabled' ? {tone: 'bad', word: 'Disabled'} : groupStatus(group, Date.now())),
             lead: group && isolated(groupText(group)),
             actions: group && buttons(group, destination),

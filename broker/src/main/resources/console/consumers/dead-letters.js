@@ -102,7 +102,7 @@ export const DeadLetters = component(({route, group}) => {
     return card({flush: true}, loaded(state, ({dead_letters: letters, next}) => (letters.length === 0 && !from
         ? empty('good', 'There are no dead letters', group.max_deliveries > 0
             ? `A message that fails on delivery ${group.max_deliveries} is kept here, until you redrive or drop it.`
-            : 'This consumer retries without a limit. Set one in its settings, and messages that keep failing are kept here.')
+            : 'This group retries without a limit. Set one in its settings, and messages that keep failing are kept here.')
         : [
             h('div.list-head', muted('Newest first'), h('div.actions', buttonsForAll(group))),
             table('Dead letters', letters, (letter) => letter.dead_letter, [

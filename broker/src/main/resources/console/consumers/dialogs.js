@@ -1,4 +1,4 @@
-// The dialogs that change a consumer.
+// The dialogs that change a group.
 import * as actions from '../api/actions.js';
 import {useForm, useQuery, useSettled} from '../api/hooks.js';
 import {seekText} from '../logic/consumers.js';
@@ -14,7 +14,7 @@ import {filterFields, FilterTrial, tidy} from './filter.js';
 import {TransformFields, TransformTrial} from './transform.js';
 
 /** The button works only once the preview of that very position is shown. @type {Component<{group: Api.Group}>} */
-export const Replay = component(({group}) => {
+export const Seek = component(({group}) => {
     const [{kind, typed, openedAt}, set] = useForm({kind: 'position', typed: '15m', openedAt: Date.now()});
     const to = kind === 'position' ? positionOf(typed, preferences.get().utc, openedAt) : /** @type {Api.Start} */ (kind);
     const settled = useSettled(to);
@@ -22,7 +22,7 @@ export const Replay = component(({group}) => {
     const preview = useQuery(isSettled && to && actions.seek(group.name, to, true));
     const skips = Boolean(preview.data?.matching?.skipped);
     return actionForm({
-        action: to && preview.data && actions.seek(group.name, to), label: skips ? 'Skip the events' : 'Replay',
+        action: to && preview.data && actions.seek(group.name, to), label: skips ? 'Skip the events' : 'Seek',
         look: skips ? 'danger' : 'primary',
         done: (seek) => `${group.name} continues at offset ${offset(seek.to)}.`,
     },
@@ -73,7 +73,7 @@ export const Settings = component(({group}) => {
                     options: [['trim', 'Does not wait for it'], ['hold', 'Keeps its events']]})),
             filterFields(group.stream, fields.filter, (filter) => set({filter})),
             change.filter && [
-                h('p.hint', 'A new filter applies to events that the consumer has not read yet. For older ones, replay.'),
+                h('p.hint', 'A new filter applies to events that the group has not read yet. For older ones, seek back.'),
                 FilterTrial({stream: group.stream, filter: fields.filter}),
             ],
             group.delivery !== 'pulse' && TransformFields({stream: group.stream, fields: fields.shape, onChange: (shape) => set({shape})}),

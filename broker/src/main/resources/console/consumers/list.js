@@ -16,7 +16,7 @@ import {lastAsked} from './summary.js';
 
 const PAGE = 50;
 
-const createButton = () => adminButton({label: 'Create a consumer', look: 'primary', icon: 'plus', href: '#/new-consumer'});
+const createButton = () => adminButton({label: 'Create a group', look: 'primary', icon: 'plus', href: '#/new-consumer'});
 
 /** @param {Route['query']} query @param {Api.GroupPage} page */
 function list(query, {groups, total, next}) {
@@ -24,7 +24,7 @@ function list(query, {groups, total, next}) {
     const skip = Number(query.skip ?? 0);
     const byBacklog = query.sort === 'backlog';
     return [
-        table('Consumers', groups, ({name}) => name, [
+        table('Groups', groups, ({name}) => name, [
             {title: 'Name', kind: 'wide', sort: {href: at({sort: undefined}), order: byBacklog ? undefined : 'ascending'},
                 cell: (group) => [nameLink(href(['consumers', group.name]), group.name), h('span.hint', isolated(groupText(group)))]},
             {title: 'State', cell: (group) => mark(groupStatus(group, Date.now()))},
@@ -49,20 +49,20 @@ export const page = component(({route}) => {
     const state = useQuery(!refused && query, {everyMillis: 5000, keep: true});
     const isNew = state.data?.total === 0 && !search && !delivery;
     return [
-        PageHead({title: 'Consumers', actions: !isNew && createButton(),
-            lead: 'Groups, queues, webhooks and sinks. Each has its own position in a stream, and gets every event at least once.'}),
+        PageHead({title: 'Consumer groups', help: 'groups', actions: !isNew && createButton(),
+            lead: 'Each has its own position in a stream, and gets every event at least once. Queues, webhooks and sinks are groups too.'}),
         !isNew && !refused && h('div.narrow', fieldRow(
             Field({label: 'Name', type: 'search', value: search, placeholder: 'Search',
                 onInput: (text) => amend({search: text, skip: ''})}),
             Select({label: 'Delivery', value: delivery, onChange: (word) => amend({delivery: word, skip: ''}),
                 options: [['', 'All kinds'], ['pull', 'Pull'], ['webhook', 'Webhook'], ['sink', 'Sink'], ['pulse', 'Prisma Pulse']]}))),
-        card({flush: true}, refused ? empty('lock', 'Your key cannot see consumers', refused) : loaded(state, (data) => {
+        card({flush: true}, refused ? empty('lock', 'Your key cannot see groups', refused) : loaded(state, (data) => {
             if (isNew) {
                 return empty('consumer', 'Nobody consumes the changes yet',
-                    'A consumer gets the changes that its filter selects. Your program pulls them, or Penstock sends them.',
+                    'A group gets the changes that its filter selects. Your program pulls them, or Penstock sends them.',
                     createButton());
             }
-            return data.groups.length > 0 ? list(route.query, data) : empty('consumer', 'No consumer matches', 'Try another name or kind.');
+            return data.groups.length > 0 ? list(route.query, data) : empty('consumer', 'No group matches', 'Try another name or kind.');
         })),
     ];
 });

@@ -1,4 +1,4 @@
-// The messages that a consumer has not acknowledged. Looking at them leases none.
+// The messages that a group has not acknowledged. Looking at them leases none.
 import * as actions from '../api/actions.js';
 import {useQuery} from '../api/hooks.js';
 import * as queries from '../api/queries.js';
@@ -28,8 +28,8 @@ function buttons(group, {offset: at, state, table: name}) {
             ({retried}) => (retried > 0 ? `Event ${offset(at)} is delivered again.` : `Event ${offset(at)} has no failure to retry.`)),
         confirmButton({label: 'Discard', about, small: true, look: 'danger'}, {
             question: `Discard ${about} in ${group.name}?`,
-            consequence: isolated(`${group.name} never gets this event${name ? ` of ${name}` : ''} again, unless you replay it. `
-                + 'Other consumers and the stream keep it.'),
+            consequence: isolated(`${group.name} never gets this event${name ? ` of ${name}` : ''} again, unless you seek back. `
+                + 'Other groups and the stream keep it.'),
             action: actions.discard(group.name, at), done: () => `Event ${offset(at)} is discarded.`,
         }),
     ];

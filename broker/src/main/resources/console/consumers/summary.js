@@ -1,4 +1,4 @@
-// The figures, charts and settings of one consumer.
+// The figures, charts and settings of one group.
 import * as queries from '../api/queries.js';
 import {me} from '../api/session.js';
 import {href} from '../logic/address.js';
@@ -64,7 +64,7 @@ export function settingsCard(group, actions) {
         group.delay !== undefined && ['Delay', duration(group.delay)],
         ['After failures', most > 0 ? `a dead letter after delivery ${count(most)}` : 'retried without a limit'],
         sink !== undefined && ['Dead letters go to', nameLink(href(['consumers', sink]), sink)],
-        ['Retention', group.retention === 'hold' ? 'keeps what this consumer has not acknowledged' : 'does not wait for this consumer'],
+        ['Retention', group.retention === 'hold' ? 'keeps what this group has not acknowledged' : 'does not wait for this group'],
         Boolean(group.lost_at_most) && ['Lost to retention', `at most ${counted(group.lost_at_most ?? 0, 'message')}`],
         group.delivery === 'pull' && group.sqs_queue !== undefined && ['SQS queue', mono(group.sqs_queue)],
         ['Created', Time({at: group.created_at})],

@@ -24,7 +24,7 @@ const ruleRow = (rule, number, tables, replace) => fieldRow(
         required: rule.kind !== 'include', placeholder: rule.kind === 'include' ? 'No column' : ''}),
     rule.kind === 'rename'
         && Field({label: `New name of rule ${number}`, value: rule.to, onInput: (to) => replace([{...rule, to}]), required: true}),
-    button({label: 'Remove', about: `rule ${number}`, onClick: () => replace([])}));
+    button({label: 'Delete', about: `rule ${number}`, onClick: () => replace([])}));
 
 /** @type {Component<{stream: string, fields: Fields, onChange: (fields: Fields) => void}>} */
 export const TransformFields = component(({stream, fields, onChange}) => {
@@ -36,7 +36,7 @@ export const TransformFields = component(({stream, fields, onChange}) => {
         h('div.actions',
             button({label: 'Add a rule for a column', icon: 'plus', small: true,
                 onClick: () => onChange({...fields, rules: [...rules, {kind: 'exclude', table: '', column: '', to: ''}]})}),
-            h('span.hint', 'A rule hides, masks or renames it for this consumer. The stream keeps it.')),
+            h('span.hint', 'A rule hides, masks or renames it for this group. The stream keeps it.')),
         rules.length > 0 && checkbox('Allow tables and columns that do not exist yet', fields.allowsUnknown,
             (allowsUnknown) => onChange({...fields, allowsUnknown})),
         Select({label: 'Message', value: format, onChange: (word) => onChange({...fields, format: word}), options: [

@@ -45,7 +45,7 @@ export function endpointFields({url, timeout, headers}, set, stored = []) {
                     placeholder: 'Authorization'}),
                 Field({label: `Value of header ${index + 1}`, type: 'password', value, onInput: (text) => edit(index, {value: text}),
                     placeholder: stored.includes(name) ? 'Unchanged' : ''}),
-                button({label: 'Remove', about: `header ${index + 1}`, onClick: () => set({headers: headers.toSpliced(index, 1)})}))),
+                button({label: 'Delete', about: `header ${index + 1}`, onClick: () => set({headers: headers.toSpliced(index, 1)})}))),
             h('div.actions',
                 button({label: 'Add a header', icon: 'plus', small: true,
                     onClick: () => set({headers: [...headers, {name: '', value: ''}]})}),

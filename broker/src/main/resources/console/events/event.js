@@ -31,7 +31,7 @@ const Row = component(({event}) => {
     const lead = {
         update: differences.length > 0 ? `${counted(differences.length, 'column')} changed.` : 'The event has no old values.',
         delete: 'A delete has the columns of the replica identity.',
-        truncate: 'All rows of the table were removed.',
+        truncate: 'All rows of the table were deleted.',
         read: 'A backfill has read this row.',
         gap: 'The changes in this range are missing from the stream.',
     }[event.action];

@@ -1,4 +1,4 @@
-// Every version of one row, and what became of each in the consumers.
+// Every version of one row, and what became of each in the groups.
 import {useLayoutEffect, useState} from 'preact/hooks';
 import {useForm, useQuery} from '../api/hooks.js';
 import * as queries from '../api/queries.js';
@@ -66,7 +66,7 @@ const timeline = (versions, chosen) => h('ol.timeline', versions.map((version) =
 
 /** @param {Row} row @param {Api.Scan} scan @param {Api.Row[]} similar */
 const neverSeen = ({stream, table}, {earliest, end}, similar) => card({}, empty('history', 'The stream has no event of this row', [
-    `None of its ${counted(Number(end) - Number(earliest), 'event')} has this key, so no consumer can have got the row. `,
+    `None of its ${counted(Number(end) - Number(earliest), 'event')} has this key, so no group can have got the row. `,
     'A row that has not changed since its table was published appears only after a backfill.',
     Number(earliest) > 0 && ` Retention has deleted the first ${count(Number(earliest))} events.`,
 ], h('div.actions',
@@ -117,12 +117,12 @@ const History = component(({route, stream, choice}) => {
         table && key
             ? Versions({stream, table, rowKey: key, version, key: JSON.stringify([stream, table, key, searches])})
             : card({}, empty('history', 'Why did my consumer not get row 42?',
-                'Type the table and 42. You see every version of the row, and what became of it in each consumer, with the reason.')),
+                'Type the table and 42. You see every version of the row, and what became of it in each group, with the reason.')),
     ];
 });
 
 /** @type {Page} */
 export const page = ({route}) => [
-    PageHead({title: 'Row history', lead: 'Every stored version of one row, and what each consumer did with it.'}),
+    PageHead({title: 'Row history', lead: 'Every stored version of one row, and what each group did with it.'}),
     WithStream({route, view: (stream, choice) => History({route, stream, choice})}),
 ];

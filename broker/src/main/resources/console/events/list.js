@@ -106,6 +106,6 @@ const Events = component(({route, stream}) => {
 
 /** @type {Page} */
 export const page = ({route}) => [
-    PageHead({title: 'Events', lead: 'Every committed change, newest first. Looking at an event takes it from no consumer.'}),
+    PageHead({title: 'Events', lead: 'Every committed change, newest first. Looking at an event takes it from no group.'}),
     WithStream({route, view: (stream, choice) => [Filters({route, stream, choice}), Events({route, stream})]}),
 ];

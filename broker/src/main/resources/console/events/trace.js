@@ -1,4 +1,4 @@
-// What became of an event in each consumer.
+// What became of an event in each group.
 import {useForm, useQuery, useSettled} from '../api/hooks.js';
 import * as queries from '../api/queries.js';
 import {href} from '../logic/address.js';
@@ -13,7 +13,7 @@ import {eventLink} from './parts.js';
 
 const LISTED = 10;
 
-/** The leader looks at every consumer for a trace, so with more than these the page asks less often. */
+/** The leader looks at every group for a trace, so with more than these the page asks less often. */
 const MANY = 500;
 
 /** @param {string} stream @param {Api.Message} blocker */
@@ -44,29 +44,29 @@ const fateList = (stream, fates) => h('ul.fates', fates.map((fate) => h('li', {k
     explanation(stream, fate))));
 
 /** @param {Api.Trace | undefined} trace */
-const consumersIn = (trace) => Object.values(trace?.counts ?? {}).reduce((sum, number) => sum + number, 0);
+const groupsIn = (trace) => Object.values(trace?.counts ?? {}).reduce((sum, number) => sum + number, 0);
 
 /** @type {Component<{stream: string, event: string}>} */
 export const Trace = component(({stream, event}) => {
     const [{search, state, after}, set] = useForm({search: '', state: '', after: ''});
     const query = queries.trace(stream, event, {search: useSettled(search), state, after, limit: LISTED});
-    const trace = useQuery(query, {everyMillis: (data) => (consumersIn(data) > MANY ? 60_000 : 5000), keep: true});
-    return card({title: 'What became of it', lead: `Event ${offset(event)} in each consumer of its stream.`}, loaded(trace, (data) => {
+    const trace = useQuery(query, {everyMillis: (data) => (groupsIn(data) > MANY ? 60_000 : 5000), keep: true});
+    return card({title: 'What became of it', lead: `Event ${offset(event)} in each group of its stream.`}, loaded(trace, (data) => {
         const counts = Object.entries(data.counts ?? {});
-        const all = consumersIn(data);
+        const all = groupsIn(data);
         const hasFields = all > LISTED || search !== '' || state !== '';
         return [
             hasFields && fieldRow(
-                Field({label: 'Consumer', type: 'search', value: search, onInput: (text) => set({search: text, after: ''})}),
+                Field({label: 'Group', type: 'search', value: search, onInput: (text) => set({search: text, after: ''})}),
                 Select({label: 'State', value: state, onChange: (word) => set({state: word, after: ''}), options: [
-                    ['', `All ${counted(all, 'consumer')}`],
+                    ['', `All ${counted(all, 'group')}`],
                     ...counts.map(([word, number]) =>
                         /** @type {[string, string]} */ ([word, `${messageStatus(word).word}: ${count(number)}`])),
                 ]})),
-            all > MANY && h('p.hint', 'With this many consumers the list is read once a minute. Search for one to follow it closely.'),
+            all > MANY && h('p.hint', 'With this many groups the list is read once a minute. Search for one to follow it closely.'),
             data.groups.length > 0 ? fateList(stream, data.groups) : hasFields
-                ? empty('consumer', 'No consumer matches', 'Try another name or state.')
-                : empty('consumer', 'This stream has no consumer', 'One that starts with the stored events gets this event too.'),
+                ? empty('consumer', 'No group matches', 'Try another name or state.')
+                : empty('consumer', 'This stream has no group', 'One that starts with the stored events gets this event too.'),
             Boolean(after || data.next) && h('div.actions',
                 after && button({label: 'First', small: true, onClick: () => set({after: ''})}),
                 data.next && button({label: 'Next', small: true, onClick: () => set({after: data.next ?? ''})})),

@@ -51,13 +51,13 @@ const STATES = {
     settled: {tone: 'good', word: 'Acknowledged', meaning: 'It was acknowledged, or else discarded or replaced by a newer version.'},
     in_flight: {tone: 'info', word: 'In flight', meaning: 'A consumer has it, and has not acknowledged it yet.'},
     ready: {tone: 'info', word: 'Ready', meaning: 'The next receive can have it.'},
-    ahead: {tone: 'info', word: 'Waiting', meaning: 'The consumer has not read this far yet.'},
+    ahead: {tone: 'info', word: 'Waiting', meaning: 'The group has not read this far yet.'},
     delayed: {tone: 'warn', word: 'Delayed', meaning: 'It is delivered when its delay ends.'},
-    parked: {tone: 'warn', word: 'Blocked', meaning: 'It waits for an earlier message, because the consumer keeps the order.'},
+    parked: {tone: 'warn', word: 'Blocked', meaning: 'It waits for an earlier message, because the group keeps the order.'},
     dying: {tone: 'bad', word: 'Failed', meaning: 'It failed for the last time, and is about to become a dead letter.'},
     dead: {tone: 'bad', word: 'Dead letter', meaning: 'It failed too often, and comes again only if you redrive it.'},
-    not_matched: {tone: 'idle', word: 'Not selected', meaning: 'The present filter of the consumer does not select it.'},
-    before_start: {tone: 'idle', word: 'Before its start', meaning: 'The consumer started after this event. A replay delivers it.'},
+    not_matched: {tone: 'idle', word: 'Not selected', meaning: 'The present filter of the group does not select it.'},
+    before_start: {tone: 'idle', word: 'Before its start', meaning: 'The group started after this event. A seek delivers it.'},
 };
 
 /** @param {string} state of a message in a group @returns {Status & {meaning: string}} */
@@ -66,7 +66,7 @@ export const messageStatus = (state) => STATES[state] ?? {tone: 'idle', word: 'U
 /** What a seek would do. @param {Api.Seek} seek */
 export function seekText({events, matching}) {
     if (!matching) {
-        return `The consumer will read ${counted(events, 'event')}, before its filter.`;
+        return `The group will read ${counted(events, 'event')}, before its filter.`;
     }
     const about = matching.exact ? '' : 'About ';
     if (matching.skipped > 0) {

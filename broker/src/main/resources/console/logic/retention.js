@@ -9,7 +9,7 @@ const TIMES = [['d', 86_400_000], ['h', 3_600_000], ['m', 60_000], ['s', 1000], 
 /** @type {[string, number][]} */
 const SIZES = [['GiB', 2 ** 30], ['MiB', 2 ** 20], ['KiB', 2 ** 10], ['B', 1]];
 
-/** Without a limit of its own, a stream holds twice its size for consumers, and at least this. */
+/** Without a limit of its own, a stream holds twice its size for groups, and at least this. */
 const LEAST_HOLD_BYTES = 10 * 2 ** 30;
 
 /** Uses the largest unit that needs no rounding, so that saving does not change it. @param {number} value @param {typeof SIZES} units */

@@ -3,11 +3,12 @@ import * as actions from '../api/actions.js';
 import {useStore} from '../api/hooks.js';
 import {href} from '../logic/address.js';
 import {count} from '../logic/format.js';
+import {TOPICS} from '../logic/manual.js';
 import {watched} from '../shell/watch.js';
 import {confirmButton} from '../ui/action.js';
 import {component, h} from '../ui/h.js';
 import {card, disclosure} from '../ui/layout.js';
-import {badge, mono, nameLink, prose, Time} from '../ui/text.js';
+import {badge, manualLink, mono, nameLink, prose, Time} from '../ui/text.js';
 
 const OPEN = 4;
 
@@ -30,7 +31,7 @@ function subjectLink({subject, subject_kind: kind}) {
 /** @param {string} group */
 const acceptLoss = (group) => confirmButton({label: 'Accept the loss', about: `of ${group}`, small: true}, {
     question: `Accept that ${group} has lost messages?`,
-    consequence: 'This ends the alert until the consumer loses another message. The lost ones do not come back, '
+    consequence: 'This ends the alert until the group loses another message. The lost ones do not come back, '
         + 'but a backfill brings the current rows.',
     action: actions.acceptLoss(group), done: () => `The loss of ${group} is accepted.`,
 });
@@ -41,7 +42,8 @@ const list = (alerts) => h('ul.findings', alerts.map((alert) => h('li', {key: `$
     h('div',
         h('p.summary', prose(alert.summary)),
         h('p.muted', prose(alert.fix)),
-        h('p.hint', subjectLink(alert), mono(alert.code), ' · since ', Time({at: alert.since})),
+        h('p.hint', subjectLink(alert), manualLink(`${TOPICS.runbook}#${alert.code}`, mono(alert.code)),
+            ' · since ', Time({at: alert.since})),
         alert.code === 'messages_lost' && h('div.actions', acceptLoss(alert.subject))))));
 
 /** Shows nothing if there are none. @type {Component<{title?: string, about: (alert: Api.Alert) => boolean}>} */

@@ -1,4 +1,4 @@
-// The charts that the cluster and each consumer have in common.
+// The charts that the cluster and each group have in common.
 import {useMemo} from 'preact/hooks';
 import {useQuery} from '../api/hooks.js';
 import {compact, rate, seconds} from '../logic/format.js';

@@ -66,12 +66,12 @@ function tablesCard({tables}) {
 const Backlogs = component(() => {
     const refused = refusal(me(), ['view', 'consume']);
     const state = useQuery(!refused && queries.groups({sort: 'backlog', limit: LISTED}), SAMPLES);
-    return card({title: 'Largest backlogs', flush: true, actions: more('All consumers', '#/consumers?sort=backlog')},
-        refused ? empty('lock', 'Your key cannot see consumers', refused) : loaded(state, ({groups}) => (groups.length === 0
-            ? empty('consumer', 'Nobody consumes the changes yet', 'A consumer gets the changes that its filter selects, at least once.',
-                adminButton({label: 'Create a consumer', look: 'primary', href: '#/new-consumer'}))
+    return card({title: 'Largest backlogs', flush: true, actions: more('All groups', '#/consumers?sort=backlog')},
+        refused ? empty('lock', 'Your key cannot see groups', refused) : loaded(state, ({groups}) => (groups.length === 0
+            ? empty('consumer', 'Nobody consumes the changes yet', 'A group gets the changes that its filter selects, at least once.',
+                adminButton({label: 'Create a group', look: 'primary', href: '#/new-consumer'}))
             : table('Largest backlogs', groups, ({name}) => name, [
-                {title: 'Consumer', cell: ({name}) => nameLink(href(['consumers', name]), name)},
+                {title: 'Group', cell: ({name}) => nameLink(href(['consumers', name]), name)},
                 {title: 'State', cell: (group) => mark(groupStatus(group, Date.now()))},
                 {title: 'Waiting', kind: 'number', cell: (group) => count(waiting(group))},
                 {title: 'Oldest', kind: 'number', cell: (group) => seconds(group.oldest_unsettled_age)},
@@ -102,7 +102,7 @@ const Overview = component(({route}) => {
 const narrowOverview = () => [
     PageHead({title: 'Overview'}),
     card({}, empty('lock', 'Your key cannot see the cluster', refusal(me(), ['view', 'monitor']), h('div.actions',
-        allows(me().scopes, 'consume') && button({label: 'See your consumers', href: '#/consumers'}),
+        allows(me().scopes, 'consume') && button({label: 'See your groups', href: '#/consumers'}),
         allows(me().scopes, 'read') && button({label: 'See the events', href: '#/events'})))),
 ];
 

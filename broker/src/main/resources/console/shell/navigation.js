@@ -1,11 +1,12 @@
 import {useEffect, useState} from 'preact/hooks';
 import {useStore} from '../api/hooks.js';
 import {me, signOut} from '../api/session.js';
+import {TOPICS} from '../logic/manual.js';
 import {Select} from '../ui/form.js';
 import {component, h} from '../ui/h.js';
 import {icon} from '../ui/icons.js';
 import {prefer, preferences} from '../ui/preferences.js';
-import {isolated, unseen} from '../ui/text.js';
+import {isolated, manualLink, unseen} from '../ui/text.js';
 import {watched} from './watch.js';
 
 /** @type {[title: string, icon: import('../ui/icons.js').IconName, firstSegments: string[]][]} */
@@ -14,7 +15,7 @@ const SECTIONS = [
     ['Sources', 'source', ['sources', 'connect']],
     ['Events', 'events', ['events']],
     ['Row history', 'history', ['history']],
-    ['Consumers', 'consumer', ['consumers', 'new-consumer', 'try']],
+    ['Groups', 'consumer', ['consumers', 'new-consumer', 'try']],
     ['Cluster', 'cluster', ['cluster']],
     ['Keys', 'key', ['keys']],
     ['Audit', 'audit', ['audit']],
@@ -45,6 +46,7 @@ export const Navigation = component(({route}) => {
         h('button.menu', {'type': 'button', 'aria-expanded': open, 'onClick': () => setOpen(!open)}, icon('menu'), 'Menu'),
         h('nav', {'aria-label': 'Sections'}, SECTIONS.map(([title, name, segments]) =>
             h('a', {'href': `#/${segments[0]}`, 'aria-current': segments.includes(route.segments[0] ?? '') ? 'page' : undefined},
-                icon(name), title, name === 'overview' && problems > 0 && h('span.count', problems, unseen(' alerts'))))),
+                icon(name), title, name === 'overview' && problems > 0 && h('span.count', problems, unseen(' alerts')))),
+        manualLink(TOPICS.contents, icon('help'), 'Manual')),
         Settings({}));
 });

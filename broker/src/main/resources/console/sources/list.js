@@ -38,7 +38,7 @@ export const page = component(() => {
     const state = useQuery(!refused && queries.sources(), {everyMillis: 5000});
     const streams = useQuery(!refusal(me(), ['view', 'read']) && queries.streams(), {everyMillis: 5000}).data?.streams ?? [];
     return [
-        PageHead({title: 'Sources', actions: state.data?.sources.length !== 0 && connectButton(),
+        PageHead({title: 'Sources', help: 'postgres', actions: state.data?.sources.length !== 0 && connectButton(),
             lead: 'The databases that Penstock reads. The changes of each go into a stream of the same name.'}),
         card({flush: true}, refused ? empty('lock', 'Your key cannot see sources', refused)
             : loaded(state, ({sources}) => (sources.length > 0 ? list(sources, streams) : nothing()))),

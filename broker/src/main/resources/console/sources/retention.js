@@ -18,12 +18,12 @@ const Retention = component(({stream}) => {
         done: () => `The retention of ${stream.name} is saved.`,
     },
     Field({label: 'Share of the disk, in percent', value: fields.share, onInput: (share) => set({share}), pattern: '[1-9]|[1-8]\\d|90',
-        placeholder: 'No limit', hint: 'From 1 to 90. Above it, the oldest events that all consumers have acknowledged are deleted.'}),
+        placeholder: 'No limit', hint: 'From 1 to 90. Above it, the oldest events that all groups have acknowledged are deleted.'}),
     fieldRow(
         Field({label: 'Age', value: fields.time, onInput: (time) => set({time}), placeholder: 'No limit', hint: 'For example 7d or 12h.'}),
         Field({label: 'Size', value: fields.size, onInput: (size) => set({size}), placeholder: 'No limit', hint: 'For example 20GiB.'})),
     deleted && [
-        Field({label: 'Size for consumers that keep their events', value: fields.hold, onInput: (hold) => set({hold}),
+        Field({label: 'Size for groups that keep their events', value: fields.hold, onInput: (hold) => set({hold}),
             placeholder: 'Twice the size, and at least 10GiB'}),
         notice('warn', h('strong', `This deletes the events of ${stream.name} that are ${deleted}, even if they are not acknowledged.`),
             h('p', `The stream has ${counted(stream.events, 'event')} in ${bytes(stream.bytes)}. Deleted events cannot be replayed.`)),

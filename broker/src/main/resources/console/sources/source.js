@@ -33,7 +33,7 @@ const Delete = component(({source: {name, slot, publication}}) => {
     return actionForm({
         action: actions.deleteSource(name, drop), label: 'Delete', look: 'danger', next: () => go('#/sources'),
         done: ({detail}) => `${name} is deleted. ${detail ? sentence(detail) : ''}`,
-    }, h('p', 'Penstock stops reading this database, and forgets its password. The stream, its events and its consumers stay.'),
+    }, h('p', 'Penstock stops reading this database, and forgets its password. The stream, its events and its groups stay.'),
     checkbox(['Also drop the slot ', mono(slot), ' and the publication ', mono(publication)], drop, setDrop,
         'Changes that Penstock has not read are then lost. A slot that stays keeps WAL in Postgres until you drop it.'));
 });
@@ -98,7 +98,7 @@ export const page = component(({route}) => {
     const links = [['Overview', ''], ['Tables', 'tables'], ['Checks', 'checks'], ['Backfills', 'backfills']]
         .map(([title = '', word]) => ({title, href: href(route.segments, {tab: word}), current: word === tab}));
     return [
-        PageHead({title: name, parent: ['Sources', '#/sources'], status: state.data && badge(sourceStatus(state.data)),
+        PageHead({title: name, help: 'postgres', parent: ['Sources', '#/sources'], status: state.data && badge(sourceStatus(state.data)),
             lead: state.data && isolated(addressOf(state.data)), actions: state.data && buttons(state.data)}),
         loaded(state, (source) => [
             trouble(source),

@@ -25,13 +25,13 @@ export function walMeter({retained_wal_bytes: retained, wal_limit_bytes: limit})
 const waysOn = (name) => h('div.actions',
     confirmButton({label: 'Resync', look: 'primary'}, {
         question: `Continue ${name}, and copy all rows again?`,
-        consequence: 'The missing changes stay lost. Every consumer gets every row again, so that its last event is its present state. '
+        consequence: 'The missing changes stay lost. Every group gets every row again, so that its last event is its present state. '
             + 'Rows that were deleted within the gap are not reported.',
         action: actions.controlSource(name, 'resync'), done: () => `${name} continues, and copies all rows.`,
     }),
     confirmButton({label: 'Accept the gap', look: 'danger'}, {
         question: `Continue ${name} without the missing changes?`,
-        consequence: 'No consumer ever gets the changes within the gap. Choose this only if none of them needs these.',
+        consequence: 'No group ever gets the changes within the gap. Choose this only if none of them needs these.',
         action: actions.controlSource(name, 'accept-gap'), done: () => `${name} continues after the gap.`,
     }));
 

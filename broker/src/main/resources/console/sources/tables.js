@@ -56,7 +56,7 @@ const Backfill = component(({source, name}) => {
         h('p', 'Each existing row becomes an event with the action read, between the live changes.'),
         loaded(preview, ({recipients: {groups, webhooks}}) => {
             const all = [...groups, ...webhooks];
-            return all.length === 0 ? notice('info', 'No consumer selects these rows, so they are only stored.') : Select({
+            return all.length === 0 ? notice('info', 'No group selects these rows, so they are only stored.') : Select({
                 label: 'Who gets the rows', value: group, onChange: setGroup,
                 options: [['', `All: ${listed(all)}`], ...all.map((one) => /** @type {[string, string]} */ ([one, `Only ${one}`]))],
             });

@@ -4,13 +4,14 @@ import {count, sentence} from '../logic/format.js';
 import {button} from './button.js';
 import {component, h} from './h.js';
 import {icon} from './icons.js';
-import {isolated, prose} from './text.js';
+import {helpLink, isolated, prose} from './text.js';
 
 /**
  * `takesFocus` is for a step that replaces the previous one at the same address.
- * @type {Component<{title: string, parent?: [string, string], status?: Child, lead?: Child, actions?: Child, takesFocus?: boolean}>}
+ * @type {Component<{title: string, parent?: [string, string], status?: Child, lead?: Child, actions?: Child, takesFocus?: boolean,
+ *     help?: import('../logic/manual.js').Topic}>}
  */
-export const PageHead = component(({title, parent, status, lead, actions, takesFocus}) => {
+export const PageHead = component(({title, parent, status, lead, actions, takesFocus, help = 'console'}) => {
     useLayoutEffect(() => {
         if (takesFocus) {
             document.querySelector('main')?.focus();
@@ -23,7 +24,7 @@ export const PageHead = component(({title, parent, status, lead, actions, takesF
     return h('header.page-head',
         h('div',
             parent && h('a.parent', {href: parent[1]}, isolated(parent[0])),
-            h('div.title', h('h1', isolated(title)), status),
+            h('div.title', h('h1', isolated(title)), status, helpLink(help)),
             lead && h('p.lead', lead)),
         actions && h('div.actions', actions));
 });

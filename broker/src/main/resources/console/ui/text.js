@@ -1,6 +1,7 @@
 // Text, above all that of other people.
 import {useStore} from '../api/hooks.js';
 import {clock, relative, timestamp, UNKNOWN} from '../logic/format.js';
+import {manualHref, splitAtPlaces, TOPICS} from '../logic/manual.js';
 import {component, h} from './h.js';
 import {icon} from './icons.js';
 import {preferences} from './preferences.js';
@@ -15,9 +16,18 @@ export const isolated = (text) => h('bdi', text.split(DIRECTION_CONTROL).map((pa
 /** @param {string} text */
 export const mono = (text) => h('code', isolated(text));
 
+/** It opens in another tab, so that a form keeps its fields. @param {string} place @param {...Child} content */
+export const manualLink = (place, ...content) => h('a', {href: manualHref(place), target: '_blank'}, ...content);
+
+/** @param {import('../logic/manual.js').Topic} topic @param {string} [label] */
+export const helpLink = (topic, label = 'Help') => h('span.help', manualLink(TOPICS[topic], icon('help'), label));
+
+/** @param {string} text */
+const linked = (text) => splitAtPlaces(text).map((part, index) => (index % 2 === 0 ? isolated(part) : manualLink(part, `docs/${part}`)));
+
 /** A message of the server, in which commands stand in backticks. @param {string} text */
 export const prose = (text) =>
-    h('span.prose', text.split(/`([^`]*)`/).map((part, index) => (index % 2 === 0 ? isolated(part) : mono(part))));
+    h('span.prose', text.split(/`([^`]*)`/).map((part, index) => (index % 2 === 0 ? linked(part) : mono(part))));
 
 /** @param {string} href @param {string} name */
 export const nameLink = (href, name) => h('a.name', {href}, isolated(name));

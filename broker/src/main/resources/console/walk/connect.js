@@ -123,11 +123,11 @@ export const page = component(() => {
     return h('div.walk', {key: step},
         stepper(step),
         database && step === 1
-            ? [PageHead({title: 'Choose tables', takesFocus: true,
+            ? [PageHead({title: 'Choose tables', help: 'publications', takesFocus: true,
                 lead: 'Penstock creates a publication for them and a replication slot, unless you name your own. '
                     + 'You can add more tables later.'}),
             TableChoice({database, onBack: () => set({step: 0})})]
-            : [PageHead({title: 'Connect a database', takesFocus: database !== undefined,
+            : [PageHead({title: 'Connect a database', help: 'postgres', takesFocus: database !== undefined,
                 lead: 'Penstock reads Postgres 14 or later through logical replication.'}),
             Connection({first: database, onNext: (checked) => set({database: checked, step: 1})})]);
 });

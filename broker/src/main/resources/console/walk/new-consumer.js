@@ -28,7 +28,7 @@ const DEFAULTS = {
 
 /** @typedef {typeof DEFAULTS} Fields @typedef {(change: Partial<Fields>) => void} Setter */
 
-/** The order that a consumer of this kind has by default. @param {string} delivery */
+/** The order that a group of this kind has by default. @param {string} delivery */
 const orderingOf = (delivery) => (delivery === 'sink' ? 'key' : 'none');
 
 /** A copy is only right if the changes of each row arrive in order. @param {string} delivery */
@@ -133,12 +133,12 @@ const NewConsumer = component(({stream, choice}) => {
         shape(stream, fields, set),
         delivery(stream, fields, set, sinkTypes),
         card({}, equivalent(action), problem(error),
-            h('div.actions', adminButton({label: 'Create the consumer', look: 'primary', icon: 'arrow', busy})))));
+            h('div.actions', adminButton({label: 'Create the group', look: 'primary', icon: 'arrow', busy})))));
 });
 
 /** @type {Page} */
 export const page = ({route}) => h('div.walk.broad',
     stepper(2),
-    PageHead({title: 'Create a consumer',
+    PageHead({title: 'Create a consumer group', help: 'groups',
         lead: 'It has its own position in the stream, and gets each event that it selects at least once.'}),
     WithStream({route, view: (stream, choice) => NewConsumer({stream, choice, key: stream})}));

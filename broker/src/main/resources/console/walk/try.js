@@ -84,7 +84,7 @@ const consumeHere = (name, onDone) => dialogButton({label: 'Consume here', small
         }
         return `This page has received and acknowledged ${counted(messages.length, 'message')}.`;
     },
-}, h('p', 'This page takes up to 10 waiting messages, as your program would. Your program then does not get them, unless you replay.')));
+}, h('p', 'This page takes up to 10 waiting messages, as your program would. Your program then does not get them, unless you seek back.')));
 
 /** @type {Component<{group: Api.Group, isDone: boolean, onDone: () => void}>} */
 const Arrivals = component(({group, isDone, onDone}) => {
@@ -115,7 +115,7 @@ export const page = component(({route}) => {
     return h('div.walk.broad',
         stepper(isDone ? 5 : hasKey || secret || isSink ? 4 : 3),
         PageHead({title: `Try ${name}`, lead: `${isSink ? 'Change' : 'Run the code, change'} a row, and watch its event arrive.`,
-            actions: button({label: 'Open the consumer', look: isDone ? 'primary' : undefined, href: href(['consumers', name])})}),
+            actions: button({label: 'Open the group', look: isDone ? 'primary' : undefined, href: href(['consumers', name])})}),
         loaded(state, (group) => {
             const refused = refusal(me(), ['read'], group.stream);
             return [

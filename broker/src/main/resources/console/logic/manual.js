@@ -1,0 +1,32 @@
+// Places in the manual, which the node serves beside the console.
+
+/** The files are those of the folder docs. */
+export const TOPICS = {
+    contents: 'README.md',
+    console: 'get-started/console.md#pages',
+    postgres: 'get-started/postgres.md',
+    slots: 'get-started/postgres.md#adopt-a-slot',
+    publications: 'get-started/postgres.md#publications',
+    groups: 'get-started/consuming.md',
+    deadLetters: 'get-started/consuming.md#retries-and-dead-letters',
+    java: 'get-started/consuming.md#java-client',
+    filters: 'recipes/filters.md',
+    formats: 'recipes/formats.md',
+    webhooks: 'recipes/webhooks.md',
+    sinks: 'recipes/sinks.md',
+    pulse: 'recipes/pulse.md',
+    typeScript: 'recipes/typescript.md',
+    queues: 'reference/sqs.md#queues-for-your-own-messages',
+    members: 'production/members.md',
+    security: 'production/security.md',
+    backups: 'production/backup.md',
+    runbook: 'production/runbook.md',
+};
+
+/** @typedef {keyof typeof TOPICS} Topic */
+
+/** @param {string} place a file of the folder docs, with or without an anchor */
+export const manualHref = (place) => `manual/${place.replace('.md', '.html')}`;
+
+/** Splits a message of the server, so that each second part is a place in the manual that it names. @param {string} text */
+export const splitAtPlaces = (text) => text.split(/(?<![\w/])docs\/([a-z-]+\/[a-z-]+\.md(?:#[\w-]+)?)/);
