@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param skippedEntries entries of the Raft log that operators skipped, because no node could apply them
  * @param node id of the node that has answered; null for 0.1.0
  * @param mayFail number of further members that can fail while the cluster still serves; null for 0.1.0
+ * @param history null until an upgrade from 0.2.0 or earlier is finished
  */
 public record ClusterInfo(
         String clusterId,
@@ -22,7 +23,8 @@ public record ClusterInfo(
         int featureLevel,
         List<SkippedEntry> skippedEntries,
         @Nullable String node,
-        @Nullable Integer mayFail) {
+        @Nullable Integer mayFail,
+        @Nullable History history) {
 
     public ClusterInfo {
         // The first release says neither.
@@ -44,10 +46,43 @@ public record ClusterInfo(
         this(clusterId, leader, term, nodes, sources, featureLevel, skippedEntries, null, null);
     }
 
+    /** As version 0.2.0 reports it. */
+    public ClusterInfo(
+            String clusterId,
+            @Nullable String leader,
+            long term,
+            List<Node> nodes,
+            List<Source> sources,
+            int featureLevel,
+            List<SkippedEntry> skippedEntries,
+            @Nullable String node,
+            @Nullable Integer mayFail) {
+        this(clusterId, leader, term, nodes, sources, featureLevel, skippedEntries, node, mayFail, null);
+    }
+
     /** Of the first feature level. */
     public ClusterInfo(String clusterId, @Nullable String leader, long term, List<Node> nodes, List<Source> sources) {
         this(clusterId, leader, term, nodes, sources, 1, List.of());
     }
+
+    /**
+     * The identity of the cluster's data. A restored cluster has a new one.
+     *
+     * @param origin {@code founded}, {@code upgraded} or {@code restored}
+     * @param ancestors the histories from which it was restored, its parent first
+     */
+    public record History(
+            String id, String origin, @Nullable String begunAt, List<Ancestor> ancestors) {
+        public History {
+            ancestors = List.copyOf(ancestors);
+        }
+    }
+
+    /**
+     * @param id null if the backup had no identity
+     * @param logIndex Raft index of the backup
+     */
+    public record Ancestor(@Nullable String id, String clusterId, long logIndex) {}
 
     /** Skipped entry: none of its commands took effect. */
     public record SkippedEntry(long term, long index) {}

@@ -178,7 +178,7 @@ public final class Node implements AutoCloseable {
         ScratchDirectory.loadLibraries(directory.root());
         NodeIdentity identity = startup.establish(
                 network.introductions().probe(), join || config.node().join(), FORMATION_PATIENCE);
-        RestoredState.install(directory, identity, NodeSettings.peers(config));
+        RestoredState.install(directory, identity, NodeSettings.peers(config), NodeSettings.rocks(config));
         OwnMembership membership = openMembership(identity, directory, network);
         RaftNode started = openRaft(directory, disk, identity, failedEntries, network);
         raft = started;
@@ -186,7 +186,7 @@ public final class Node implements AutoCloseable {
         ClusterPeers.serve(network.handlers(), started, services.report::statusLines);
         JoinRequests joins = new JoinRequests(config.cluster().id(), network.client(), network.urls());
         joins.serve(network.handlers(), started, services.upgrade);
-        services.ports.attach(started);
+        services.ports.attach(started, directory.formedAtLevel());
         requireKeysOpen(services.keyRing);
         startLeaderTasks(started, disk, network, services, directory.formedAtLevel());
         membership.start(started, join || !config.node().join() ? Optional.of(joins) : Optional.empty());
@@ -233,6 +233,7 @@ public final class Node implements AutoCloseable {
                 "disk watch", new DiskWatch(config.node().id(), disk, started, network.peers(), services.report));
         disks.start();
         services.tasks.start(
+                config.cluster().id(),
                 new DiskShareInputs(config.cluster().diskSharePercent(), formedAtLevel, disks::smallestDiskBytes));
         open.add("leader tasks", services.tasks);
         services.webhooks.task().start();

@@ -8,6 +8,7 @@ import dev.penstock.broker.ports.Refused;
 import dev.penstock.broker.raft.RaftNode;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.ClusterHistory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,6 +28,7 @@ final class RaftPorts implements CommandSubmitter, LeaderView, AppliedState {
     private final List<Listener> appliedListeners = new ArrayList<>();
     private final Set<String> sources;
     private volatile @Nullable RaftNode raft;
+    private volatile int formedAtLevel = 1;
 
     /** @param sources names of the sources that are configured */
     RaftPorts(Set<String> sources) {
@@ -34,7 +36,8 @@ final class RaftPorts implements CommandSubmitter, LeaderView, AppliedState {
     }
 
     /** From here on everything goes to {@code node}, which has started. */
-    synchronized void attach(RaftNode node) {
+    synchronized void attach(RaftNode node, int formedAt) {
+        formedAtLevel = formedAt;
         leaderListeners.forEach(node.leaderView()::onChange);
         appliedListeners.forEach(node::onApplied);
         raft = node;
@@ -107,6 +110,11 @@ final class RaftPorts implements CommandSubmitter, LeaderView, AppliedState {
     public int featureLevel() {
         RaftNode node = raft;
         return node == null ? 1 : node.featureLevel();
+    }
+
+    @Override
+    public boolean awaitsHistory() {
+        return formedAtLevel >= ClusterHistory.FEATURE_LEVEL && history().isEmpty();
     }
 
     @Override

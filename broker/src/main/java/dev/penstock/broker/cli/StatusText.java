@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 
 /** The lines of {@code penstock status} about the cluster, its nodes and its alerts. Pure. */
 final class StatusText {
@@ -40,7 +41,18 @@ final class StatusText {
                 lines.add("node     " + node.id() + ": not in step" + lag(node));
             }
         }
+        Optional.ofNullable(cluster.history()).map(StatusText::history).ifPresent(lines::add);
         return lines;
+    }
+
+    private static String history(ClusterInfo.History history) {
+        return "history  " + history.id()
+                + history.ancestors().stream()
+                        .findFirst()
+                        .map(parent -> ", restored from " + parent.clusterId()
+                                + (parent.id() == null ? "" : " (" + parent.id() + ")") + " at Raft index "
+                                + parent.logIndex())
+                        .orElse("");
     }
 
     private static String lag(ClusterInfo.Node node) {

@@ -13,6 +13,7 @@ import dev.penstock.broker.status.LogSummary.SourcePosition;
 import dev.penstock.broker.status.NodeStatus;
 import dev.penstock.broker.status.SourceProgress;
 import dev.penstock.broker.status.SourceReport;
+import dev.penstock.storage.model.ClusterHistory;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -39,7 +40,8 @@ final class ClusterDescription {
             AlertList alerts,
             Leadership leadership,
             Map<String, URI> addresses,
-            Optional<String> configuredSource) {
+            Optional<String> configuredSource,
+            Optional<ClusterHistory> history) {
         // A node that has lost the leader in Raft still learns from the others that the cluster serves.
         Optional<String> leader = view.led().map(ClusterView.Led::leader).or(leadership::leader);
         List<Node> nodes = new ArrayList<>();
@@ -67,7 +69,8 @@ final class ClusterDescription {
                         .toList(),
                 log.skipped().entrySet().stream()
                         .map(entry -> new SkippedEntry(entry.getValue(), entry.getKey()))
-                        .toList());
+                        .toList(),
+                history);
     }
 
     private static Node node(ClusterView view, AlertList alerts, String id, URI address) {

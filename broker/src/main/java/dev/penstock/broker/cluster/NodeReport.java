@@ -127,7 +127,8 @@ public final class NodeReport implements ClusterReport, AutoCloseable {
                         monitor.alerts(),
                         leaderView.leadership(),
                         peers.nodes(),
-                        configuredSource));
+                        configuredSource,
+                        own.history()));
     }
 
     @Override

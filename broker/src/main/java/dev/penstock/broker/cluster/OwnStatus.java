@@ -28,6 +28,7 @@ import dev.penstock.broker.status.Program;
 import dev.penstock.broker.status.Progress;
 import dev.penstock.storage.command.CommandCodec;
 import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.ClusterHistory;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -65,7 +66,7 @@ public final class OwnStatus implements AutoCloseable {
             StateSurveyor surveyor,
             Supplier<Optional<BackupStatus>> backups) {}
 
-    private record Stored(LogSummary log, boolean keysReadable) {}
+    private record Stored(LogSummary log, boolean keysReadable, Optional<ClusterHistory> history) {}
 
     private record RaftView(Progress progress, boolean isMember, List<String> voters, List<String> silent) {}
 
@@ -87,7 +88,8 @@ public final class OwnStatus implements AutoCloseable {
         this.http = new HttpReports(parts.counters);
         RaftView starting =
                 new RaftView(new Progress(Role.FOLLOWER, 0, Optional.empty(), 0, 0), false, List.of(), List.of());
-        this.stored = new BoundedRead<>("penstock-status", new Stored(LogSummary.EMPTY, true), this::readStore);
+        this.stored = new BoundedRead<>(
+                "penstock-status", new Stored(LogSummary.EMPTY, true, Optional.empty()), this::readStore);
         this.raftView = new BoundedRead<>("penstock-raft-status", starting, this::readRaft);
         this.survey = new BoundedRead<>(
                 "penstock-survey",
@@ -113,6 +115,11 @@ public final class OwnStatus implements AutoCloseable {
     /** Empty before this node takes part. */
     Optional<RaftNode> raft() {
         return Optional.ofNullable(raft);
+    }
+
+    /** As of the last {@link #read}. */
+    Optional<ClusterHistory> history() {
+        return stored.last().history;
     }
 
     CompletableFuture<StateSurvey> survey() {
@@ -199,7 +206,8 @@ public final class OwnStatus implements AutoCloseable {
             view.skippedEntries().forEach(entry -> skipped.put(entry.index(), entry.term()));
             return new Stored(
                     new LogSummary(streams, positions, skipped),
-                    parts.keyProblem.get().isEmpty());
+                    parts.keyProblem.get().isEmpty(),
+                    view.history());
         }
     }
 

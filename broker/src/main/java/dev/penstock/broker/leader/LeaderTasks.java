@@ -35,6 +35,7 @@ public final class LeaderTasks implements AutoCloseable {
     private final ScheduledExecutorService scheduler = scheduler();
     private volatile List<LeaderTask> tasks = List.of();
     private volatile DiskShareInputs diskShares = DiskShareInputs.NONE;
+    private volatile String cluster = "";
     private long runningTerm = NO_TERM;
     /** The tasks' term. Scheduler thread only. */
     private @Nullable DeadLetterTask deadLetters;
@@ -66,7 +67,8 @@ public final class LeaderTasks implements AutoCloseable {
         return scheduler;
     }
 
-    public void start(DiskShareInputs inputs) {
+    public void start(String clusterId, DiskShareInputs inputs) {
+        cluster = clusterId;
         diskShares = inputs;
         leader.onChange(this::changed);
         state.onApplied(new AppliedState.Listener() {
@@ -155,6 +157,7 @@ public final class LeaderTasks implements AutoCloseable {
         DeadLetterTask dead = new DeadLetterTask(submitter, state, scheduler, turn, term, System::nanoTime);
         deadLetters = dead;
         tasks = List.of(
+                new RepeatedProposal(new HistoryTask(cluster, state), submitter, state, scheduler, term),
                 new RepeatedProposal(new ExpiryTask(), submitter, state, scheduler, term),
                 new RepeatedProposal(new RetentionTask(), submitter, state, scheduler, term),
                 new RepeatedProposal(new DiskShareTask(diskShares), submitter, state, scheduler, term),

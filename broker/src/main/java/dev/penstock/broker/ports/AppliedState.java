@@ -2,6 +2,8 @@ package dev.penstock.broker.ports;
 
 import dev.penstock.storage.machine.ApplyResult;
 import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.ClusterHistory;
+import java.util.Optional;
 
 /** The applied state of this node. Thread-safe. */
 public interface AppliedState {
@@ -44,6 +46,18 @@ public interface AppliedState {
      */
     default boolean hasFeatureLevel(int level) {
         return featureLevel() >= level;
+    }
+
+    /** The identity of the cluster's data; empty in a new cluster for a moment, and in an older one until its upgrade is finished. */
+    default Optional<ClusterHistory> history() {
+        try (MachineView view = openView()) {
+            return view.history();
+        }
+    }
+
+    /** True in a cluster that was formed empty by a version that knows histories, until it has its identity. */
+    default boolean awaitsHistory() {
+        return false;
     }
 
     /** Called after each applied entry, on the apply thread: be short, never block. */

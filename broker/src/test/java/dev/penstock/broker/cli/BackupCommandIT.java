@@ -79,6 +79,9 @@ class BackupCommandIT {
             assertThat(succeed(CliRun.of(cli, "keys", "ls")))
                     .contains("first-key", "third-key")
                     .doesNotContain("second-key");
+            assertThat(CliRun.of(cli, "status").out().replaceAll("\\s+", " "))
+                    .containsPattern("history (\\S{36}), restored from old \\((?!\\1)\\S{36}\\) at Raft index "
+                            + first.substring(first.lastIndexOf('_') + 1));
         });
     }
 

@@ -37,7 +37,8 @@ record BackupNodes(Path directory) {
         try (Node node = Node.open(config)) {
             await().atMost(Duration.ofMinutes(1))
                     .until(() -> node.raft().leaderView().leadership().leads()
-                            && node.raft().isCaughtUp());
+                            && node.raft().isCaughtUp()
+                            && node.raft().history().isPresent());
             use.accept(new CliEnvironment(
                     Map.of("PENSTOCK_URL", "http://" + config.http().bind(), "PENSTOCK_TOKEN", TOKEN), directory));
         }

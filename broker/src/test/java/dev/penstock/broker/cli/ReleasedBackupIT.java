@@ -51,6 +51,7 @@ class ReleasedBackupIT {
                     new PenstockClient(URI.create(cli.environment().get("PENSTOCK_URL")), BackupNodes.TOKEN);
             responses.forEachEntry((path, released) -> assertKept(path, released, get(client, path)));
             assertSameSettingsAndSecrets(cli);
+            assertThat(client.cluster().history().ancestors()).singleElement().matches(parent -> parent.id() == null);
             assertThat(receive(client, "workers"))
                     .as("the events that are neither acknowledged nor leased")
                     .extracting(Event::action)

@@ -117,6 +117,7 @@ class AlertMonitorTest {
                 monitor.alerts(),
                 new LeaderView.Leadership(own.role(), own.term(), true, own.leader()),
                 addresses,
+                Optional.empty(),
                 Optional.empty());
     }
 

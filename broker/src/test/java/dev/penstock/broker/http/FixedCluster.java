@@ -28,6 +28,7 @@ final class FixedCluster implements ClusterReport {
                         OptionalLong.of(0))),
                 List.of(new Source(
                         "main", "streaming", "ok", "0/16B3748", "0/16B3750", 8, "", List.of("public.items"))),
-                List.of(new SkippedEntry(2, 77))));
+                List.of(new SkippedEntry(2, 77)),
+                Optional.empty()));
     }
 }

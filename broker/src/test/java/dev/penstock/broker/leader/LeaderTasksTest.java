@@ -64,7 +64,7 @@ class LeaderTasksTest {
         });
         LeaderTasks tasks = new LeaderTasks(
                 log, log, state, new SourceReaders(log, state, sources, any -> Optional.empty()), new LargeEventTurn());
-        tasks.start(DiskShareInputs.NONE);
+        tasks.start("shop", DiskShareInputs.NONE);
         await().until(() -> reads.get() >= READS_UNTIL_ALL_REST);
 
         tasks.close();

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.UUID;
 import java.util.function.Supplier;
 
 /**
@@ -193,6 +194,10 @@ public final class ByteReader {
 
     public byte[] sized() {
         return raw(count("a length", 1));
+    }
+
+    public UUID uuid() {
+        return new UUID(i64(), i64());
     }
 
     public String text() {

@@ -2,6 +2,7 @@ package dev.penstock.storage.codec;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.UUID;
 
 /** Growing byte buffer. Fixed-width integers are big-endian, so that keys sort by value. Not thread-safe. */
 public final class ByteWriter {
@@ -116,6 +117,10 @@ public final class ByteWriter {
     /** Length in bytes as varint, then the text in UTF-8. */
     public ByteWriter text(String text) {
         return sized(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    public ByteWriter uuid(UUID id) {
+        return i64(id.getMostSignificantBits()).i64(id.getLeastSignificantBits());
     }
 
     /** Overwrites four bytes written before. */

@@ -26,6 +26,7 @@ public sealed interface Command
         permits BackfillCommand,
                 DeadLetterCommand,
                 GroupCommand,
+                HistoryCommand,
                 KeyCommand,
                 RetentionCommand,
                 Command.InStreamOrder,

@@ -346,6 +346,7 @@ public enum CommandType {
             RetentionCommand.Trim.class,
             (out, c) -> out.zigzag(c.streamId()).zigzag(c.max()),
             in -> new RetentionCommand.Trim(in.integer(), in.integer())),
+    BEGIN_HISTORY(75, 6, HistoryCommand.BeginHistory.class, HistoryCodec::writeBegin, HistoryCodec::readBegin),
     MARK(51, Command.Mark.class, (out, c) -> {}, in -> new Command.Mark()),
     RAISE_FEATURE_LEVEL(
             52,

@@ -7,6 +7,7 @@ import dev.penstock.storage.command.CommandBatch;
 import dev.penstock.storage.command.CommandCodec;
 import dev.penstock.storage.command.DeadLetterCommand;
 import dev.penstock.storage.command.GroupCommand;
+import dev.penstock.storage.command.HistoryCommand;
 import dev.penstock.storage.command.KeyCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.command.RetentionCommand;
@@ -56,6 +57,7 @@ public final class Machine {
     private final SweepHandler sweeps;
     private final TrimHandler trims;
     private final DiskShareHandler diskShares;
+    private final HistoryHandler histories;
     private final ApiKeyHandler keys = new ApiKeyHandler();
     private volatile MetaTable.Progress progress;
     private volatile long clockMillis;
@@ -101,6 +103,7 @@ public final class Machine {
         sweeps = new SweepHandler(messages, ranges, stored);
         trims = new TrimHandler(state, messages);
         diskShares = new DiskShareHandler(state, trims);
+        histories = new HistoryHandler(store);
     }
 
     /** Raft index of the last applied entry, -1 before the first. */
@@ -190,6 +193,7 @@ public final class Machine {
         state.counters(new MetaTable.Counters(
                 clock, counters.featureLevel(), counters.nextStreamId(), counters.nextGroupId()));
         ApplyContext entry = new ApplyContext(new Transaction(store, checks), term, index, envelope, clock);
+        histories.date(entry);
         List<Reply> replies = new ArrayList<>(envelope.commands().size());
         for (Command command : envelope.commands()) {
             replies.add(handle(entry, command));
@@ -270,6 +274,7 @@ public final class Machine {
             case SET_RETENTION_WITH_SHARE -> diskShares.set(entry, (RetentionCommand.SetRetentionWithShare) command);
             case SET_DEFAULT_DISK_SHARE -> diskShares.setDefault(entry, (RetentionCommand.SetDefaultDiskShare) command);
             case TRIM_ACKNOWLEDGED -> diskShares.trim(entry, (RetentionCommand.TrimAcknowledged) command);
+            case BEGIN_HISTORY -> histories.begin(entry, (HistoryCommand.BeginHistory) command);
             case MARK -> mark(entry);
             case RAISE_FEATURE_LEVEL -> raise((Command.RaiseFeatureLevel) command);
         };

@@ -11,6 +11,7 @@ import dev.penstock.storage.model.BackfillState;
 import dev.penstock.storage.model.BatchExtent;
 import dev.penstock.storage.model.BatchTimes;
 import dev.penstock.storage.model.BlockedKey;
+import dev.penstock.storage.model.ClusterHistory;
 import dev.penstock.storage.model.DeadLetter;
 import dev.penstock.storage.model.DiskShare;
 import dev.penstock.storage.model.GroupConfig;
@@ -36,6 +37,7 @@ import dev.penstock.storage.table.DiskShareTable;
 import dev.penstock.storage.table.ErrorTable;
 import dev.penstock.storage.table.ExhaustedTable;
 import dev.penstock.storage.table.GroupTable;
+import dev.penstock.storage.table.HistoryTable;
 import dev.penstock.storage.table.MetaTable;
 import dev.penstock.storage.table.MoveTable;
 import dev.penstock.storage.table.PassedGroupsTable;
@@ -110,6 +112,11 @@ public final class MachineView implements AutoCloseable {
     /** Digest over all state rows, equal on all nodes at the same applied index. */
     public long stateDigest() {
         return progress().digest();
+    }
+
+    /** Empty until the cluster has got its identity. */
+    public Optional<ClusterHistory> history() {
+        return HistoryTable.get(view);
     }
 
     public List<SourceState> sources() {
@@ -393,12 +400,7 @@ public final class MachineView implements AutoCloseable {
         if (stream == null || stream.retention().isUnlimited()) {
             return false;
         }
-        long held = GroupTable.all(view).stream()
-                .filter(row -> row.state().streamId() == streamId
-                        && row.state().config().hold())
-                .mapToLong(GroupTable.Row::lowWatermark)
-                .min()
-                .orElse(Long.MAX_VALUE);
+        long held = GroupTable.lowestHeld(view, streamId);
         TrimRule.Kept kept = new TrimRule.Kept(held, lowestExhausted(streamId).orElse(Long.MAX_VALUE));
         return !TrimRule.due(view, stream, kept, clockMillis, 1).isEmpty();
     }

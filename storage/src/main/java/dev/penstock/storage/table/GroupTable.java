@@ -29,6 +29,16 @@ public final class GroupTable {
 
     private GroupTable() {}
 
+    /** Lowest offset that a group holds in the stream's log; {@link Long#MAX_VALUE} if none holds it. */
+    public static long lowestHeld(KeyReader reader, int streamId) {
+        return all(reader).stream()
+                .filter(row -> row.state().streamId() == streamId
+                        && row.state().config().hold())
+                .mapToLong(Row::lowWatermark)
+                .min()
+                .orElse(Long.MAX_VALUE);
+    }
+
     public static byte[] key(int groupId) {
         return RowKey.of(RowKey.GROUP, groupId);
     }

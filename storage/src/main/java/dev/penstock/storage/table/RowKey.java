@@ -44,6 +44,7 @@ final class RowKey {
     static final int SOURCE_SETTINGS = 0x24;
     static final int PASSED_GROUPS = 0x25;
     static final int LEASED_RANGES = 0x26;
+    static final int HISTORY = 0x27;
 
     /** Value of a row whose key says everything. */
     static final byte[] NOTHING = new byte[0];

@@ -32,6 +32,7 @@ class CommandCodecTest {
                     GoldenCommands.ofFailedMessages(),
                     GoldenCommands.ofExclusiveBackfills(),
                     GoldenCommands.ofRejections(),
+                    GoldenCommands.ofHistories(),
                     GoldenCommands.ofQueues(),
                     GoldenCommands.ofSettings(),
                     GoldenCommands.ofWebhooks())

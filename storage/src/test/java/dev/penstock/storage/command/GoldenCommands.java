@@ -2,6 +2,7 @@ package dev.penstock.storage.command;
 
 import dev.penstock.storage.model.BackfillState;
 import dev.penstock.storage.model.BlockedKey;
+import dev.penstock.storage.model.ClusterHistory;
 import dev.penstock.storage.model.DelayPlan;
 import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupChange;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.UUID;
 
 /** Examples of each command, all fields set. The golden file has their bytes: append only. */
 public final class GoldenCommands {
@@ -348,6 +350,13 @@ public final class GoldenCommands {
         return List.of(
                 new BackfillCommand.BackfillForGroup(1, List.of("public.orders", "ä.日本"), "id > 5", 100, false),
                 new BackfillCommand.BackfillForGroup(-1, List.of(), "", Integer.MIN_VALUE, true));
+    }
+
+    /** Commands of feature level 6 for histories. */
+    public static List<Command> ofHistories() {
+        return List.of(
+                new HistoryCommand.BeginHistory(new UUID(1, -2), "shop", ClusterHistory.Kind.UPGRADED, ""),
+                new HistoryCommand.BeginHistory(new UUID(3, 4), "shop-2", ClusterHistory.Kind.RESTORED, "shop"));
     }
 
     /** Commands of feature level 4. */

@@ -210,6 +210,8 @@ final class Model {
             case SET_DEFAULT_DISK_SHARE ->
                 DiskShareModel.setDefault(this, (RetentionCommand.SetDefaultDiskShare) command);
             case TRIM_ACKNOWLEDGED -> DiskShareModel.trim(this, (RetentionCommand.TrimAcknowledged) command);
+            // A history changes nothing that the model has.
+            case BEGIN_HISTORY -> new Reply.Done();
             case MARK -> new Reply.Marked(0);
             case RAISE_FEATURE_LEVEL ->
                 ((Command.RaiseFeatureLevel) command).level() < 1 ? no(Rejection.MALFORMED) : new Reply.Done();

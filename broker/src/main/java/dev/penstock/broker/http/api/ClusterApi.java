@@ -5,7 +5,11 @@ import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.route.Exchange;
 import dev.penstock.broker.http.route.RouteHandler;
+import dev.penstock.storage.model.ClusterHistory;
 import java.io.IOException;
+import java.time.Instant;
+import java.util.Locale;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 /** {@code GET /v1/cluster}. */
@@ -37,6 +41,9 @@ final class ClusterApi implements RouteHandler {
         out.writeNumberField("term", cluster.term());
         out.writeNumberField("feature_level", cluster.featureLevel());
         out.writeNumberField("may_fail", cluster.mayFail());
+        if (cluster.history().isPresent()) {
+            write(out, cluster.history().get());
+        }
         out.writeArrayFieldStart("nodes");
         for (ClusterReport.Node node : cluster.nodes()) {
             NodeJson.write(out, node);
@@ -52,6 +59,26 @@ final class ClusterApi implements RouteHandler {
             out.writeStartObject();
             out.writeNumberField("term", entry.term());
             out.writeNumberField("index", entry.index());
+            out.writeEndObject();
+        }
+        out.writeEndArray();
+        out.writeEndObject();
+    }
+
+    private static void write(JsonGenerator out, ClusterHistory history) throws IOException {
+        out.writeObjectFieldStart("history");
+        out.writeStringField("id", history.id().toString());
+        out.writeStringField("origin", history.kind().name().toLowerCase(Locale.ROOT));
+        if (history.begunMillis() != 0) {
+            out.writeStringField(
+                    "begun_at", Instant.ofEpochMilli(history.begunMillis()).toString());
+        }
+        out.writeArrayFieldStart("ancestors");
+        for (ClusterHistory.Ancestor ancestor : history.ancestors()) {
+            out.writeStartObject();
+            out.writeStringField("id", ancestor.id().map(UUID::toString).orElse(null));
+            out.writeStringField("cluster_id", ancestor.cluster());
+            out.writeNumberField("log_index", ancestor.index());
             out.writeEndObject();
         }
         out.writeEndArray();

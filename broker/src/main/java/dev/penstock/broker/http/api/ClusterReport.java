@@ -1,6 +1,7 @@
 package dev.penstock.broker.http.api;
 
 import dev.penstock.broker.status.NodeStatus;
+import dev.penstock.storage.model.ClusterHistory;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -16,6 +17,7 @@ public interface ClusterReport {
      * @param leader node id; empty while there is none
      * @param featureLevel what all members know, as this node has applied it
      * @param mayFail number of further members that can fail while the cluster still serves
+     * @param history empty until the cluster has its identity
      */
     record Cluster(
             String clusterId,
@@ -26,7 +28,8 @@ public interface ClusterReport {
             int mayFail,
             List<Node> nodes,
             List<Source> sources,
-            List<SkippedEntry> skippedEntries) {
+            List<SkippedEntry> skippedEntries,
+            Optional<ClusterHistory> history) {
         public Cluster {
             nodes = List.copyOf(nodes);
             sources = List.copyOf(sources);

@@ -45,6 +45,7 @@ final class ClusterShapes {
             .with("streams", Shape.of("name end_offset digest"));
 
     static final Shape CLUSTER = Shape.of("cluster_id node may_fail leader term feature_level")
+            .with("history", Shape.of("id origin begun_at").with("ancestors", Shape.of("id cluster_id log_index")))
             .with("skipped_entries", Shape.of("term index"))
             .with("nodes", NODE)
             .with("sources", PROGRESS);

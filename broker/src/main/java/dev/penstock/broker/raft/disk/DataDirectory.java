@@ -239,8 +239,8 @@ public final class DataDirectory implements AutoCloseable {
         return root.resolve(RESTORED_STATE);
     }
 
-    /** The name of a backup, and the last Raft entry in it. */
-    public record Restored(String backup, long term, long index) {}
+    /** The name of a backup, the cluster that made it, and the last Raft entry in it. */
+    public record Restored(String backup, String cluster, long term, long index) {}
 
     /** Refuses a directory whose restore was interrupted, which would otherwise start as an empty one. */
     public Optional<Restored> restored() throws StartRefused {
@@ -248,6 +248,7 @@ public final class DataDirectory implements AutoCloseable {
                 RESTORED,
                 p -> new Restored(
                         required(p, "backup"),
+                        p.getProperty("cluster", ""),
                         Long.parseLong(required(p, "term")),
                         Long.parseLong(required(p, "index"))));
         if (restored.isEmpty() && hasRestoredState(root)) {
@@ -263,7 +264,8 @@ public final class DataDirectory implements AutoCloseable {
         files.delete(root.resolve("forming"));
         write(
                 RESTORED,
-                "backup=" + restored.backup() + "\nterm=" + restored.term() + "\nindex=" + restored.index() + "\n");
+                "backup=" + restored.backup() + "\ncluster=" + restored.cluster() + "\nterm=" + restored.term()
+                        + "\nindex=" + restored.index() + "\n");
     }
 
     /** True until the cluster has added this directory, which was started to join it. */

@@ -11,13 +11,19 @@ import dev.penstock.broker.raft.members.NodeAddress;
 import dev.penstock.broker.raft.state.ReplicatedState.Position;
 import dev.penstock.storage.backup.BackupSummary;
 import dev.penstock.storage.backup.StoredBackup;
+import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.CommandCodec;
+import dev.penstock.storage.command.HistoryCommand;
 import dev.penstock.storage.kv.StoreFailedException;
 import dev.penstock.storage.kv.rocks.RocksStore;
 import dev.penstock.storage.kv.rocks.RocksTuning;
+import dev.penstock.storage.machine.Machine;
+import dev.penstock.storage.model.ClusterHistory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
@@ -47,17 +53,21 @@ public final class RestoredState {
         }
         directory.files().syncTree(state);
         BackupSummary summary = backup.summary();
+        // Founders compare this text. The level keeps out a version that would not begin the history.
         directory.markRestored(new Restored(
-                summary.id() + " (digest " + Long.toHexString(summary.digest()) + ")",
+                summary.id() + " (digest " + Long.toHexString(summary.digest()) + ", restored at feature level "
+                        + ClusterHistory.FEATURE_LEVEL + ")",
+                summary.origin().cluster(),
                 summary.term(),
                 summary.id().index()));
     }
 
     /**
-     * Gives Raft the state, its term and the founders. The state moves last, so after a crash all is done again. Does nothing if no
-     * restored state waits.
+     * Begins the new history, and gives Raft the state, its term and the founders. The state moves last, so after a crash all is done
+     * again. Does nothing if no restored state waits.
      */
-    public static void install(DataDirectory directory, NodeIdentity identity, Map<String, NodeAddress> addresses)
+    public static void install(
+            DataDirectory directory, NodeIdentity identity, Map<String, NodeAddress> addresses, RocksTuning tuning)
             throws StartRefused {
         if (!Files.exists(directory.restoredState())) {
             return;
@@ -68,23 +78,49 @@ public final class RestoredState {
                 .resolve(NodeIdentity.groupId(identity.clusterId()).toString());
         Path current = group.resolve("current");
         DurableFiles files = directory.files();
+        Position first = new Position(restored.term(), restored.index() + 1);
         try {
+            apply(directory, tuning, first, firstEntry(restored, identity));
             files.createDirectories(current);
             files.createDirectories(group.resolve("sm"));
             String vote = ChecksumLine.addTo("term=" + restored.term() + "\nvotedFor=\n");
             files.replace(current.resolve("raft-meta"), vote.getBytes(StandardCharsets.UTF_8));
             new MembersFile(directory, current)
-                    .write(MembersFile.entry(restored.term(), restored.index(), founders(identity, addresses)));
-            files.rename(
-                    directory.restoredState(),
-                    Snapshots.path(group.resolve("sm"), new Position(restored.term(), restored.index())));
-        } catch (IOException e) {
+                    .write(MembersFile.entry(first.term(), first.index(), founders(identity, addresses)));
+            files.rename(directory.restoredState(), Snapshots.path(group.resolve("sm"), first));
+        } catch (IOException | StoreFailedException e) {
             throw new StartRefused(
                     StartRefused.Reason.UNWRITABLE,
                     "Cannot use the restored state in " + directory.root() + " (" + e
                             + "): give this process's user write access to all of it.",
                     e);
         }
+    }
+
+    /**
+     * Every founder applies these commands before Raft starts, so that the cluster never acts under the identity of its parent. They
+     * are the same on all founders, and the id is random because the founders' UUIDs are.
+     */
+    private static List<Command> firstEntry(Restored restored, NodeIdentity identity) {
+        UUID id = UUID.nameUUIDFromBytes(identity.foundersInOrder().toString().getBytes(StandardCharsets.UTF_8));
+        return List.of(
+                new Command.RaiseFeatureLevel(ClusterHistory.FEATURE_LEVEL),
+                new HistoryCommand.BeginHistory(
+                        id, identity.clusterId(), ClusterHistory.Kind.RESTORED, restored.cluster()));
+    }
+
+    private static void apply(DataDirectory directory, RocksTuning tuning, Position at, List<Command> commands)
+            throws IOException {
+        try (RocksStore store = RocksStore.open(directory.restoredState(), tuning, failure -> {})) {
+            Machine machine = new Machine(store);
+            if (machine.appliedIndex() < at.index()) {
+                List<byte[]> encoded =
+                        commands.stream().map(CommandCodec::encodeCommand).toList();
+                machine.apply(at.term(), at.index(), CommandCodec.envelope(at.term(), 0, 0, encoded));
+                store.flush();
+            }
+        }
+        directory.files().syncTree(directory.restoredState());
     }
 
     private static RaftConfigurationProto founders(NodeIdentity identity, Map<String, NodeAddress> addresses)

@@ -5744,6 +5744,24 @@ components:
         leader: { type: [string, 'null'] }
         term: { type: integer, minimum: 0 }
         feature_level: { type: integer, minimum: 1, description: 'Feature level that all members support. If a node has a higher one, an upgrade is not finished.' }
+        history:
+          description: The identity of the cluster's data. It is absent until an upgrade from a version without it is finished.
+          type: object
+          required: [id, origin, ancestors]
+          properties:
+            id: { type: string }
+            origin: { enum: [founded, upgraded, restored] }
+            begun_at: { type: string, format: date-time }
+            ancestors:
+              description: The histories from which it was restored, its parent first.
+              type: array
+              items:
+                type: object
+                required: [id, cluster_id, log_index]
+                properties:
+                  id: { type: [string, 'null'], description: Null if the backup had no identity. }
+                  cluster_id: { type: string }
+                  log_index: { type: integer, description: The Raft index of the backup. }
         skipped_entries:
           description: Entries of the Raft log that no node could apply, and that operators skipped.
           type: array
