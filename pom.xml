@@ -650,10 +650,9 @@
                       <exclude>tools.jackson:*</exclude>
                       <exclude>tools.jackson.*:*</exclude>
                       <exclude>org.codehaus.jackson:*</exclude>
-                      <!-- The AWS SDK is an oracle for tests, never shipped. -->
-                      <exclude>software.amazon.awssdk:*:*:*:compile</exclude>
-                      <exclude>software.amazon.awssdk:*:*:*:runtime</exclude>
-                      <exclude>software.amazon.awssdk:*:*:*:provided</exclude>
+                      <!-- The AWS SDK sends its requests through our HTTP client, so its own are for tests only. -->
+                      <exclude>software.amazon.awssdk:*-client:*:*:compile</exclude>
+                      <exclude>software.amazon.awssdk:*-client:*:*:runtime</exclude>
                     </excludes>
                   </bannedDependencies>
                   <bannedPlugins>
@@ -985,7 +984,7 @@
         <groups>browser</groups>
       </properties>
     </profile>
-    <!-- Only the tests of packages, monitoring and backups that need other programs. -->
+    <!-- Only the tests of packages and monitoring that need other programs. -->
     <profile>
       <id>deploy</id>
       <properties>

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Against a real server. */
-@Tag("deploy")
+@Tag("slow")
 class S3TargetIT extends TargetContract {
 
     private static SeaweedServer server;
