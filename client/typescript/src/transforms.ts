@@ -12,7 +12,7 @@ export interface Transform {
     mask?: Columns;
     /** The new name of each column, by table. */
     rename?: Readonly<Record<string, Readonly<Record<string, string>>>>;
-    format?: 'native' | 'row' | 'cloudevents' | 'debezium';
+    format?: 'native' | 'row' | 'cloudevents' | 'debezium' | 'sequin';
     /** An expression that builds the whole message. */
     body?: string;
     /** Allow tables and columns that do not exist yet. */

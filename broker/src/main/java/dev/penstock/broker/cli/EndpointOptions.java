@@ -25,9 +25,9 @@ final class EndpointOptions {
 
     @Option(
             names = "--format",
-            paramLabel = "native|cloudevents|row|debezium",
+            paramLabel = "native|cloudevents|row|debezium|sequin",
             description =
-                    "Format of the body. Default: native, the events as in the HTTP API. row and debezium are a part of the group's transform, which penstock groups update changes.")
+                    "Format of the body. Default: native, the events as in the HTTP API. row, debezium and sequin are a part of the group's transform, which penstock groups update changes.")
     private @Nullable String format;
 
     @Option(
@@ -79,7 +79,7 @@ final class EndpointOptions {
 
     /** Returns the format if only a transform has it. */
     Optional<String> formatOfTransform() {
-        return Optional.ofNullable(format).filter(List.of("row", "debezium")::contains);
+        return Optional.ofNullable(format).filter(List.of("row", "debezium", "sequin")::contains);
     }
 
     Webhooks.Settings settings(@Nullable String url) {

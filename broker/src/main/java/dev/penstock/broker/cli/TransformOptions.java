@@ -51,7 +51,7 @@ class TransformOptions {
 
         @Option(
                 names = "--format",
-                paramLabel = "native|row|cloudevents|debezium",
+                paramLabel = "native|row|cloudevents|debezium|sequin",
                 description = "Form of each message.")
         void setFormat(@Nullable String given) {
             withFormat(Optional.ofNullable(given));

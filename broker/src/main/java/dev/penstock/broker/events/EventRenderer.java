@@ -2,6 +2,7 @@ package dev.penstock.broker.events;
 
 import dev.penstock.broker.plan.GroupEvent;
 import dev.penstock.broker.plan.LogBatch;
+import dev.penstock.broker.plan.format.MessageContext;
 import dev.penstock.broker.transform.ColumnRewriter;
 import dev.penstock.broker.transform.EventBody;
 import dev.penstock.broker.transform.TableRules;
@@ -77,6 +78,7 @@ public final class EventRenderer {
     private record CommitText(long lsn, long micros, int xid, byte[] before, byte[] after) {}
 
     private final String stream;
+    private final String group;
     private final List<Transform> transforms;
     private final ColumnRewriter rewriter;
 
@@ -95,11 +97,13 @@ public final class EventRenderer {
 
     /** @param transforms their rules for columns apply in this order, and the last format or body among them counts */
     public EventRenderer(String stream, List<Transform> transforms) {
-        this(stream, transforms, deadLetter -> List.of());
+        this(stream, "", transforms, deadLetter -> List.of());
     }
 
-    private EventRenderer(String stream, List<Transform> all, Function<DeadLetter, List<Transform>> ofEarlierGroups) {
+    private EventRenderer(
+            String stream, String group, List<Transform> all, Function<DeadLetter, List<Transform>> ofEarlierGroups) {
         this.stream = stream;
+        this.group = group;
         this.transforms = all;
         this.rewriter = new ColumnRewriter(all);
         this.ofEarlierGroups = ofEarlierGroups;
@@ -120,6 +124,7 @@ public final class EventRenderer {
         Transform own = stored.of(group);
         return new EventRenderer(
                 view.stream(group.streamId()).orElseThrow().name(),
+                group.name(),
                 own.isNone() ? List.of() : List.of(own),
                 deadLetter -> view.earlierTransforms(deadLetter, group).stream()
                         .map(earlier -> stored.of(earlier).onlyHiding())
@@ -142,8 +147,13 @@ public final class EventRenderer {
         byte[] json = out.raw(END).take();
         // SQS delivers a message to a queue as it was sent.
         boolean isSent = subject.kind() == EventSubject.Type.MESSAGE && QueueConfig.isPrefix(subject.name());
-        byte[] message = isSent ? json : shaping.message(json);
+        byte[] message = isSent || !shaping.isShaped() ? json : shaping.message(json, context(event));
         return rendered(event, json, body.hidesKey() ? NOTHING : key, message, columns.rules(subject));
+    }
+
+    private MessageContext context(GroupEvent event) {
+        return new MessageContext(
+                group, event.batch().columns().position(event.index()).epoch());
     }
 
     /** For a list, which shows a message without its event if the transform fails. */

@@ -79,12 +79,15 @@ public final class SettingCodec {
     }
 
     private byte[] encode(Setting<?> setting, String json, String owner, TaggedFields stored) {
-        if (!hasFeatureLevel.test(setting.level())) {
+        int level = setting.equals(GroupSettings.TRANSFORM)
+                ? GroupSettings.transformOf(json).featureLevel()
+                : setting.level();
+        if (!hasFeatureLevel.test(level)) {
             throw new Refused(
                     ErrorCode.UPGRADE_UNFINISHED,
                     "'" + setting.name()
                             + "' can be set when the upgrade of the cluster is finished, because it needs feature level "
-                            + setting.level());
+                            + level);
         }
         if (!setting.isSecret()) {
             return json.getBytes(StandardCharsets.UTF_8);

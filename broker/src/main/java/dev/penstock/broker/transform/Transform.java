@@ -2,6 +2,7 @@ package dev.penstock.broker.transform;
 
 import dev.penstock.broker.plan.filter.ExpressionFailed;
 import dev.penstock.broker.plan.format.Format;
+import dev.penstock.broker.plan.format.MessageContext;
 import dev.penstock.broker.plan.format.MessageShape;
 
 /**
@@ -16,6 +17,13 @@ public record Transform(ColumnRules columns, MessageShape shape, boolean allowsU
 
     /** A node of an earlier level would ignore a transform, and so show what it hides. */
     public static final int FEATURE_LEVEL = 5;
+
+    private static final int SEQUIN_FEATURE_LEVEL = 6;
+
+    /** Returns the level from which all nodes can read this transform. */
+    public int featureLevel() {
+        return shape == Format.SEQUIN ? SEQUIN_FEATURE_LEVEL : FEATURE_LEVEL;
+    }
 
     public boolean isNone() {
         return columns.rules().isEmpty() && !isShaped();
@@ -41,9 +49,9 @@ public record Transform(ColumnRules columns, MessageShape shape, boolean allowsU
      *
      * @param event the native JSON, after the rules for columns
      */
-    public byte[] message(byte[] event) {
+    public byte[] message(byte[] event, MessageContext context) {
         try {
-            return shape.message(event);
+            return shape.message(event, context);
         } catch (ExpressionFailed failed) {
             throw new TransformFailed((hasBody() ? "body: " : "format: ") + failed.getMessage());
         }

@@ -1,10 +1,12 @@
 package dev.penstock.broker.webhooks;
 
 import dev.penstock.broker.plan.filter.ExpressionFailed;
+import dev.penstock.broker.plan.format.MessageContext;
 import dev.penstock.broker.plan.format.MessageShape;
 import dev.penstock.broker.ports.ErrorCode;
 import dev.penstock.broker.ports.Refused;
 import dev.penstock.broker.settings.GroupSettings;
+import dev.penstock.broker.webhooks.WebhookBody.Framing;
 import dev.penstock.sinks.SinkEvent;
 import dev.penstock.storage.codec.Digests;
 import dev.penstock.storage.model.GroupConfig;
@@ -30,6 +32,7 @@ import java.util.stream.Collectors;
  * @param headers further header fields
  * @param previousSecret signs too, until {@link Webhook#previousUntilWallMillis}
  * @param shape of the group's transform, for the test event; other events come with their bodies
+ * @param isAlwaysInData see {@link RouteSettings#ENVELOPE}
  */
 record Endpoint(
         String group,
@@ -43,7 +46,8 @@ record Endpoint(
         Optional<SigningSecret> previousSecret,
         EndpointTransport transport,
         MessageShape shape,
-        EventRoutes routes) {
+        EventRoutes routes,
+        boolean isAlwaysInData) {
 
     /** The id of a batch has this many bytes of a digest. */
     private static final int DIGEST_BYTES = 8;
@@ -66,14 +70,17 @@ record Endpoint(
                 secrets.previousSecret(),
                 secrets.transport(),
                 GroupSettings.transformOf(group.config()).shape(),
-                EventRoutes.in(group.config().settings()));
+                EventRoutes.in(group.config().settings()),
+                RouteSettings.ENVELOPE
+                        .in(group.config().settings())
+                        .orElseThrow()
+                        .equals("data"));
     }
 
     /** Makes the request for these events, signed at the time of the attempt. */
     EndpointRequest request(List<SinkEvent> events, EventRoutes.Route route, long wallMillis) {
-        boolean batch = webhook.batchSize() > 1;
-        WebhookBody body =
-                isWrapped() ? WebhookBody.cloudEvents(source, events, batch) : WebhookBody.events(events, batch);
+        boolean batch = webhook.batchSize() > 1 || isAlwaysInData;
+        WebhookBody body = body(events, batch);
         List<SigningSecret> secrets = previousSecret
                 .filter(previous -> wallMillis < webhook.previousUntilWallMillis())
                 .map(previous -> List.of(secret, previous))
@@ -90,6 +97,11 @@ record Endpoint(
                 webhook.timeoutMillis(),
                 batch,
                 transport);
+    }
+
+    private WebhookBody body(List<SinkEvent> events, boolean batch) {
+        Framing framing = isAlwaysInData ? Framing.DATA : batch ? Framing.ARRAY : Framing.SINGLE;
+        return isWrapped() ? WebhookBody.cloudEvents(source, events, framing) : WebhookBody.events(events, framing);
     }
 
     /** The id of several events has a digest of all, because a receiver that ignores known ids must not miss an event. */
@@ -130,7 +142,7 @@ record Endpoint(
                     event.commitMicros(),
                     event.key(),
                     event.json(),
-                    shape.message(event.json()));
+                    shape.message(event.json(), new MessageContext(group, 0)));
         } catch (ExpressionFailed failed) {
             throw new Refused(ErrorCode.INVALID_REQUEST, "the body fails on the test event: " + failed.getMessage());
         }

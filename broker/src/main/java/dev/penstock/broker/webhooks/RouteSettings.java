@@ -16,8 +16,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The settings by which each event chooses the path and headers of its request. They are stored among the tagged settings
- * of the webhook's group, and only the routes of webhooks take them. Stateless.
+ * The settings by which each event chooses the path and headers of its request, and the envelope of the body. They are stored
+ * among the tagged settings of the webhook's group, and only the routes of webhooks take them. Stateless.
  */
 public final class RouteSettings {
 
@@ -45,7 +45,15 @@ public final class RouteSettings {
                     "Header fields with an expression for each value, such as {\"idempotency-key\":\"id\"}.")
             .byDefault(Map.of());
 
-    public static final List<Setting<?>> ALL = List.of(PATH, EVENT_HEADERS);
+    static final Setting<String> ENVELOPE = Setting.tagged(
+                    4,
+                    6,
+                    "envelope",
+                    ValueType.words("auto", "data"),
+                    "data: every body is an object with the array of messages in 'data', as in Sequin's batches.")
+            .byDefault("auto", "only batches of the format sequin have it");
+
+    public static final List<Setting<?>> ALL = List.of(PATH, EVENT_HEADERS, ENVELOPE);
 
     private RouteSettings() {}
 

@@ -3,8 +3,10 @@ package dev.penstock.broker.webhooks;
 import dev.penstock.broker.events.EventRenderer;
 import dev.penstock.broker.events.Offsets;
 import dev.penstock.broker.plan.format.CloudEvent;
+import dev.penstock.broker.plan.format.SequinEnvelope;
 import dev.penstock.sinks.SinkEvent;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Function;
 
@@ -17,10 +19,24 @@ import java.util.function.Function;
  */
 public record WebhookBody(String contentType, byte[] bytes) {
 
-    /** The messages as they are. The events decide the content type, because their transform can change at any time. */
-    public static WebhookBody events(List<SinkEvent> events, boolean batch) {
-        String type = events.stream().allMatch(WebhookBody::isCloudEvent) ? cloudEventsType(batch) : "application/json";
-        return new WebhookBody(type, joined(events, batch, SinkEvent::body));
+    /** What {@link Framing#DATA} adds to an array. */
+    static final int DATA_BYTES = "{\"data\":}".length();
+
+    /** What stands around the messages. */
+    public enum Framing {
+        SINGLE,
+        ARRAY,
+        /** An object with the array in {@code data}, as Sequin sends it. */
+        DATA
+    }
+
+    /** The messages as they are. The events decide the content type and the form of a batch, because their transform can change at any time. */
+    public static WebhookBody events(List<SinkEvent> events, Framing framing) {
+        String type =
+                events.stream().allMatch(WebhookBody::isCloudEvent) ? cloudEventsType(framing) : "application/json";
+        boolean isSequinBatch = framing == Framing.ARRAY
+                && SequinEnvelope.isOf(events.get(0).id(), events.get(0).body());
+        return new WebhookBody(type, joined(events, isSequinBatch ? Framing.DATA : framing, SinkEvent::body));
     }
 
     /**
@@ -28,14 +44,18 @@ public record WebhookBody(String contentType, byte[] bytes) {
      *
      * @param source URI reference of the stream; an event's id is unique within it
      */
-    public static WebhookBody cloudEvents(String source, List<SinkEvent> events, boolean batch) {
+    public static WebhookBody cloudEvents(String source, List<SinkEvent> events, Framing framing) {
         Function<SinkEvent, byte[]> wrapped = event ->
                 isCloudEvent(event) ? event.body() : cloudEvent(source, event).around(event.body());
-        return new WebhookBody(cloudEventsType(batch), joined(events, batch, wrapped));
+        return new WebhookBody(cloudEventsType(framing), joined(events, framing, wrapped));
     }
 
-    private static String cloudEventsType(boolean batch) {
-        return batch ? "application/cloudevents-batch+json" : "application/cloudevents+json";
+    private static String cloudEventsType(Framing framing) {
+        return switch (framing) {
+            case SINGLE -> "application/cloudevents+json";
+            case ARRAY -> "application/cloudevents-batch+json";
+            case DATA -> "application/json";
+        };
     }
 
     private static boolean isCloudEvent(SinkEvent event) {
@@ -48,15 +68,16 @@ public record WebhookBody(String contentType, byte[] bytes) {
         return new CloudEvent(source, event.id(), event.action(), time, sequence, event.schema(), event.table());
     }
 
-    private static byte[] joined(List<SinkEvent> events, boolean batch, Function<SinkEvent, byte[]> message) {
-        if (!batch) {
+    private static byte[] joined(List<SinkEvent> events, Framing framing, Function<SinkEvent, byte[]> message) {
+        if (framing == Framing.SINGLE) {
             return message.apply(events.get(0));
         }
         List<byte[]> messages = events.stream().map(message).toList();
-        ByteBuffer all = ByteBuffer.allocate(
-                1 + messages.stream().mapToInt(one -> one.length + 1).sum());
-        messages.forEach(
-                one -> all.put((byte) (all.position() == 0 ? '[' : ',')).put(one));
-        return all.put((byte) ']').array();
+        byte[] opening = (framing == Framing.DATA ? "{\"data\":[" : "[").getBytes(StandardCharsets.US_ASCII);
+        byte[] closing = (framing == Framing.DATA ? "]}" : "]").getBytes(StandardCharsets.US_ASCII);
+        int inside = messages.stream().mapToInt(one -> one.length + 1).sum() - 1;
+        ByteBuffer all = ByteBuffer.allocate(opening.length + inside + closing.length);
+        messages.forEach(one -> (all.position() == 0 ? all.put(opening) : all.put((byte) ',')).put(one));
+        return all.put(closing).array();
     }
 }

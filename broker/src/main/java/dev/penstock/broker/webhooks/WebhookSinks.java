@@ -45,7 +45,7 @@ public final class WebhookSinks implements SinkCatalog {
         Webhook hook = to.webhook();
         SinkSpec.Limits limits = new SinkSpec.Limits(
                 hook.batchSize(),
-                MAX_BATCH_BYTES,
+                MAX_BATCH_BYTES - WebhookBody.DATA_BYTES,
                 to::bytesInBatch,
                 hook.concurrency(),
                 hook.timeoutMillis(),

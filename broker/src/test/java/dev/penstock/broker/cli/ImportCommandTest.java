@@ -55,6 +55,33 @@ class ImportCommandTest {
     }
 
     @Test
+    void shouldKeepTheBodiesThatReceiversKnowAndTakeHeadersAsAMap() throws IOException {
+        Path sequin = Files.writeString(home.resolve("sequin.yaml"), """
+                http_endpoints:
+                  - { name: api, url: "http://127.0.0.1:1", headers: { X-Team: billing }, encrypted_headers: { X-Pin: hunter2 } }
+                functions:
+                  - { name: row, type: path, path: record }
+                sinks:
+                  - { name: a, database: shop, destination: { type: webhook, http_endpoint: api } }
+                  - { name: b, database: shop, destination: { type: webhook, http_endpoint: api, batch: false } }
+                  - { name: c, database: shop, transform: row, destination: { type: webhook, http_endpoint: api } }
+                  - { name: d, database: shop, destination: { type: sqs } }
+                  - { name: e, database: shop, destination: { type: kafka, hosts: "127.0.0.1:1" } }
+                """);
+
+        JsonNode file = new YAMLMapper()
+                .readTree(CliRun.of(home, "import", sequin.toString()).out());
+
+        assertThat(file.findValuesAsText("format")).hasSize(4).containsOnly("sequin");
+        assertThat(file.at("/webhooks/2/transform")).hasToString("{\"body\":\"record\"}");
+        assertThat(file.path("webhooks"))
+                .extracting(hook -> hook.path("envelope").asText())
+                .containsExactly("data", "", "data");
+        assertThat(file.at("/webhooks/0/headers"))
+                .hasToString("{\"x-team\":\"billing\",\"x-pin\":{\"env\":\"ENDPOINT_API_X_PIN\"}}");
+    }
+
+    @Test
     void shouldReportAllMistakesAndPrintNoFile() throws IOException {
         Path file = Files.writeString(
                 home.resolve("sequin.yaml"), "databases:\n  - name: a\n    hostname: ${HOST}\nsinks: 3\n");

@@ -87,7 +87,7 @@ class ResourceRoundTripTest {
             groups | name: '%s' | filter: {tables: [public.*, audit.log], actions: [update, insert]} | filter: {where: "record.a == '#'"}
             queues | name: '%s' | ordering: key, content_based_deduplication: true | attributes: {KmsMasterKeyId: k} | attributes: {SqsManagedSseEnabled: true}
             webhooks | name: '%s', url: 'http://127.0.0.1:1/a' | secret: {env: SECRET} | headers: {X-A: 1, x_a: {env: SECRET}} | proxy: none
-            webhooks | name: '%s', url: 'http://127.0.0.1:1/b' | path: "'/' + id" | event_headers: {X-Id: id} | transform: {format: row} | filter: {actions: [read]}
+            webhooks | name: '%s', url: 'http://127.0.0.1:1/b' | path: "'/' + id" | envelope: data | event_headers: {X-Id: id} | transform: {format: row} | filter: {actions: [read]}
             sinks | name: '%s', type: kafka, brokers: ['127.0.0.1:1'], create_topics: true | sasl: plain, user: me, password: {env: SECRET} | topic: "'t'"
             sinks | name: '%s', type: postgres, database: 'postgres://me@127.0.0.1/copy' | password: {env: SECRET} | transform: {mask: {audit.log: [line]}}
             sinks | name: '%s', type: typesense, endpoint: 'http://127.0.0.1:1', api_key: {env: SECRET} | index: items | filter: {tables: [audit.log]}

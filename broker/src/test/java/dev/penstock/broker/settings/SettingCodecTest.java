@@ -46,6 +46,16 @@ class SettingCodecTest {
     }
 
     @Test
+    void shouldRefuseAFormatThatNodesOfTheLastReleaseCannotRead() {
+        SettingCodec upgrading = new SettingCodec(level -> level <= 5, KEY);
+        byte[] body = "{\"transform\":{\"format\":\"sequin\"}}".getBytes(StandardCharsets.UTF_8);
+        SettingValues values = SettingValues.read(GroupSettings.FURTHER, new JsonMembers(Json.object(body), ""));
+
+        assertRefused(
+                () -> upgrading.change(values, "group a", TaggedFields.NONE), ErrorCode.UPGRADE_UNFINISHED, "level 6");
+    }
+
+    @Test
     void shouldStoreValuesAndKeepFieldsThatItDoesNotKnow() {
         TaggedFields unknown = TaggedFields.NONE.with(99, new byte[] {7});
 

@@ -3,6 +3,7 @@ package dev.penstock.broker.webhooks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.broker.events.EventId;
+import dev.penstock.broker.webhooks.WebhookBody.Framing;
 import dev.penstock.sinks.SinkEvent;
 import dev.penstock.storage.model.Action;
 import io.cloudevents.CloudEvent;
@@ -21,16 +22,18 @@ class WebhookBodyTest {
 
     @Test
     void shouldHaveTheEventsOfTheApi() {
-        assertThat(text(WebhookBody.events(List.of(UPDATE), false))).isEqualTo("application/json {\"offset\":4711}");
-        assertThat(text(WebhookBody.events(List.of(UPDATE), true))).isEqualTo("application/json [{\"offset\":4711}]");
-        assertThat(text(WebhookBody.events(List.of(UPDATE, MESSAGE), true)))
+        assertThat(text(WebhookBody.events(List.of(UPDATE), Framing.SINGLE)))
+                .isEqualTo("application/json {\"offset\":4711}");
+        assertThat(text(WebhookBody.events(List.of(UPDATE), Framing.ARRAY)))
+                .isEqualTo("application/json [{\"offset\":4711}]");
+        assertThat(text(WebhookBody.events(List.of(UPDATE, MESSAGE), Framing.ARRAY)))
                 .isEqualTo("application/json [{\"offset\":4711},{\"offset\":4712}]");
     }
 
     @Test
     void shouldBeReadByThePublicLibraryOfCloudEvents() {
         // when
-        WebhookBody body = WebhookBody.cloudEvents("/penstock/main", List.of(UPDATE), false);
+        WebhookBody body = WebhookBody.cloudEvents("/penstock/main", List.of(UPDATE), Framing.SINGLE);
         CloudEvent event = EventFormatProvider.getInstance()
                 .resolveFormat(body.contentType())
                 .deserialize(body.bytes());
@@ -50,12 +53,12 @@ class WebhookBodyTest {
     @Test
     void shouldMakeABatchOfCloudEvents() {
         // when
-        String one = text(WebhookBody.cloudEvents("/s", List.of(UPDATE), false));
-        String other = text(WebhookBody.cloudEvents("/s", List.of(MESSAGE), false));
+        String one = text(WebhookBody.cloudEvents("/s", List.of(UPDATE), Framing.SINGLE));
+        String other = text(WebhookBody.cloudEvents("/s", List.of(MESSAGE), Framing.SINGLE));
 
         // then
         assertThat(other).contains("\"type\":\"io.penstock.message.v1\"").doesNotContain("subject");
-        assertThat(text(WebhookBody.cloudEvents("/s", List.of(UPDATE, MESSAGE), true)))
+        assertThat(text(WebhookBody.cloudEvents("/s", List.of(UPDATE, MESSAGE), Framing.ARRAY)))
                 .isEqualTo("application/cloudevents-batch+json [" + json(one) + "," + json(other) + "]");
     }
 

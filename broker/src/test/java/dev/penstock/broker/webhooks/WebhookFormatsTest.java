@@ -47,9 +47,13 @@ class WebhookFormatsTest {
     }
 
     private void create(String name, String transform, Webhook.Format format, int batchSize) {
+        create(name, transform(transform), format, batchSize);
+    }
+
+    private void create(String name, TaggedFields settings, Webhook.Format format, int batchSize) {
         webhooks.create(
                 name,
-                GroupConfig.defaults().withSettings(transform(transform)),
+                GroupConfig.defaults().withSettings(settings),
                 new WebhookChange(
                         Optional.of(URI.create("https://example.com/")),
                         Optional.empty(),
@@ -94,6 +98,41 @@ class WebhookFormatsTest {
                 .hasSize(1);
         assertThat(sent).hasSize(3);
         assertThat(sent.get(0)).startsWith("application/cloudevents+json {").containsOnlyOnce("specversion");
+    }
+
+    @Test
+    void shouldSendSequinsMessageAloneOrInData() {
+        create("single", "{'format':'sequin'}", Webhook.Format.NATIVE, 1);
+        create("batched", "{'format':'sequin'}", Webhook.Format.NATIVE, 10);
+
+        deliver(1);
+        webhooks.sinks.test("batched").join();
+
+        String message = "{'record':{'id':1,'note':'n1'},'changes':null,'action':'insert','metadata':{'table_schema':";
+        assertThat(sent)
+                .satisfiesExactlyInAnyOrder(
+                        one -> assertThat(one)
+                                .startsWith("application/json " + message)
+                                .contains("'name':'single'"),
+                        one -> assertThat(one)
+                                .startsWith("application/json {'data':[" + message)
+                                .endsWith("}}}]}"),
+                        one -> assertThat(one).contains("{'data':[", "'action':'message'", "'name':'batched'"));
+    }
+
+    @Test
+    void shouldPutOtherMessagesInDataOnlyOnRequest() {
+        TaggedFields body = transform("{'body':'{record: record.id, metadata: 7}'}");
+        byte[] data = "\"data\"".getBytes(StandardCharsets.UTF_8);
+        create("asked", body.with(RouteSettings.ENVELOPE.tag(), data), Webhook.Format.NATIVE, 1);
+        create("similar", body, Webhook.Format.NATIVE, 10);
+
+        deliver(1);
+
+        assertThat(sent)
+                .containsExactlyInAnyOrder(
+                        "application/json {'data':[{'record':1,'metadata':7}]}",
+                        "application/json [{'record':1,'metadata':7}]");
     }
 
     @Test

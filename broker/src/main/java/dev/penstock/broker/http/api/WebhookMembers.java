@@ -54,7 +54,7 @@ public final class WebhookMembers {
 
     private static Optional<Webhook.Format> format(JsonMembers members) {
         String given = members.any("format").map(JsonNode::asText).orElse("");
-        if (given.equals("row") || given.equals("debezium")) {
+        if (given.equals("row") || given.equals("debezium") || given.equals("sequin")) {
             throw HttpFailure.invalid("expected \"native\" or \"cloudevents\" for 'format'; " + given
                     + " is a format of" + " the group's transform: \"transform\":{\"format\":\"" + given + "\"}");
         }

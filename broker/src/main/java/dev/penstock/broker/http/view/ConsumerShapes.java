@@ -41,7 +41,7 @@ final class ConsumerShapes {
             .edited(ConsumerShapes::withholdAroundExpressions);
 
     static final Shape WEBHOOK = CONSUMER.with(
-                    "url method format timeout batch_size concurrency headers proxy reason failing_since paused_until",
+                    "url method format envelope timeout batch_size concurrency headers proxy reason failing_since paused_until",
                     SCALAR)
             .with("client_certificate", Shape.of("subject expires_at"))
             .with("transform", TRANSFORM)

@@ -34,6 +34,12 @@ public final class JsonOutput {
         return new JsonOutput('{', '}');
     }
 
+    public static JsonSlice array(List<JsonSlice> elements) {
+        JsonOutput array = array();
+        elements.forEach(array::add);
+        return array.finish();
+    }
+
     static JsonOutput array() {
         return new JsonOutput('[', ']');
     }

@@ -10,7 +10,8 @@ public enum Format implements MessageShape {
     NATIVE,
     ROW,
     CLOUDEVENTS,
-    DEBEZIUM;
+    DEBEZIUM,
+    SEQUIN;
 
     public String word() {
         return name().toLowerCase(Locale.ROOT);
@@ -25,12 +26,13 @@ public enum Format implements MessageShape {
     }
 
     @Override
-    public byte[] message(byte[] event) {
+    public byte[] message(byte[] event, MessageContext context) {
         return switch (this) {
             case NATIVE -> event;
             case ROW -> BareRow.of(event);
             case CLOUDEVENTS -> CloudEvent.of(new NativeEvent(event)).around(event);
             case DEBEZIUM -> DebeziumEnvelope.of(new NativeEvent(event));
+            case SEQUIN -> SequinEnvelope.of(event, context, stream -> Optional.empty(), ours -> {});
         };
     }
 }

@@ -26,7 +26,11 @@ public sealed interface MessageShape permits Format, MessageShape.Body {
      *
      * @param event the native JSON, after the rules for columns
      */
-    byte[] message(byte[] event);
+    byte[] message(byte[] event, MessageContext context);
+
+    default byte[] message(byte[] event) {
+        return message(event, MessageContext.NONE);
+    }
 
     default boolean isNative() {
         return this == Format.NATIVE;
@@ -43,7 +47,7 @@ public sealed interface MessageShape permits Format, MessageShape.Body {
      */
     record Body(ValueExpression expression, boolean expectsGaps) implements MessageShape {
         @Override
-        public byte[] message(byte[] event) {
+        public byte[] message(byte[] event, MessageContext context) {
             if (!expectsGaps && NativeEvent.isGap(event)) {
                 return event;
             }

@@ -96,6 +96,10 @@ final class Section {
                 .toList();
     }
 
+    List<String> names() {
+        return json.propertyStream().map(Map.Entry::getKey).toList();
+    }
+
     /** Returns the entry of this list that the member of another section names. */
     Optional<Section> referredTo(String list, Section from, String member) {
         String name = from.required(member);
@@ -133,8 +137,7 @@ final class Section {
     }
 
     void noteUnread() {
-        json.propertyStream()
-                .map(Map.Entry::getKey)
+        names().stream()
                 .filter(name -> has(name) && !read.contains(name))
                 .toList()
                 .forEach(name -> note(name, "not converted"));

@@ -3,6 +3,7 @@ package dev.penstock.broker.resources.sequin;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.broker.Excerpt;
+import dev.penstock.broker.plan.format.Format;
 import dev.penstock.broker.resources.Kind;
 import dev.penstock.broker.webhooks.HeaderNames;
 import dev.penstock.storage.model.Webhook;
@@ -14,8 +15,6 @@ import java.util.stream.Stream;
 record SequinDestination(Section root, Section sink, ObjectNode members) {
 
     private static final int MAX_SINK_BATCH = 1_000;
-    private static final String OTHER_MESSAGES =
-            "without a transform, the messages are Penstock's events, whose metadata differs from Sequin's";
 
     /** Returns the kind of the resource, or nothing if Penstock has no such destination. */
     Optional<Kind> convert() {
@@ -27,6 +26,7 @@ record SequinDestination(Section root, Section sink, ObjectNode members) {
                 destination.note(
                         "", "converted to a group, which is an SQS queue itself; point the consumers at Penstock");
                 destination.skip();
+                keepMessages();
                 yield Optional.of(Kind.GROUP);
             }
             case "webhook" -> webhook(destination);
@@ -62,26 +62,38 @@ record SequinDestination(Section root, Section sink, ObjectNode members) {
         headers(endpoint, "encrypted_headers");
         if (destination.flag("batch", true)) {
             batchSize(destination, Webhook.MAX_BATCH_SIZE);
-            destination.note(
-                    "batch", "with a batch_size of 1, the body is the event itself and has no 'data' around it");
+            members.put("envelope", "data");
         }
-        destination.note("", OTHER_MESSAGES);
+        keepMessages();
         return Optional.of(Kind.WEBHOOK);
     }
 
-    private void headers(Section endpoint, String list) {
-        for (Section header : endpoint.sections(list)) {
-            String name = header.required("key").toLowerCase(Locale.ROOT);
-            if (!HeaderNames.isAllowed(name) || name.equals("content-encoding")) {
-                header.note("value", "not converted, because Penstock decides about this header field");
-            } else if (!list.equals("headers")
-                    || header.hasVariable("value")
-                    || name.matches(".*(auth|key|token|secret).*")) {
-                members.withObjectProperty("headers")
-                        .set(name, header.secret("value", "endpoint_" + endpoint.required("name") + "_" + name));
-            } else {
-                members.withObjectProperty("headers").put(name, header.required("value"));
-            }
+    /** The sink's own transform, which is converted later, replaces this one. */
+    private void keepMessages() {
+        members.putObject("transform").put("format", Format.SEQUIN.word());
+    }
+
+    /** Sequin takes a map, or a list of keys and values. */
+    private void headers(Section endpoint, String member) {
+        boolean isEncrypted = !member.equals("headers");
+        if (endpoint.get(member).isObject()) {
+            Section map = endpoint.section(member);
+            map.names().forEach(name -> header(endpoint, name, map, name, isEncrypted));
+        } else {
+            endpoint.sections(member)
+                    .forEach(pair -> header(endpoint, pair.required("key"), pair, "value", isEncrypted));
+        }
+    }
+
+    private void header(Section endpoint, String field, Section owner, String valueKey, boolean isEncrypted) {
+        String name = field.toLowerCase(Locale.ROOT);
+        if (!HeaderNames.isAllowed(name) || name.equals("content-encoding")) {
+            owner.note(valueKey, "not converted, because Penstock decides about this header field");
+        } else if (isEncrypted || owner.hasVariable(valueKey) || name.matches(".*(auth|key|token|secret).*")) {
+            members.withObjectProperty("headers")
+                    .set(name, owner.secret(valueKey, "endpoint_" + endpoint.required("name") + "_" + name));
+        } else {
+            members.withObjectProperty("headers").put(name, owner.required(valueKey));
         }
     }
 
@@ -109,7 +121,8 @@ record SequinDestination(Section root, Section sink, ObjectNode members) {
             destination.note("compression", "not converted; Penstock has gzip, lz4 and zstd");
         }
         batchSize(destination, MAX_SINK_BATCH);
-        destination.note("", "the keys of the records differ from Sequin's; " + OTHER_MESSAGES);
+        destination.note("", "the keys of the records differ from Sequin's");
+        keepMessages();
         return Optional.of(Kind.SINK);
     }
 

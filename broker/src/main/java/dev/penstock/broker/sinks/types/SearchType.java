@@ -5,6 +5,7 @@ import static dev.penstock.broker.settings.ValueType.require;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.broker.plan.filter.ValueExpression;
 import dev.penstock.broker.plan.format.Format;
+import dev.penstock.broker.plan.format.MessageContext;
 import dev.penstock.broker.settings.GroupSettings;
 import dev.penstock.broker.settings.Setting;
 import dev.penstock.broker.settings.ValueType;
@@ -147,7 +148,7 @@ record SearchType(String name, String product, SearchEngine engine) implements S
         }
         return Optional.of(event -> {
             try {
-                return transform.message(event.json());
+                return transform.message(event.json(), MessageContext.NONE);
             } catch (TransformFailed failed) {
                 throw new InvalidEventException(String.valueOf(failed.getMessage()));
             }

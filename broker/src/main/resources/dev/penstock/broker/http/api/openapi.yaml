@@ -1045,6 +1045,7 @@ paths:
                 # settings: routes of a webhook
                 path: { anyOf: [{ type: string }, { type: 'null' }], description: "Expression for a path that is appended to the URL, such as '/orders/' + record.id. Null restores the default." }
                 event_headers: { anyOf: [{ type: object, maxProperties: 20, additionalProperties: { type: string } }, { type: 'null' }], description: "Header fields with an expression for each value, such as {\"idempotency-key\":\"id\"}. Null restores the default." }
+                envelope: { anyOf: [{ enum: [auto, data] }, { type: 'null' }], description: "data: every body is an object with the array of messages in 'data', as in Sequin's batches. Null restores the default." }
                 # end of settings
                 stream: { $ref: '#/components/schemas/Name', description: 'Default: the stream of the default source.' }
                 start: { $ref: '#/components/schemas/Start', default: latest }
@@ -1190,6 +1191,7 @@ paths:
                 # settings: routes of a webhook
                 path: { anyOf: [{ type: string }, { type: 'null' }], description: "Expression for a path that is appended to the URL, such as '/orders/' + record.id. Null restores the default." }
                 event_headers: { anyOf: [{ type: object, maxProperties: 20, additionalProperties: { type: string } }, { type: 'null' }], description: "Header fields with an expression for each value, such as {\"idempotency-key\":\"id\"}. Null restores the default." }
+                envelope: { anyOf: [{ enum: [auto, data] }, { type: 'null' }], description: "data: every body is an object with the array of messages in 'data', as in Sequin's batches. Null restores the default." }
                 # end of settings
             examples:
               changed:
@@ -5127,7 +5129,7 @@ components:
           maxProperties: 1000
           description: The new name of each column, by table or pattern.
           additionalProperties: { type: object, additionalProperties: { type: string, minLength: 1, maxLength: 63 } }
-        format: { enum: [native, row, cloudevents, debezium] }
+        format: { enum: [native, row, cloudevents, debezium, sequin] }
         body: { type: string, description: An expression that builds the whole message. It excludes `format`. }
         allow_unknown: { type: boolean, description: Names that are not published give a warning instead of an error. }
 
@@ -5292,6 +5294,7 @@ components:
         # settings: webhook
         path: { type: string, description: "Expression for a path that is appended to the URL, such as '/orders/' + record.id." }
         event_headers: { type: object, maxProperties: 20, additionalProperties: { type: string }, description: "Header fields with an expression for each value, such as {\"idempotency-key\":\"id\"}." }
+        envelope: { enum: [auto, data], description: "data: every body is an object with the array of messages in 'data', as in Sequin's batches." }
         # end of settings
         proxy: { $ref: '#/components/schemas/WebhookProxy' }
         client_certificate:

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.broker.plan.format.MessageContext;
 import dev.penstock.broker.ports.Refused;
 import dev.penstock.broker.settings.GroupSettings;
 import dev.penstock.broker.settings.SettingValues;
@@ -56,7 +57,7 @@ class SearchTypeTest {
     }
 
     private List<Outcome> send(GroupConfig group, String index, String id, SinkEvent e) throws Exception {
-        byte[] body = GroupSettings.transformOf(group).message(e.json());
+        byte[] body = GroupSettings.transformOf(group).message(e.json(), MessageContext.NONE);
         SinkEvent shaped = new SinkEvent(
                 e.offset(), e.id(), e.action(), e.schema(), e.table(), e.commitMicros(), e.key(), e.json(), body);
         return destination(
