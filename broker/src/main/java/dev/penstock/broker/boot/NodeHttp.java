@@ -34,6 +34,7 @@ import dev.penstock.broker.http.resources.ResourceRoutes;
 import dev.penstock.broker.http.route.CorsRules;
 import dev.penstock.broker.http.route.LeaderCall;
 import dev.penstock.broker.http.route.LeaderForward;
+import dev.penstock.broker.http.route.NewClusterGate;
 import dev.penstock.broker.http.route.OwnRequests;
 import dev.penstock.broker.http.route.ProblemForm;
 import dev.penstock.broker.http.route.Route;
@@ -97,9 +98,12 @@ final class NodeHttp implements AutoCloseable {
         StreamTokens tokens = new StreamTokens(
                 config.cluster().secret().reveal().getBytes(StandardCharsets.UTF_8), Clock.systemUTC());
         ViewFilter view = new ViewFilter(new WebhookGuard(services.groups));
+        NewClusterGate gate =
+                new NewClusterGate(services.ports, services.ports, services::formedAtLevel, NewClusterGate.MAX_WAIT);
         Router router = new Router(
                 routes(config, network, services, tokens, readers).stream()
                         .map(view::around)
+                        .map(gate::around)
                         .toList(),
                 new ProblemForm(),
                 new SqsForm(),
