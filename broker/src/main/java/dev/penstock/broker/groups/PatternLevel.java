@@ -10,10 +10,11 @@ import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.KeyColumns;
 import dev.penstock.storage.model.TablePattern;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Refuses table patterns, and expressions that compute, until the upgrade is finished. A node of the release before selects
+ * Refuses table patterns, and newer syntax in expressions, until the upgrade is finished. A node of the release before selects
  * nothing with a pattern: as the leader it would move a group past its events, and it would do the same to a reader that
  * reconnects to it. It cannot parse such an expression, so it would deliver nothing. Stateless.
  */
@@ -30,7 +31,13 @@ public final class PatternLevel {
         if (!filter.tables().equals(before.tables())) {
             require(state, patterns(filter));
         }
-        if (!state.hasFeatureLevel(Where.COMPUTING_FEATURE_LEVEL) && computes(filter.where())) {
+        if (!state.hasFeatureLevel(Where.SQL_FEATURE_LEVEL) && uses(filter.where(), Where::hasSqlSyntax)) {
+            throw new Refused(
+                    ErrorCode.UPGRADE_UNFINISHED,
+                    "=, <>, IS, BETWEEN and IN (...) can be used in a filter when the upgrade of the cluster is"
+                            + " finished, because a node of the version before cannot read them. Until then write ==, != and in [...]");
+        }
+        if (!state.hasFeatureLevel(Where.COMPUTING_FEATURE_LEVEL) && uses(filter.where(), Where::computes)) {
             throw new Refused(
                     ErrorCode.UPGRADE_UNFINISHED,
                     "arithmetic, concatenation, ? :, objects, lists and functions can be used in a filter when the"
@@ -45,9 +52,9 @@ public final class PatternLevel {
     }
 
     /** An expression that is empty or does not compile is for the caller to accept or refuse. */
-    private static boolean computes(String where) {
+    private static boolean uses(String where, Predicate<Where> syntax) {
         try {
-            return Where.compile(where).computes();
+            return syntax.test(Where.compile(where));
         } catch (ExpressionRefused invalid) {
             return false;
         }

@@ -89,7 +89,7 @@ class FilteredGroupsTest {
         create("g", GroupConfig.defaults());
         int stream = groups.describe("g").group().streamId();
         log.submit(List.of(new GroupCommand.CreateGroup(
-                        "newer", stream, new StartPosition.Earliest(), where("record.a =~ 1"))))
+                        "newer", stream, new StartPosition.Earliest(), where("record.a ~= 1"))))
                 .get();
         events.insert(Events.ORDERS, 1);
 

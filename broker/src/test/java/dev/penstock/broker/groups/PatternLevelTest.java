@@ -104,6 +104,20 @@ class PatternLevelTest {
     }
 
     @Test
+    void shouldStoreNoSqlSyntaxThatAnOldLeaderCannotRead() {
+        log.submit(List.of(new Command.RaiseFeatureLevel(5))).join();
+        List<GroupConfig> sql = Stream.of("= 1", "<> 1", "IS NULL", "in (1)", "not between 1 and 2")
+                .map(test -> new GroupConfig.Builder().where("record.a " + test).build())
+                .toList();
+
+        sql.forEach(
+                config -> assertWaitsForTheUpgrade(() -> create("new", config).join()));
+
+        log.submit(List.of(new Command.RaiseFeatureLevel(6))).join();
+        assertThat(create("new", sql.get(0)).join().existed()).isFalse();
+    }
+
+    @Test
     void shouldAcceptAgainWhatTheReleaseBeforeStored() {
         log.submit(List.of(new GroupCommand.CreateGroup("old", 1, new StartPosition.Latest(), TENANTS)))
                 .join();

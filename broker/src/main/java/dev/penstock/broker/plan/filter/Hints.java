@@ -6,7 +6,10 @@ final class Hints {
     private Hints() {}
 
     /** Suggestions for users who know another language. */
-    static String instead(Token token, String otherwise) {
+    static String instead(Token token, Purpose purpose, String otherwise) {
+        if (Comparisons.opOf(token).isPresent() || (purpose == Purpose.FILTER && isSqlTest(token))) {
+            return "expected one comparison at a time; join several with &&";
+        }
         if (token.isSign("=")) {
             return "expected ==, but this is one = only";
         }
@@ -22,9 +25,10 @@ final class Hints {
         if (token.isWord("ilike") || token.isWord("similar") || token.isWord("matches")) {
             return "expected like: neither case nor regular expressions are offered";
         }
-        if (Comparisons.opOf(token).isPresent()) {
-            return "expected one comparison at a time; join several with &&";
-        }
         return otherwise;
+    }
+
+    private static boolean isSqlTest(Token token) {
+        return token.isSign("=") || token.isSign("<>") || token.isWord("is") || token.isWord("between");
     }
 }

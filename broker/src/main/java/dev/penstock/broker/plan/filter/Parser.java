@@ -22,6 +22,7 @@ final class Parser {
     private final Map<String, Part> columns = new LinkedHashMap<>();
     private final Paths paths;
     private final ValueSyntax values;
+    private final SqlSyntax sql;
     private final Purpose purpose;
     private int slots;
     private List<String> lastJoined = List.of();
@@ -31,6 +32,7 @@ final class Parser {
         this.tokens = new Tokens(source);
         this.paths = new Paths(source, purpose);
         this.values = new ValueSyntax(source, tokens, purpose);
+        this.sql = new SqlSyntax(source, tokens, purpose);
         this.purpose = purpose;
     }
 
@@ -51,7 +53,7 @@ final class Parser {
         Part whole = expression();
         if (tokens.current().type() != Token.Type.END) {
             String next = purpose == Purpose.FILTER ? "a comparison, && or ||" : "an operator such as +";
-            throw tokens.refused(Hints.instead(tokens.current(), "expected " + next + ", or the end"));
+            throw tokens.refused(Hints.instead(tokens.current(), purpose, "expected " + next + ", or the end"));
         }
         if (purpose == Purpose.VALUE || values.isUsed()) {
             members.values().forEach(MemberTree::keepJson);
@@ -73,6 +75,10 @@ final class Parser {
         Map<String, Part> required = new LinkedHashMap<>(columns);
         required.keySet().removeAll(optional);
         return required;
+    }
+
+    boolean hasSqlSyntax() {
+        return sql.isUsed();
     }
 
     int slots() {
@@ -132,6 +138,12 @@ final class Parser {
             Part right = values.sum(this::unary);
             return new Comparisons(source).compared(left, sign, right);
         }
+        if (sql.follows(left, "=") || sql.follows(left, "<>")) {
+            return sql.equality(left, () -> values.sum(this::unary));
+        }
+        if (sql.follows(left, "is")) {
+            return sql.is(left);
+        }
         Token not = tokens.current();
         boolean negated = tokens.isWord("not");
         if (negated) {
@@ -144,6 +156,8 @@ final class Parser {
         } else if (tokens.isWord("like")) {
             tokens.advance();
             test = like(left);
+        } else if (sql.follows(left, "between")) {
+            test = sql.between(left, () -> values.sum(this::unary));
         } else if (negated) {
             throw source.refused(not.from(), tokens.current().to(), "expected 'not in' or 'not like'");
         } else {
@@ -163,7 +177,7 @@ final class Parser {
             throw source.refused(start.from(), array.to(), "expected a list [ … ] or an array of the event after 'in'");
         }
         Token open = tokens.current();
-        if (!open.isSign("[")) {
+        if (!open.isSign("[") && !sql.follows(left, "(")) {
             throw tokens.refused("expected a list such as ['new', 'paid'] after 'in'");
         }
         tokens.advance();
@@ -177,12 +191,13 @@ final class Parser {
             }
             literals.add(listed(open));
         } while (tokens.isSign(","));
-        tokens.expect("]", "expected , or ] after a value of the list");
+        String close = open.isSign("[") ? "]" : ")";
+        tokens.expect(close, "expected , or " + close + " after a value of the list");
         return new Comparisons(source).in(left, literals, tokens.end());
     }
 
     private Part listed(Token open) {
-        if (tokens.isSign("]")) {
+        if (tokens.isSign("]") || tokens.isSign(")")) {
             throw source.refused(
                     open.from(), tokens.current().to(), "expected at least one value, and none missing, in a list");
         }
@@ -295,8 +310,8 @@ final class Parser {
         tokens.advance();
         Part inner = tokens.nested(open, this::expression);
         if (!tokens.isSign(")")) {
-            throw tokens.refused(
-                    Hints.instead(tokens.current(), "expected ) for the ( at column " + source.column(open.from())));
+            throw tokens.refused(Hints.instead(
+                    tokens.current(), purpose, "expected ) for the ( at column " + source.column(open.from())));
         }
         tokens.advance();
         return new Part(inner.expression(), open.from(), tokens.end());

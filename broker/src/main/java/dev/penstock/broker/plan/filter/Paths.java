@@ -31,7 +31,10 @@ final class Paths {
             throw source.refused(
                     root.from(),
                     root.to(),
-                    "unknown name '" + root.text() + "'" + NearestName.instead(root.text(), roots));
+                    "unknown name '" + root.text() + "'" + NearestName.instead(root.text(), roots)
+                            + (steps.isEmpty() && purpose == Purpose.FILTER
+                                    ? ". For a column write record." + root.text()
+                                    : ""));
         }
         return switch (root.text()) {
             case "record" -> member(Fragment.RECORD, root, steps, to, members, nextSlot);

@@ -15,12 +15,14 @@ final class ValueSyntax {
 
     private final SourceText source;
     private final Tokens tokens;
+    private final Purpose purpose;
     private final Computations computations;
     private boolean used;
 
     ValueSyntax(SourceText source, Tokens tokens, Purpose purpose) {
         this.source = source;
         this.tokens = tokens;
+        this.purpose = purpose;
         this.computations = new Computations(source, purpose);
     }
 
@@ -118,7 +120,7 @@ final class ValueSyntax {
             if (!tokens.isSign(closing)) {
                 String expected = "expected , or " + closing + " for the " + open.text() + " at column "
                         + source.column(open.from());
-                tokens.expect(",", Hints.instead(tokens.current(), expected));
+                tokens.expect(",", Hints.instead(tokens.current(), purpose, expected));
             }
         }
         tokens.advance();

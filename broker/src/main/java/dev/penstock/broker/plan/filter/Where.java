@@ -18,6 +18,9 @@ public final class Where {
     /** Nodes of a lower feature level cannot read an expression that {@link #computes}. */
     public static final int COMPUTING_FEATURE_LEVEL = 5;
 
+    /** Nodes of a lower feature level cannot read an expression that {@link #hasSqlSyntax}. */
+    public static final int SQL_FEATURE_LEVEL = 6;
+
     /**
      * A condition that is not true for an event.
      *
@@ -34,20 +37,16 @@ public final class Where {
     private final int slots;
     private final Set<String> columns;
     private final Set<String> oldValues;
+    private final boolean sqlSyntax;
 
-    private Where(
-            Expression expression,
-            List<String> conditions,
-            Map<Fragment, MemberTree> members,
-            int slots,
-            Set<String> columns,
-            Set<String> oldValues) {
+    private Where(Expression expression, List<String> conditions, Parser parser) {
         this.expression = expression;
         this.conditions = conditions;
-        this.members = members;
-        this.slots = slots;
-        this.columns = Set.copyOf(columns);
-        this.oldValues = Set.copyOf(oldValues);
+        this.members = parser.members();
+        this.slots = parser.slots();
+        this.columns = Set.copyOf(columns(parser));
+        this.oldValues = Set.copyOf(names(parser, Fragment.CHANGES));
+        this.sqlSyntax = parser.hasSqlSyntax();
     }
 
     /** Throws {@link ExpressionRefused} saying what is wrong with the text, and where. */
@@ -59,13 +58,7 @@ public final class Where {
         Parser parser = new Parser(text, Purpose.FILTER);
         Expression expression = parser.condition();
         List<String> conditions = conjuncts(expression).size() > 1 ? parser.lastJoined() : List.of(text.strip());
-        return new Where(
-                expression,
-                conditions,
-                parser.members(),
-                parser.slots(),
-                columns(parser),
-                names(parser, Fragment.CHANGES));
+        return new Where(expression, conditions, parser);
     }
 
     private static List<Expression> conjuncts(Expression expression) {
@@ -116,6 +109,11 @@ public final class Where {
     private static boolean computes(Expression part) {
         return part instanceof Computed
                 || ShapeEvaluation.operands(part).stream().anyMatch(Where::computes);
+    }
+
+    /** Whether the expression has {@code =}, {@code <>}, {@code IS}, {@code BETWEEN} or {@code IN (…)}. */
+    public boolean hasSqlSyntax() {
+        return sqlSyntax;
     }
 
     public AskedNames askedNames() {

@@ -64,7 +64,7 @@ class FiltersApiTest extends OnTestNode {
                 "{\"first\":1} | 400 | unknown member 'first'",
                 "{\"filter\":{\"where\":1}} | 400 | expected a string for 'filter.where'",
                 "{\"filter\":{\"were\":\"true\"}} | 400 | unknown member 'filter.were'",
-                "{\"filter\":{\"where\":\"record.a = 1\"}} | 400 | line 1, column 10: expected ==",
+                "{\"filter\":{\"where\":\"record.a & 1\"}} | 400 | line 1, column 10: expected &&",
                 "{\"filter\":{\"where\":\"  \"}} | 400 | expected a condition such as"
             })
     void shouldSayWhatIsWrong(String body, int status, String detail) throws IOException {

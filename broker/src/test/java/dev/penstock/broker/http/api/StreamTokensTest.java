@@ -159,7 +159,7 @@ class StreamTokensTest extends OnTestNode {
     @CsvSource(
             delimiter = '|',
             value = {
-                "where=record.a%20=%201 | line 1, column 10: expected ==",
+                "where=record.a%20%26%201 | line 1, column 10: expected &&",
                 "actions=insert,upsert | but got 'upsert'",
                 "tables=orders | but got 'orders'",
                 "table=public.orders | unknown query parameter 'table'"
@@ -177,7 +177,7 @@ class StreamTokensTest extends OnTestNode {
             quoteCharacter = '`',
             value = {
                 "{\"expires_in\":\"2d\"} | a duration of at most 86400s",
-                "{\"filter\":{\"where\":\"record.a = 1\"}} | line 1, column 10: expected ==",
+                "{\"filter\":{\"where\":\"record.a & 1\"}} | line 1, column 10: expected &&",
                 "{\"expires\":1} | unknown member 'expires'"
             })
     void shouldSayWhatIsWrongWithATokenThatIsWanted(String body, String detail) throws IOException {

@@ -21,9 +21,9 @@ class WhereRefusedTest {
                 line 1, column 1: unknown name 'recrod', did you mean 'record'? Expected record, changes, metadata, action
                 recrod.amount > 100
                 ^^^^^^""");
-        assertThat(refused("record.amount > 100 &&\n  record.status = 'paid'")).hasMessage("""
-                line 2, column 17: expected ==, but this is one = only
-                  record.status = 'paid'
+        assertThat(refused("record.amount > 100 &&\n  record.status & 'paid'")).hasMessage("""
+                line 2, column 17: expected &&
+                  record.status & 'paid'
                                 ^""");
         assertThat(refused("record.amount >")).hasMessage("""
                 line 1, column 16: expected record, changes, metadata, action, a value, a cast or (
@@ -67,11 +67,11 @@ class WhereRefusedTest {
                 "record.a and 1 | 14 | expected a condition, but this is a number",
                 "not 'x' | 5 | expected a condition",
                 "!5 | 2 | expected a condition",
-                "record.a = 1 | 10 | expected ==",
-                "(record.a = 1) | 11 | expected ==",
-                "record.a <> 1 | 10 | expected !=",
-                "record.a is null | 10 | expected == null",
-                "record.a between 1 and 2 | 10 | expected >= and <=",
+                "record.a = 1 = 2 | 14 | expected one comparison at a time",
+                "amount = 1 | 1 | For a column write record.amount",
+                "\"userId\" = 'x' | 1 | expected record[\"userId\"] for a column",
+                "record.a is 1 | 13 | expected NULL, TRUE or FALSE",
+                "record.a between 1 or 2 | 20 | expected AND",
                 "record.a ilike 'x' | 10 | neither case nor regular",
                 "record.a ~ 'x' | 10 | no regular expression",
                 "record.a & record.b | 10 | expected &&",
@@ -130,7 +130,7 @@ class WhereRefusedTest {
                 "record.a in [1, 'x'] | 17 | expected a number as the first in the list is, but this is text",
                 "record.a in [1, null] | 17 | null is tested by == null",
                 "record.a in [record.b] | 14 | expected text, a number, true or false in a list",
-                "record.a in (1, 2) | 13 | expected a list such as",
+                "record.a in (1, 2] | 18 | expected , or )",
                 "record.a in 'x' | 13 | expected a list such as",
                 "record.a in action | 13 | expected a list [ … ] or an array",
                 "null in record.a | 1 | null is in no array",

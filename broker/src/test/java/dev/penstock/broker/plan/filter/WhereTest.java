@@ -28,6 +28,21 @@ class WhereTest {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
+                // as SQL writes them
+                "record.status = 'paid' AND record.id IS NOT NULL | yes",
+                "record.status <> 'paid' | no",
+                "record.nothing <> 'paid' | no",
+                "record.nothing IS NULL and record.empty is not null | yes",
+                "NOT record.nothing IS NULL | no",
+                "record.yes IS TRUE AND record.no IS FALSE | yes",
+                "record.nothing IS TRUE OR record.nothing IS FALSE | no",
+                "record.nothing IS NOT TRUE AND record.no IS NOT TRUE | yes",
+                "record.status IN ('new', 'paid') | yes",
+                "record.id NOT IN (1, 42) | no",
+                "record.amount BETWEEN 19.9 AND 100 AND record.id BETWEEN 1 AND 42 | yes",
+                "record.amount BETWEEN 2 AND 3 | no",
+                "record.amount NOT BETWEEN 2 AND 3 | yes",
+                "record.nothing NOT BETWEEN 2 AND 3 | no",
                 // numbers, whatever form they have in JSON
                 "record.amount > 19.9 | no",
                 "record.amount == 19.9 | yes",
