@@ -18,12 +18,19 @@ const outcome = ({outcome: word, status, reason, left_out: more}) => [
     more && h('span.hint', `and ${count(more)} before it`),
 ];
 
+/** @param {Api.AuditEntry} entry */
+const request = ({operation, object, changes = {}}) => [
+    mono(operation),
+    object && h('span.hint', isolated(object)),
+    Object.entries(changes).filter(([, value]) => value !== object).map(([name, value]) => h('span.hint', mono(name), ': ', isolated(value))),
+];
+
 /** @param {Api.AuditEntry[]} entries */
 const list = (entries) => table('Audit trail', entries, (entry) => `${entry.node} ${entry.request_id}`, [
     {title: 'Time', cell: ({at}) => Time({at})},
     {title: 'Outcome', cell: outcome},
     {title: 'Key', cell: ({key}) => h('span.name', isolated(key || UNKNOWN))},
-    {title: 'Request', kind: 'wide', cell: ({operation, object}) => [mono(operation), object && h('span.hint', isolated(object))]},
+    {title: 'Request', kind: 'wide', cell: request},
     {title: 'From', cell: ({address}) => isolated(address)},
     {title: 'Node', cell: ({node}) => isolated(node)},
 ]);
@@ -36,7 +43,7 @@ export const page = component(({route}) => {
     const state = useQuery(!refused && query, {everyMillis: 15_000, keep: true});
     const at = (/** @type {string} */ place) => href(['audit'], {...route.query, cursor: place});
     return [
-        PageHead({title: 'Audit', lead: 'Who changed what, and which requests were denied, on all nodes. Reads are not recorded.'}),
+        PageHead({title: 'Audit', lead: 'Who changed what, and which requests were denied, on all nodes. Reads and previews are not recorded.'}),
         !refused && h('div.narrow', fieldRow(
             Field({label: 'Key', type: 'search', value: key, placeholder: 'All keys', onInput: (text) => amend({key: text, cursor: ''})}),
             Select({label: 'Outcome', value: chosen, onChange: (word) => amend({outcome: word, cursor: ''}),

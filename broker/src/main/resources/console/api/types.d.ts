@@ -90,7 +90,7 @@ declare namespace Api {
     interface Fate {
         group: string; state: string; delivery_count?: number; last_delivered_at?: string; ends_at?: string; why?: string;
         blocked_by?: Message; reason?: string; last_error?: string; filter_error?: string; dead_letter?: string;
-        mismatch?: { kind: string; detail: string; condition?: string };
+        mismatch?: { kind: string; detail: string; condition?: string }; doubt?: string;
     }
     interface Trace { groups: Fate[]; counts?: Record<string, number>; next?: string | null }
     interface FilterTest {
@@ -151,6 +151,6 @@ declare namespace Api {
     interface IssuedKey { id: string; secret: string; token: string }
     interface AuditEntry {
         at: string; node: string; outcome: 'allowed' | 'denied'; reason?: string; status: number; key: string; operation: string;
-        object: string; address: string; request_id: string; left_out?: number;
+        object: string; address: string; request_id: string; left_out?: number; changes?: Record<string, string>;
     }
 }

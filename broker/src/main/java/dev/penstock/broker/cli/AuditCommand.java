@@ -7,6 +7,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -75,12 +76,13 @@ final class AuditCommand extends ClientCommand implements Runnable {
         }
         JsonNode found = parsed(response);
         TextTable table = new TextTable("time", "key", "status", "operation")
-                .below("object", "denied for", "address", "node", "request");
+                .below("object", "denied for", "address", "node", "request", "set");
         for (JsonNode entry : found.path("entries")) {
             Stream<String> cells = Stream.of(
                             "key", "status", "operation", "object", "reason", "address", "node", "request_id")
                     .map(member -> entry.path(member).asText());
-            table.row(Stream.concat(Stream.of(Quantities.time(entry.path("at").asText())), cells)
+            table.row(Stream.of(Stream.of(Quantities.time(entry.path("at").asText())), cells, Stream.of(changes(entry)))
+                    .flatMap(part -> part)
                     .toArray());
         }
         table.print(session.out());
@@ -94,6 +96,12 @@ final class AuditCommand extends ClientCommand implements Runnable {
         if (!silent.isEmpty()) {
             session.err().println("without the entries of " + String.join(", ", silent) + ", which did not answer");
         }
+    }
+
+    private static String changes(JsonNode entry) {
+        return entry.path("changes").properties().stream()
+                .map(member -> member.getKey() + " = " + member.getValue().asText())
+                .collect(Collectors.joining(", "));
     }
 
     private static String time(String name, String text) {

@@ -3,6 +3,7 @@ package dev.penstock.broker.http.audit;
 import dev.penstock.broker.http.Json;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.Map;
 
 /**
  * A change, a new token, or a denied request.
@@ -12,12 +13,25 @@ import java.time.Instant;
  * @param operation the route, as in the metrics
  * @param object named by the request: text of the client
  * @param address of the client, or of the last proxy that is not trusted
+ * @param changes what the request has set, from {@link AuditedValues}
  */
 public record AuditEntry(
-        String reason, int status, String key, String operation, String object, String address, String requestId) {
+        String reason,
+        int status,
+        String key,
+        String operation,
+        String object,
+        String address,
+        String requestId,
+        Map<String, String> changes) {
 
     public static final String DENIED = "denied";
     public static final String ALLOWED = "allowed";
+
+    public AuditEntry(
+            String reason, int status, String key, String operation, String object, String address, String requestId) {
+        this(reason, status, key, operation, object, address, requestId, Map.of());
+    }
 
     boolean isDenied() {
         return !reason.isEmpty();
@@ -44,6 +58,9 @@ public record AuditEntry(
             out.writeStringField("object", object);
             out.writeStringField("address", address);
             out.writeStringField("request_id", requestId);
+            if (!changes.isEmpty()) {
+                out.writeObjectField("changes", changes);
+            }
             if (leftOut > 0) {
                 out.writeNumberField("left_out", leftOut);
             }

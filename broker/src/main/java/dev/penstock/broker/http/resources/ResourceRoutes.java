@@ -8,6 +8,7 @@ import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.audit.AuditEntry;
 import dev.penstock.broker.http.audit.AuditKind;
 import dev.penstock.broker.http.audit.AuditTrail;
+import dev.penstock.broker.http.audit.AuditedValues;
 import dev.penstock.broker.http.route.Access;
 import dev.penstock.broker.http.route.Exchange;
 import dev.penstock.broker.http.route.ProblemForm;
@@ -203,7 +204,9 @@ public final class ResourceRoutes {
                             "POST " + APPLY,
                             change.toString(),
                             exchange.client().map(InetAddress::getHostAddress).orElse(""),
-                            exchange.requestId()),
+                            exchange.requestId(),
+                            AuditedValues.of(
+                                    change.creates() ? change.resource().members() : change.patch())),
                     AuditKind.ADMINISTRATIVE);
         }
     }

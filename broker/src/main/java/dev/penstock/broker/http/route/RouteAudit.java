@@ -1,5 +1,6 @@
 package dev.penstock.broker.http.route;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.broker.http.Headers;
 import dev.penstock.broker.http.HttpCounters;
@@ -8,10 +9,13 @@ import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.audit.AuditEntry;
 import dev.penstock.broker.http.audit.AuditKind;
 import dev.penstock.broker.http.audit.AuditTrail;
+import dev.penstock.broker.http.audit.AuditedValues;
 import dev.penstock.broker.http.auth.Authenticator;
 import dev.penstock.broker.http.auth.Scope;
 import java.net.InetAddress;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -23,6 +27,17 @@ final class RouteAudit {
     /** Members of bodies that name what a request is about. */
     private static final List<String> NAMES =
             List.of("QueueUrl", "QueueName", "SourceArn", "TaskHandle", "name", "id", "table", "stream");
+
+    /** These change nothing and connect to no address that the request names. */
+    private static final Set<String> PREVIEWS =
+            Set.of("/v1/filters/test", "/v1/transforms/test", "/v1/backfills/preview");
+
+    /** Other routes may ignore the member {@code dry_run}, so it must not keep them out of the trail. */
+    private static final Set<String> WITH_DRY_RUN =
+            Set.of("/v1/groups/{group}/seek", "/v1/sources/{source}/replica-identity");
+
+    /** These are recorded because they connect somewhere or give access, but they set nothing themselves. */
+    private static final Pattern SETS_NOTHING = Pattern.compile(".*/(test|check|plan|apply|tokens|databases/tables)");
 
     private final Authenticator authenticator;
     private final AuditTrail trail;
@@ -55,6 +70,13 @@ final class RouteAudit {
     }
 
     void changed(Exchange exchange, Route route, Response response) {
+        ObjectNode body = body(exchange);
+        if (PREVIEWS.contains(route.path())
+                || (WITH_DRY_RUN.contains(route.path()) && body.path("dry_run").booleanValue())) {
+            return;
+        }
+        boolean hasSet =
+                response.status() < 300 && !SETS_NOTHING.matcher(route.path()).matches();
         // A name that the cluster has generated is in the response only.
         String object = new Headers(response.headers())
                 .first("Location")
@@ -68,7 +90,8 @@ final class RouteAudit {
                         route.name(),
                         object,
                         address(exchange),
-                        exchange.requestId()),
+                        exchange.requestId(),
+                        hasSet ? AuditedValues.of(body) : Map.of()),
                 kind(exchange, route));
     }
 
@@ -94,15 +117,19 @@ final class RouteAudit {
     }
 
     private static String nameInBody(Exchange exchange) {
+        ObjectNode body = body(exchange);
+        return NAMES.stream()
+                .filter(name -> body.path(name).isTextual())
+                .map(name -> body.path(name).asText())
+                .findFirst()
+                .orElse("");
+    }
+
+    private static ObjectNode body(Exchange exchange) {
         try {
-            ObjectNode body = exchange.request().json();
-            return NAMES.stream()
-                    .filter(name -> body.path(name).isTextual())
-                    .map(name -> body.path(name).asText())
-                    .findFirst()
-                    .orElse("");
+            return exchange.request().json();
         } catch (HttpFailure notWellFormed) {
-            return "";
+            return JsonNodeFactory.instance.objectNode();
         }
     }
 }

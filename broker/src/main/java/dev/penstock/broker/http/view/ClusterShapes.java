@@ -74,7 +74,8 @@ final class ClusterShapes {
     static final Shape AUDIT = Shape.of("unanswered next")
             .with(
                     "entries",
-                    Shape.of("at node outcome reason status key operation object address request_id left_out"));
+                    Shape.of("at node outcome reason status key operation object address request_id left_out")
+                            .without("changes"));
 
     private ClusterShapes() {}
 

@@ -5055,6 +5055,7 @@ components:
             properties:
               group: { $ref: '#/components/schemas/GroupName' }
               state: { enum: [in_flight, delayed, ready, dying, parked, ahead, dead, not_matched, before_start, settled, unknown] }
+              doubt: { type: string, description: Why it is not known whether a consumer has acknowledged the event. }
               delivery_count: { type: integer, minimum: 0 }
               first_delivered_at: { $ref: '#/components/schemas/Time' }
               last_delivered_at: { $ref: '#/components/schemas/Time' }
@@ -5698,6 +5699,10 @@ components:
         object: { type: string, description: 'Object of the request, as the client wrote it.' }
         address: { type: string, description: 'Address of the client, or of the proxy that forwarded the request.' }
         request_id: { type: string }
+        changes:
+          type: object
+          additionalProperties: { type: string }
+          description: The members that a change has set, with their values unless these can be secret. Only for the scope `admin`.
         left_out: { type: integer, minimum: 1, description: 'Number of earlier denials, or tokens, without an entry of their own.' }
     IssuedKey:
       type: object

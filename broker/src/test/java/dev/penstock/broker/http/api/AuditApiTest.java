@@ -69,6 +69,27 @@ class AuditApiTest extends OnTestNode {
     }
 
     @Test
+    void shouldSayWhatAChangeHasSetAndLeaveOutPreviews() throws IOException {
+        client.call("POST", "/v1/groups", TestNode.ADMIN, "{\"name\":\"orders\"}");
+        client.call("PATCH", "/v1/groups/orders", TestNode.ADMIN, """
+                {"visibility_timeout":"60s","filter":{"tables":["public.orders"],"where":"record.pin == 4711"}}""");
+        client.call("POST", "/v1/groups/orders/seek", TestNode.ADMIN, "{\"to\":\"earliest\",\"dry_run\":true}");
+        client.call("POST", "/v1/groups/orders/seek", TestNode.ADMIN, "{\"to\":\"latest\"}");
+        client.sqs("DeleteQueue", TestNode.ADMIN, "{\"QueueUrl\":\"http://h/1/orders\",\"dry_run\":true}");
+
+        JsonNode entries = audit("").path("entries");
+        assertThat(entries.findValuesAsText("operation"))
+                .containsExactly(
+                        "AmazonSQS.DeleteQueue",
+                        "POST /v1/groups/{group}/seek",
+                        "PATCH /v1/groups/{group}",
+                        "POST /v1/groups");
+        assertThat(entries.at("/1/changes")).hasToString("{\"to\":\"latest\"}");
+        assertThat(entries.at("/2/changes")).hasToString("""
+                {"visibility_timeout":"60s","filter.tables":"[\\"public.orders\\"]","filter.where":"(not recorded)"}""");
+    }
+
+    @Test
     void shouldNoteEachAdministrativeChange() throws IOException {
         client.call("POST", "/v1/groups", TestNode.ADMIN, "{\"name\":\"orders\"}");
         client.call("POST", "/v1/keys", TestNode.ADMIN, "{\"scopes\":[\"monitor\"]}");
