@@ -29,6 +29,8 @@ export interface Version<E extends AnyEvent = ChangeEvent> {
 export interface GroupTrace {
     group: string;
     state: 'in_flight' | 'delayed' | 'ready' | 'dying' | 'dead' | 'parked' | 'ahead' | 'not_matched' | 'before_start' | 'settled' | 'unknown';
+    /** Why it is not known whether a consumer has acknowledged the event. */
+    doubt?: string;
     delivery_count?: number;
     last_error?: string;
     filter_error?: string;

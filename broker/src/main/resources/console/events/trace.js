@@ -2,7 +2,7 @@
 import {useForm, useQuery, useSettled} from '../api/hooks.js';
 import * as queries from '../api/queries.js';
 import {href} from '../logic/address.js';
-import {messageStatus} from '../logic/consumers.js';
+import {fateStatus, messageStatus} from '../logic/consumers.js';
 import {count, counted, offset} from '../logic/format.js';
 import {button} from '../ui/button.js';
 import {Field, fieldRow, Select} from '../ui/form.js';
@@ -27,7 +27,7 @@ export const deliveries = (number) => `${count(number)} ${number === 1 ? 'delive
 function explanation(stream, fate) {
     const {mismatch, blocked_by: blocker, last_error: error, filter_error: filterError} = fate;
     return [
-        h('p.muted', mismatch ? prose(mismatch.detail) : blocker ? blockedBy(stream, blocker) : messageStatus(fate.state).meaning),
+        h('p.muted', mismatch ? prose(mismatch.detail) : blocker ? blockedBy(stream, blocker) : fateStatus(fate).meaning),
         mismatch?.condition && !mismatch.detail.includes(mismatch.condition) && h('p.hint', 'This is false: ', mono(mismatch.condition)),
         Boolean(fate.delivery_count) && h('p.hint', `${deliveries(fate.delivery_count ?? 0)}, the last at `,
             Time({at: fate.last_delivered_at}), fate.ends_at && ['; this state ends ', Time({at: fate.ends_at, ago: true})]),
@@ -40,7 +40,7 @@ function explanation(stream, fate) {
 const fateList = (stream, fates) => h('ul.fates', fates.map((fate) => h('li', {key: fate.group},
     h('div',
         nameLink(href(['consumers', fate.group], {tab: fate.state === 'dead' ? 'dead-letters' : undefined}), fate.group),
-        badge(messageStatus(fate.state))),
+        badge(fateStatus(fate))),
     explanation(stream, fate))));
 
 /** @param {Api.Trace | undefined} trace */

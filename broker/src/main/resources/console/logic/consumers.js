@@ -48,7 +48,7 @@ export const groupText = (group) => `${kindOf(group)} · ${group.queue ? 'messag
 
 /** @type {Record<string, Status & {meaning: string}>} */
 const STATES = {
-    settled: {tone: 'good', word: 'Acknowledged', meaning: 'It was acknowledged, or else discarded or replaced by a newer version.'},
+    settled: {tone: 'good', word: 'Acknowledged', meaning: 'A consumer has acknowledged it.'},
     in_flight: {tone: 'info', word: 'In flight', meaning: 'A consumer has it, and has not acknowledged it yet.'},
     ready: {tone: 'info', word: 'Ready', meaning: 'The next receive can have it.'},
     ahead: {tone: 'info', word: 'Waiting', meaning: 'The group has not read this far yet.'},
@@ -62,6 +62,10 @@ const STATES = {
 
 /** @param {string} state of a message in a group @returns {Status & {meaning: string}} */
 export const messageStatus = (state) => STATES[state] ?? {tone: 'idle', word: 'Unknown', meaning: 'The search for it took too long.'};
+
+/** @param {Api.Fate} fate @returns {Status & {meaning: string}} */
+export const fateStatus = ({state, doubt}) =>
+    (doubt ? {tone: 'idle', word: state === 'settled' ? 'Finished' : 'Not known', meaning: doubt} : messageStatus(state));
 
 /** What a seek would do. @param {Api.Seek} seek */
 export function seekText({events, matching}) {

@@ -54,6 +54,11 @@ public record EventTrace(@JsonValue ObjectNode json) {
             return json.path("why").asText(json.path("reason").asText(""));
         }
 
+        /** Why it is not known whether a consumer has acknowledged the event, in sentences; else empty. */
+        public String doubt() {
+            return json.path("doubt").asText("");
+        }
+
         /** The last error that a consumer has reported; empty if there is none. */
         public String lastError() {
             return json.path("last_error").asText("");

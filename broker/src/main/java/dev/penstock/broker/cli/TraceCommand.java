@@ -104,7 +104,7 @@ final class TraceCommand extends ClientCommand implements Runnable {
                 .print(session.out());
         session.out().println();
         TextTable groups = new TextTable("group", "state", "deliveries", "ends in", "why")
-                .below("last delivered", "behind", "last error", "not selected", "condition", "filter error");
+                .below("last delivered", "behind", "last error", "not selected", "condition", "filter error", "doubt");
         trace.groups()
                 .forEach(group -> groups.row(
                         group.group(),
@@ -117,7 +117,8 @@ final class TraceCommand extends ClientCommand implements Runnable {
                         group.lastError(),
                         group.mismatch(),
                         group.unmetCondition(),
-                        group.filterError()));
+                        group.filterError(),
+                        group.doubt()));
         groups.print(session.out());
     }
 }

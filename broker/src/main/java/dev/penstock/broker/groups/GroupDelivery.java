@@ -1,5 +1,6 @@
 package dev.penstock.broker.groups;
 
+import dev.penstock.broker.plan.PulseMark;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.GroupState;
 import java.util.Locale;

@@ -3,6 +3,7 @@ package dev.penstock.broker.groups;
 import dev.penstock.broker.plan.BatchCache;
 import dev.penstock.broker.plan.GroupFilter;
 import dev.penstock.broker.plan.LogBatch;
+import dev.penstock.broker.plan.PulseMark;
 import dev.penstock.broker.plan.QueueRetention;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.RetentionCommand;

@@ -8,6 +8,7 @@ import dev.penstock.broker.plan.BatchCache;
 import dev.penstock.broker.plan.CompiledFilters;
 import dev.penstock.broker.plan.GroupEvent;
 import dev.penstock.broker.plan.LogBatch;
+import dev.penstock.broker.plan.PulseMark;
 import dev.penstock.broker.ports.AppliedState;
 import dev.penstock.broker.ports.LeaderView;
 import dev.penstock.broker.ports.Refused;
@@ -15,10 +16,12 @@ import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.BlockedKey;
 import dev.penstock.storage.model.DeadLetter;
 import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.GroupPast;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.KeyOrder;
 import dev.penstock.storage.model.RedrivenOffset;
 import dev.penstock.storage.model.SourcePosition;
+import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.UnsettledMessage;
 import java.time.Clock;
 import java.util.Collection;
@@ -54,9 +57,9 @@ public final class EventTrace {
         NOT_MATCHED,
         /** The group was created at an offset behind the event, or moved there by a seek. */
         BEFORE_START,
-        /** Acknowledged, superseded by a newer version of its row, or purged. */
+        /** Acknowledged, unless a {@link Doubt} names another possibility. */
         SETTLED,
-        /** Unknown within the bounds of one request. */
+        /** Not found within the bounds of one request, or read with another filter. */
         UNKNOWN
     }
 
@@ -89,7 +92,7 @@ public final class EventTrace {
                     why,
                     blockedBy,
                     deadLetter,
-                    new Causes(Optional.empty(), Optional.empty(), Optional.empty()));
+                    new Causes(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty()));
         }
 
         private static InGroup of(GroupState group, Standing standing) {
@@ -107,7 +110,11 @@ public final class EventTrace {
      * @param filterError why the group's expression fails on the event, which it selects for that reason
      * @param lastError only of a dead letter, because a message has its own
      */
-    public record Causes(Optional<Mismatch> mismatch, Optional<String> filterError, Optional<String> lastError) {}
+    public record Causes(
+            Optional<Mismatch> mismatch,
+            Optional<String> filterError,
+            Optional<String> lastError,
+            Optional<Doubt> doubt) {}
 
     /**
      * @param logIndex applied on this node at the time
@@ -167,7 +174,7 @@ public final class EventTrace {
             List<InGroup> groups = view.groups().stream()
                     .filter(group -> group.streamId() == scan.stream().id() && wanted.test(group.name()))
                     .sorted(Comparator.comparingLong(group -> group.deadLetters() + group.redriven()))
-                    .map(group -> new Look(view, group, found.offset(), time).explained(verdicts.of(group)))
+                    .map(group -> new Look(view, group, found, time).explained(verdicts.of(group)))
                     .sorted(Comparator.comparing(InGroup::group))
                     .toList();
             return new Trace(
@@ -185,26 +192,68 @@ public final class EventTrace {
         private final MachineView view;
         private final GroupState group;
         private final long offset;
+        private final LogBatch batch;
         private final InspectedLog log;
 
-        Look(MachineView view, GroupState group, long offset, TimeLimit time) {
+        Look(MachineView view, GroupState group, GroupEvent event, TimeLimit time) {
             this.view = view;
             this.group = group;
-            this.offset = offset;
+            this.offset = event.offset();
+            this.batch = event.batch();
             this.log = new InspectedLog(view, group, batches, time);
         }
 
         /** @param verdict of the group's filter; empty if there was no time for it */
         InGroup explained(Optional<GroupVerdicts.Verdict> verdict) {
             Optional<Mismatch> mismatch = verdict.flatMap(GroupVerdicts.Verdict::mismatch);
-            InGroup found = stored().orElseGet(() ->
+            InGroup likely = stored().orElseGet(() ->
                     verdict.isPresent() ? inferred(mismatch.isEmpty()) : InGroup.of(group, Standing.UNKNOWN));
+            Optional<Doubt> doubt = doubt(likely.standing());
+            InGroup found =
+                    doubt.equals(Optional.of(Doubt.FILTER_CHANGED)) ? InGroup.of(group, Standing.UNKNOWN) : likely;
             return found.with(new Causes(
                     mismatch.filter(known -> found.standing() == Standing.NOT_MATCHED),
                     verdict.flatMap(GroupVerdicts.Verdict::filterError),
                     found.deadLetter()
                             .filter(dead -> found.standing() == Standing.DEAD)
-                            .flatMap(view::lastError)));
+                            .flatMap(view::lastError),
+                    doubt));
+        }
+
+        private Optional<Doubt> doubt(Standing standing) {
+            if (standing == Standing.BEFORE_START) {
+                return Optional.of(Doubt.MOVED).filter(moved -> isAfterFirstStart());
+            }
+            if (standing != Standing.SETTLED && standing != Standing.NOT_MATCHED) {
+                return Optional.empty();
+            }
+            GroupPast past = view.past(group);
+            if (offset < past.filterSince() && batch.logIndex() <= group.planVersion()) {
+                return Optional.of(Doubt.FILTER_CHANGED);
+            }
+            if (standing == Standing.NOT_MATCHED) {
+                return Optional.empty();
+            }
+            if (past.mayHaveFailed(offset)) {
+                return Optional.of(Doubt.FAILURES);
+            }
+            if (offset < group.startOffset()) {
+                return Optional.of(Doubt.CLIENTS_FILTER);
+            }
+            return Optional.of(Doubt.NEWER_VERSION)
+                    .filter(newer -> group.config().mode() == GroupConfig.Mode.ROWS);
+        }
+
+        /** Returns whether the group had the event before it when it was created. */
+        private boolean isAfterFirstStart() {
+            return group.requestedStart() instanceof StartPosition.Latest
+                    ? batch.wallMillis() > group.createdWallMillis()
+                    : offset >= group.requestedStart().resolve(0, Long.MAX_VALUE);
+        }
+
+        /** A stream of Prisma Pulse acknowledges by a seek, so only its first start counts. */
+        private boolean isBeforeStart() {
+            return offset < group.startOffset() && !(isAfterFirstStart() && PulseMark.isOn(view, group));
         }
 
         /** Returns the standing if the group's rows tell it without the filter. */
@@ -212,9 +261,8 @@ public final class EventTrace {
             return view.unsettled(group, offset)
                     .map(row -> unsettled(row, Optional.empty()))
                     .or(() -> group.deadLetters() + group.redriven() == 0 ? Optional.empty() : deadLetter())
-                    .or(() -> offset < group.startOffset()
-                            ? Optional.of(InGroup.of(group, Standing.BEFORE_START))
-                            : Optional.empty());
+                    .or(() ->
+                            isBeforeStart() ? Optional.of(InGroup.of(group, Standing.BEFORE_START)) : Optional.empty());
         }
 
         private InGroup inferred(boolean matches) {

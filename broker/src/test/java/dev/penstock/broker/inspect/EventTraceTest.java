@@ -18,7 +18,9 @@ import dev.penstock.broker.ports.ErrorCode;
 import dev.penstock.broker.ports.LocalLog;
 import dev.penstock.broker.ports.Refused;
 import dev.penstock.storage.codec.BatchCodec;
+import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.DeadLetterCommand;
+import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.kv.InMemoryStore;
 import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.machine.MachineView;
@@ -26,6 +28,7 @@ import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.DeadLetter;
 import dev.penstock.storage.model.EventBatch;
 import dev.penstock.storage.model.EventFilter;
+import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupConfig.Ordering;
 import dev.penstock.storage.model.GroupState;
@@ -43,6 +46,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Traces of events, over the real planner and machine. */
 class EventTraceTest {
@@ -249,6 +254,86 @@ class EventTraceTest {
         assertThat(back.standing()).isEqualTo(Standing.UNSETTLED);
         assertThat(back.message().orElseThrow().message().state()).isEqualTo(State.READY);
         assertThat(back.deadLetter()).isPresent();
+    }
+
+    private void change(String group, GroupChange.Builder change) throws Exception {
+        groups.update(group, change.build()).get(40, TimeUnit.SECONDS);
+    }
+
+    private void appendThreeAt(int featureLevel) {
+        log.submit(List.of(new Command.RaiseFeatureLevel(featureLevel))).join();
+        events.append(Action.UPDATE, 1, 0);
+        events.append(Action.INSERT, 2, 0);
+        events.append(Action.UPDATE, 3, 0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {5, 6})
+    void shouldNotJudgeAnEventByAFilterThatCameAfterIt(int featureLevel) throws Exception {
+        appendThreeAt(featureLevel);
+        create("worker", Ordering.NONE, 0, "action == 'insert'");
+        groups.ack("worker", receive("worker", 10)).get(40, TimeUnit.SECONDS);
+
+        change(
+                "worker",
+                new GroupChange.Builder()
+                        .filter(new GroupConfig.Builder()
+                                .where("action == 'update'")
+                                .build()
+                                .filter()));
+        events.append(Action.UPDATE, 4, 0);
+        groups.ack("worker", receive("worker", 10)).get(40, TimeUnit.SECONDS);
+
+        for (long offset = 0; offset <= 1; offset++) {
+            assertThat(standing("worker", offset)).isEqualTo(Standing.UNKNOWN);
+            assertThat(inGroup("worker", offset).causes().doubt()).hasValue(Doubt.FILTER_CHANGED);
+        }
+        assertThat(standing("worker", 3)).isEqualTo(Standing.SETTLED);
+        assertThat(inGroup("worker", 3).causes().doubt()).isEmpty();
+    }
+
+    @Test
+    void shouldKnowOfAnAcknowledgementAfterAPauseButNotAfterAPurge() throws Exception {
+        appendThreeAt(6);
+        create("worker", Ordering.NONE, 0, "");
+        groups.ack("worker", receive("worker", 1)).get(40, TimeUnit.SECONDS);
+
+        change("worker", new GroupChange.Builder().paused(true));
+        assertThat(standing("worker", 0)).isEqualTo(Standing.SETTLED);
+        assertThat(inGroup("worker", 0).causes().doubt()).isEmpty();
+
+        GroupState worker = state("worker");
+        log.submit(List.of(new GroupCommand.SeekGroup(worker.id(), worker.generation(), new StartPosition.Latest())))
+                .join();
+        assertThat(inGroup("worker", 0).causes().doubt()).hasValue(Doubt.MOVED);
+        assertThat(inGroup("worker", 2).causes().doubt()).hasValue(Doubt.MOVED);
+    }
+
+    @Test
+    void shouldNotPassOffADiscardedMessageOrADeletedDeadLetterAsAcknowledged() throws Exception {
+        appendThreeAt(6);
+        create("worker", Ordering.NONE, 1, "");
+        List<String> receipts = receive("worker", 3);
+        groups.nack("worker", receipts.subList(0, 1), 0).get(40, TimeUnit.SECONDS);
+        groups.ack("worker", receipts.subList(2, 3)).get(40, TimeUnit.SECONDS);
+        moveToDeadLetters("worker", 0);
+        long[] deadLetter = {inGroup("worker", 0).deadLetter().orElseThrow().number()};
+
+        GroupState worker = state("worker");
+        log.submit(List.of(
+                        new DeadLetterCommand.DropDeadLetters(worker.id(), deadLetter),
+                        new Command.Discard(worker.id(), worker.generation(), 1)))
+                .join();
+
+        assertThat(inGroup("worker", 0).causes().doubt()).hasValue(Doubt.FAILURES);
+        assertThat(inGroup("worker", 1).causes().doubt()).hasValue(Doubt.FAILURES);
+        assertThat(inGroup("worker", 2).causes().doubt()).isEmpty();
+    }
+
+    private GroupState state(String group) {
+        try (MachineView view = log.openView()) {
+            return view.group(group).orElseThrow();
+        }
     }
 
     private void moveToDeadLetters(String group, long offset) {

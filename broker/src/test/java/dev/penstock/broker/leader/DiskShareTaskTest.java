@@ -3,7 +3,7 @@ package dev.penstock.broker.leader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.broker.events.Events;
-import dev.penstock.broker.groups.PulseMark;
+import dev.penstock.broker.plan.PulseMark;
 import dev.penstock.broker.ports.LocalLog;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.GroupCommand;

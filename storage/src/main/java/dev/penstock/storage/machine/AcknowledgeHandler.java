@@ -127,6 +127,7 @@ final class AcknowledgeHandler {
                     Reply.Rejection.NOT_AVAILABLE, "expected an unsettled message at offset " + c.offset());
         }
         messages.settle(entry, group, row);
+        new GroupPasts(state).failed(entry, group, c.offset());
         // The message may have held the last place in flight.
         entry.freedGroups.add(group.id);
         return new Reply.Done();

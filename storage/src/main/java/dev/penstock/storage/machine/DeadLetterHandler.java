@@ -59,6 +59,7 @@ final class DeadLetterHandler {
             UnsettledTable.Stored row = dead.offset() < 0 ? null : messages.find(entry, group, dead.offset());
             if (row != null && row.message().state() == State.EXHAUSTED) {
                 messages.moveToDeadLetters(entry, group, row, dead, headers.get(i));
+                new GroupPasts(state).failed(entry, group, dead.offset());
                 count++;
             }
         }

@@ -14,6 +14,7 @@ import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.model.TaggedFields;
 import dev.penstock.storage.table.AttributeTable;
+import dev.penstock.storage.table.GroupPastTable;
 import dev.penstock.storage.table.GroupTable;
 import dev.penstock.storage.table.MetaTable;
 import dev.penstock.storage.table.MoveTable;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Creates, deletes and seeks groups. A seek or delete only changes numbers; sweeps remove the rows of the ended
- * generation. A seek keeps the dead letters, sweeps remove those of a deleted group. Touches at most eight rows.
+ * generation. A seek keeps the dead letters, sweeps remove those of a deleted group. Touches at most nine rows.
  */
 final class GroupHandler {
 
@@ -129,7 +130,7 @@ final class GroupHandler {
         if (group.generation != c.generation()) {
             return Refusal.staleGeneration(group, c.generation());
         }
-        leaveToSweep(entry, group);
+        endGeneration(entry, group);
         if (group.deadLetters > 0) {
             SweepTable.insert(entry.tx, group.id, SweepTable.DEAD_LETTERS, 0);
         }
@@ -161,7 +162,7 @@ final class GroupHandler {
         if (to.isEmpty()) {
             return outOfRange(stream);
         }
-        leaveToSweep(entry, group);
+        endGeneration(entry, group);
         final long from = group.readPosition;
         group.generation = entry.index;
         group.startOffset = to.getAsLong();
@@ -178,7 +179,8 @@ final class GroupHandler {
         return new Reply.SeekDone(group.generation, from, group.readPosition);
     }
 
-    private static void leaveToSweep(ApplyContext entry, Group group) {
+    private static void endGeneration(ApplyContext entry, Group group) {
+        GroupPastTable.delete(entry.tx, group.id);
         if (group.unsettledRows() > 0 || group.blocked.size() > 0) {
             SweepTable.insert(entry.tx, group.id, group.generation, 0);
         }

@@ -15,6 +15,7 @@ import dev.penstock.storage.model.ClusterHistory;
 import dev.penstock.storage.model.DeadLetter;
 import dev.penstock.storage.model.DiskShare;
 import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.GroupPast;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.MoveTask;
 import dev.penstock.storage.model.ReceiveAttempt;
@@ -36,6 +37,7 @@ import dev.penstock.storage.table.DeadLetterTable;
 import dev.penstock.storage.table.DiskShareTable;
 import dev.penstock.storage.table.ErrorTable;
 import dev.penstock.storage.table.ExhaustedTable;
+import dev.penstock.storage.table.GroupPastTable;
 import dev.penstock.storage.table.GroupTable;
 import dev.penstock.storage.table.HistoryTable;
 import dev.penstock.storage.table.MetaTable;
@@ -186,6 +188,10 @@ public final class MachineView implements AutoCloseable {
     /** Tags of the group, by key. */
     public SortedMap<String, String> tags(GroupState group) {
         return TagTable.get(view, group.id());
+    }
+
+    public GroupPast past(GroupState group) {
+        return GroupPastTable.get(view, group);
     }
 
     public SortedMap<String, String> attributes(GroupState group) {

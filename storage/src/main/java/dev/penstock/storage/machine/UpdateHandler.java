@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Changes a group's configuration. A change of filter, mode, further settings or pause changes the plan version, so
  * that earlier plans are refused; it applies from the read position on, and evaluated offsets stay evaluated. Touches
- * four rows.
+ * five rows.
  */
 final class UpdateHandler {
 
@@ -78,6 +78,9 @@ final class UpdateHandler {
                 || !config.equals(group.config)
                 || !tags.equals(group.tags)
                 || !attributes.equals(group.attributes);
+        if (replans) {
+            new GroupPasts(state).replans(entry, group, !selectsAlike(config, group.config));
+        }
         if (changes) {
             TagTable.change(entry.tx, group.id, group.tags, tags);
             group.tags = tags;
@@ -100,9 +103,11 @@ final class UpdateHandler {
 
     /** The machine does not know what a further setting means, so each of them may change what is delivered. */
     private static boolean samePlans(GroupConfig a, GroupConfig b) {
-        return a.mode() == b.mode()
-                && a.filter().equals(b.filter())
-                && a.settings().equals(b.settings());
+        return selectsAlike(a, b) && a.settings().equals(b.settings());
+    }
+
+    private static boolean selectsAlike(GroupConfig a, GroupConfig b) {
+        return a.mode() == b.mode() && a.filter().equals(b.filter());
     }
 
     static @Nullable String faultOf(SortedMap<String, String> tags) {

@@ -38,6 +38,7 @@ final class RowKey {
     static final int WEBHOOK = 0x1c;
     static final int WEBHOOK_TRANSPORT = 0x1d;
     static final int DISK_SHARE = 0x1e;
+    static final int GROUP_PAST = 0x1f;
     static final int MESSAGE_ERROR = 0x21;
     static final int DEAD_LETTER_ERROR = 0x22;
     static final int GROUP_SETTINGS = 0x23;

@@ -11,6 +11,7 @@ import dev.penstock.broker.http.auth.Scope;
 import dev.penstock.broker.http.groups.ReaderPool;
 import dev.penstock.broker.http.route.Exchange;
 import dev.penstock.broker.http.route.RouteHandler;
+import dev.penstock.broker.inspect.Doubt;
 import dev.penstock.broker.inspect.EventTrace;
 import dev.penstock.broker.inspect.EventTrace.InGroup;
 import dev.penstock.broker.inspect.EventTrace.Standing;
@@ -168,6 +169,7 @@ final class TraceEvent implements RouteHandler {
     private static void write(JsonGenerator out, EventTrace.Causes causes) throws IOException {
         InspectionResponses.writeIfPresent(out, "last_error", causes.lastError());
         InspectionResponses.writeIfPresent(out, "filter_error", causes.filterError());
+        InspectionResponses.writeIfPresent(out, "doubt", causes.doubt().map(Doubt::text));
         if (causes.mismatch().isPresent()) {
             Mismatch mismatch = causes.mismatch().get();
             out.writeObjectFieldStart("mismatch");

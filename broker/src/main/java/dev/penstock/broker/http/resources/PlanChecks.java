@@ -2,10 +2,10 @@ package dev.penstock.broker.http.resources;
 
 import dev.penstock.broker.DidYouMean;
 import dev.penstock.broker.config.DatabaseUrl;
-import dev.penstock.broker.groups.PulseMark;
 import dev.penstock.broker.http.api.GroupBackfill;
 import dev.penstock.broker.http.groups.RedriveAllowPolicy;
 import dev.penstock.broker.plan.GroupFilter;
+import dev.penstock.broker.plan.PulseMark;
 import dev.penstock.broker.resources.Change;
 import dev.penstock.broker.resources.Kind;
 import dev.penstock.broker.resources.Plan;

@@ -71,7 +71,7 @@ final class ConsumerShapes {
                     Shape.of("table offset id why").with("blocked_by", MESSAGE).without("key_hash event"))
             .edited(ConsumerShapes::withholdKeyInNext);
 
-    private static final Shape VERDICT = DELIVERY.with("group why", SCALAR)
+    private static final Shape VERDICT = DELIVERY.with("group why doubt", SCALAR)
             .with("blocked_by", MESSAGE)
             .with("mismatch", Shape.of("kind detail").without("condition"))
             .without("reason last_error filter_error");

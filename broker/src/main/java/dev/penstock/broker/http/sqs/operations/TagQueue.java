@@ -1,7 +1,6 @@
 package dev.penstock.broker.http.sqs.operations;
 
 import dev.penstock.broker.groups.GroupService;
-import dev.penstock.broker.groups.PulseMark;
 import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.route.Exchange;
 import dev.penstock.broker.http.route.RouteHandler;
@@ -9,6 +8,7 @@ import dev.penstock.broker.http.sqs.SqsFailure;
 import dev.penstock.broker.http.sqs.SqsFailure.SqsError;
 import dev.penstock.broker.http.sqs.SqsInput;
 import dev.penstock.broker.http.sqs.SqsResponses;
+import dev.penstock.broker.plan.PulseMark;
 import dev.penstock.storage.model.GroupChange;
 import java.util.Map;
 import java.util.Set;

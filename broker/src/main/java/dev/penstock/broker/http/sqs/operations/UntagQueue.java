@@ -1,13 +1,13 @@
 package dev.penstock.broker.http.sqs.operations;
 
 import dev.penstock.broker.groups.GroupService;
-import dev.penstock.broker.groups.PulseMark;
 import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.route.Exchange;
 import dev.penstock.broker.http.route.RouteHandler;
 import dev.penstock.broker.http.sqs.SqsFailure;
 import dev.penstock.broker.http.sqs.SqsInput;
 import dev.penstock.broker.http.sqs.SqsResponses;
+import dev.penstock.broker.plan.PulseMark;
 import dev.penstock.storage.model.GroupChange;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -1,4 +1,4 @@
-package dev.penstock.broker.groups;
+package dev.penstock.broker.plan;
 
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.GroupConfig;
