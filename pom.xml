@@ -55,6 +55,7 @@
     <assertj.version>3.27.7</assertj.version>
     <!-- Annotations in PgJDBC's classes, which javac wants to see; the version PgJDBC names. -->
     <checker-qual.version>3.55.1</checker-qual.version>
+    <commonmark.version>0.33.0</commonmark.version>
     <cloudevents.version>4.0.1</cloudevents.version>
     <awaitility.version>4.3.0</awaitility.version>
     <bouncycastle.version>1.87</bouncycastle.version>
@@ -289,6 +290,21 @@
         <groupId>org.checkerframework</groupId>
         <artifactId>checker-qual</artifactId>
         <version>${checker-qual.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.commonmark</groupId>
+        <artifactId>commonmark</artifactId>
+        <version>${commonmark.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.commonmark</groupId>
+        <artifactId>commonmark-ext-gfm-tables</artifactId>
+        <version>${commonmark.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.commonmark</groupId>
+        <artifactId>commonmark-ext-heading-anchor</artifactId>
+        <version>${commonmark.version}</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>

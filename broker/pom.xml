@@ -63,6 +63,18 @@
       <artifactId>micrometer-registry-prometheus</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.commonmark</groupId>
+      <artifactId>commonmark</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.commonmark</groupId>
+      <artifactId>commonmark-ext-gfm-tables</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.commonmark</groupId>
+      <artifactId>commonmark-ext-heading-anchor</artifactId>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
@@ -181,6 +193,10 @@
       <resource>
         <directory>src/main/templates</directory>
         <filtering>true</filtering>
+      </resource>
+      <resource>
+        <directory>../docs</directory>
+        <targetPath>manual</targetPath>
       </resource>
     </resources>
     <plugins>

@@ -171,6 +171,7 @@ class LayersTest {
         confine("org.postgresql..", "dev.penstock.replicator.postgres..", "dev.penstock.sinks.postgres..");
         confine("org.apache.kafka..", "dev.penstock.sinks.kafka..");
         confine("io.micrometer..", "dev.penstock.broker.metrics..");
+        confine("org.commonmark..", "dev.penstock.broker.http.console..");
         confine("picocli..", "dev.penstock.broker.cli..");
         confine("org.bouncycastle..", "dev.penstock.broker.tls..");
         confine("net.jpountz..", "dev.penstock.storage.codec..");

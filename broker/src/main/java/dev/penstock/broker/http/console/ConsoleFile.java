@@ -13,6 +13,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -29,6 +30,7 @@ record ConsoleFile(Response plain, Response compressed) {
             "js", "text/javascript; charset=utf-8",
             "css", "text/css; charset=utf-8",
             "txt", "text/plain; charset=utf-8",
+            "png", "image/png",
             "svg", "image/svg+xml",
             "woff2", "font/woff2");
 
@@ -44,19 +46,22 @@ record ConsoleFile(Response plain, Response compressed) {
     /** Reads the file from the program's jar, and so waits for the disk. Empty if the console has no such file. */
     static Optional<ConsoleFile> read(String path) {
         Matcher name = PATH.matcher(path);
-        String type = name.matches() ? TYPES.get(name.group(1)) : null;
-        if (type == null) {
-            return Optional.empty();
-        }
-        try (InputStream file = ConsoleFile.class.getResourceAsStream("/console/" + path)) {
-            if (file == null) {
-                return Optional.empty();
-            }
-            byte[] content = file.readAllBytes();
-            String policy = POLICY.formatted(name.group(1).equals("html") ? importMapSource(content) : "");
-            return Optional.of(new ConsoleFile(
-                    response(type, policy, content),
-                    response(type, policy, gzip(content)).with("Content-Encoding", "gzip")));
+        return name.matches() && TYPES.containsKey(name.group(1))
+                ? resource("console/" + path).map(content -> of(name.group(1), content))
+                : Optional.empty();
+    }
+
+    static ConsoleFile of(String extension, byte[] content) {
+        String type = Objects.requireNonNull(TYPES.get(extension));
+        String policy = POLICY.formatted(extension.equals("html") ? importMapSource(content) : "");
+        return new ConsoleFile(
+                response(type, policy, content),
+                response(type, policy, gzip(content)).with("Content-Encoding", "gzip"));
+    }
+
+    static Optional<byte[]> resource(String path) {
+        try (InputStream file = ConsoleFile.class.getResourceAsStream("/" + path)) {
+            return file == null ? Optional.empty() : Optional.of(file.readAllBytes());
         } catch (IOException e) {
             throw new UncheckedIOException("reading the program's own files", e);
         }
@@ -96,10 +101,12 @@ record ConsoleFile(Response plain, Response compressed) {
         }
     }
 
-    private static byte[] gzip(byte[] content) throws IOException {
+    private static byte[] gzip(byte[] content) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (OutputStream compressing = new GZIPOutputStream(bytes)) {
             compressing.write(content);
+        } catch (IOException e) {
+            throw new UncheckedIOException("compressing in memory", e);
         }
         return bytes.toByteArray();
     }

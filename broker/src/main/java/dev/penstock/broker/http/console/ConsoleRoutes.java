@@ -20,6 +20,8 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class ConsoleRoutes {
 
+    private static final String MANUAL = "manual/";
+
     private final ReaderPool readers;
 
     /** Only files that exist are kept, so requests cannot make this grow. */
@@ -35,6 +37,10 @@ public final class ConsoleRoutes {
                 open("/console", ConsoleRoutes::addSlash),
                 open("/console/", exchange -> files.serve(exchange, "index.html")),
                 open("/console/{file}", exchange -> files.serve(exchange, exchange.parameter("file"))),
+                open(
+                        "/console/manual/{folder}/{file}",
+                        exchange -> files.serve(
+                                exchange, MANUAL + exchange.parameter("folder") + "/" + exchange.parameter("file"))),
                 open(
                         "/console/{folder}/{file}",
                         exchange -> files.serve(
@@ -58,7 +64,7 @@ public final class ConsoleRoutes {
     }
 
     private ConsoleFile load(String path) {
-        ConsoleFile file = ConsoleFile.read(path)
+        ConsoleFile file = (path.startsWith(MANUAL) ? ManualPages.read(path) : ConsoleFile.read(path))
                 .orElseThrow(() ->
                         new HttpFailure(ErrorCode.NOT_FOUND, "the console has no such file; it begins at /console/"));
         loaded.put(path, file);

@@ -6,15 +6,22 @@ import dev.penstock.broker.http.OnTestNode;
 import dev.penstock.broker.http.RawClient.RawResponse;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 
 class ConsoleRoutesTest extends OnTestNode {
 
+    private static final Pattern RELATIVE_LINK = Pattern.compile("(?:href|src)=\"([^\":]+)\"");
     private static final Path SOURCES = Path.of("src/main/resources/console");
 
     @Test
@@ -44,6 +51,29 @@ class ConsoleRoutesTest extends OnTestNode {
                     .as(file.toString())
                     .isEqualTo(Files.readAllBytes(file));
         }
+    }
+
+    @Test
+    void shouldServeTheManualWithLinksThatLeadSomewhere() throws IOException {
+        Map<String, String> pages = new HashMap<>();
+        Deque<URI> links = new ArrayDeque<>(List.of(URI.create("/console/manual/README.html")));
+        while (!links.isEmpty()) {
+            URI link = links.remove();
+            if (!pages.containsKey(link.getPath())) {
+                RawResponse page = get(link.getPath());
+                assertThat(page.status()).as(link.toString()).isEqualTo(200);
+                pages.put(link.getPath(), page.text());
+                RELATIVE_LINK.matcher(page.text()).results().forEach(found -> links.add(link.resolve(found.group(1))));
+            }
+            if (link.getFragment() != null) {
+                assertThat(pages.get(link.getPath()))
+                        .withFailMessage("no heading for %s", link)
+                        .contains("id=\"" + link.getFragment() + '"');
+            }
+        }
+
+        assertThat(pages.get("/console/manual/production/runbook.html")).contains("id=\"backup_failed\"", "<table>");
+        assertThat(get("/console/manual/..%2Fconsole/index.html").status()).isIn(400, 404);
     }
 
     @Test
