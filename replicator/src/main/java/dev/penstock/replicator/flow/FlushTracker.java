@@ -1,5 +1,6 @@
 package dev.penstock.replicator.flow;
 
+import dev.penstock.replicator.feed.SourceProbe.Health;
 import dev.penstock.replicator.log.ReplicatedLog;
 import dev.penstock.storage.model.Lsn;
 import org.jspecify.annotations.Nullable;
@@ -10,6 +11,7 @@ final class FlushTracker {
     private Lsn durable;
     private Lsn confirmed;
     private ReplicatedLog.@Nullable BackupHold hold;
+    private HealthWatch.@Nullable Seen seen;
 
     /** @param bound confirmed bound in the log */
     FlushTracker(Lsn bound) {
@@ -22,8 +24,12 @@ final class FlushTracker {
         durable = durable.max(end);
     }
 
-    /** @param slot where the slot stood when the connection was opened */
-    void holdFor(ReplicatedLog.BackupHold backup, Lsn slot) {
+    /**
+     * @param slot where the slot stood when the connection was opened
+     * @param last what Postgres last said of the slot
+     */
+    void holdFor(ReplicatedLog.BackupHold backup, Lsn slot, HealthWatch.@Nullable Seen last) {
+        seen = last;
         hold = backup;
         confirmed(slot);
     }
@@ -33,11 +39,22 @@ final class FlushTracker {
      * server that shuts down then waits only until all is received, whereas it would wait for ever for a flushed LSN that stays behind.
      */
     Lsn toReport() {
-        if (hold == null || durable.minus(confirmed) > hold.maxBytes()) {
+        if (hold == null || durable.minus(confirmed) > hold.maxBytes() || isEndangered()) {
             return durable;
         }
         Lsn allowed = hold.backedUp().isAfter(durable) ? durable : hold.backedUp();
         return allowed.isAfter(confirmed) ? allowed : Lsn.ZERO;
+    }
+
+    /** Postgres is asked only every few seconds, so the WAL that was read since counts too. */
+    private boolean isEndangered() {
+        if (seen == null || seen.health().safeWalBytes() < 0) {
+            return false;
+        }
+        Health health = seen.health();
+        long grownBytes = durable.max(health.walEnd()).minus(health.walEnd());
+        return ReplicatedLog.BackupHold.endangers(
+                health.retainedWalBytes() + grownBytes, Math.max(0, health.safeWalBytes() - grownBytes));
     }
 
     void confirmed(Lsn lsn) {

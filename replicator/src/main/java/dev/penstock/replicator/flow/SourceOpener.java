@@ -64,6 +64,9 @@ final class SourceOpener {
         // After the log's state was read: the server has at least the WAL that it had sent before that.
         ServerFacts connected = session.identify();
         server = connected;
+        if (known.isEmpty() || known.get().phase() == SourceState.Phase.INTENT) {
+            requireNoRefusal();
+        }
         if (known.isEmpty()) {
             intend(connected);
             return null;
@@ -116,6 +119,15 @@ final class SourceOpener {
                     "slot_in_use",
                     "replication slot '" + config.slot() + "' cannot be adopted while process " + slot.activePid()
                             + " uses it: stop that consumer, or configure another slot");
+        }
+    }
+
+    private void requireNoRefusal() throws SourceFault {
+        Optional<ReplicatedLog.RetryLater> refusal =
+                log.slotRefusal(session.slot().isPresent());
+        if (refusal.isPresent()) {
+            throw new SourceFault.Retry(
+                    refusal.get().code(), String.valueOf(refusal.get().getMessage()));
         }
     }
 

@@ -236,7 +236,9 @@ final class StreamingRun {
         Lsn idle = idleAdvance.takeAccepted();
         accepted |= !idle.equals(Lsn.ZERO);
         flushed.stored(idle);
-        log.backupHold(state).ifPresent(hold -> flushed.holdFor(hold, slotAtOpening));
+        log.backupHold(state)
+                .ifPresent(hold ->
+                        flushed.holdFor(hold, slotAtOpening, watches.health().seen()));
         if (accepted) {
             watches.silence().reset();
         }

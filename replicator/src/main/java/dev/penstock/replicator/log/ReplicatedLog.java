@@ -100,7 +100,27 @@ public interface ReplicatedLog {
      * @param backedUp the newest backup has the source's changes up to here; 0/0 if that is unknown
      * @param maxBytes when more WAL than this is unconfirmed, all that a quorum has is confirmed
      */
-    record BackupHold(Lsn backedUp, long maxBytes) {}
+    record BackupHold(Lsn backedUp, long maxBytes) {
+
+        /**
+         * True if a slot has used more than half of {@code max_slot_wal_keep_size}, and must not be held. It needs the other half,
+         * because Postgres frees the WAL only some confirmations later.
+         *
+         * @param safeBytes -1 without a limit
+         */
+        public static boolean endangers(long retainedBytes, long safeBytes) {
+            return safeBytes >= 0 && safeBytes < retainedBytes;
+        }
+    }
+
+    /**
+     * Present while a source that has no slot yet must not take one.
+     *
+     * @param exists whether it would adopt the slot rather than create it
+     */
+    default Optional<RetryLater> slotRefusal(boolean exists) {
+        return Optional.empty();
+    }
 
     /** Present while the log refuses all events, such as on a full disk. Cheap. */
     Optional<RetryLater> refusal();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.backfill.BackfillScheduler;
+import dev.penstock.replicator.feed.SourceProbe;
 import dev.penstock.replicator.log.BatchAssembler;
 import dev.penstock.replicator.log.ReplicatedLog;
 import dev.penstock.storage.model.Action;
@@ -18,6 +19,8 @@ import dev.penstock.storage.model.SourcePosition;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -186,15 +189,47 @@ class FlowPartsTest {
     }
 
     @Test
+    void shouldHoldNothingWhileTheSlotRetainsMoreThanHalfOfItsLimit() {
+        FlushTracker tracker = new FlushTracker(new Lsn(100));
+        ReplicatedLog.BackupHold hold = new ReplicatedLog.BackupHold(Lsn.ZERO, Long.MAX_VALUE);
+        tracker.holdFor(hold, new Lsn(50), slotAt(100, 100, 900));
+
+        tracker.stored(new Lsn(500));
+        assertThat(tracker.toReport()).isEqualTo(Lsn.ZERO);
+        tracker.stored(new Lsn(501));
+        assertThat(tracker.toReport()).isEqualTo(new Lsn(501));
+        tracker.confirmed(new Lsn(501));
+        tracker.stored(new Lsn(502));
+        assertThat(tracker.toReport()).as("one confirmation frees nothing").isEqualTo(new Lsn(502));
+
+        tracker.holdFor(hold, new Lsn(50), slotAt(502, 10, 990));
+        assertThat(tracker.toReport()).isEqualTo(Lsn.ZERO);
+    }
+
+    private static HealthWatch.Seen slotAt(long walEnd, long retainedBytes, long safeBytes) {
+        SourceProbe.WalSender sender = new SourceProbe.WalSender(1, "", List.of());
+        return new HealthWatch.Seen(
+                new SourceProbe.Health(
+                        OptionalLong.empty(),
+                        new Lsn(walEnd),
+                        false,
+                        Optional.empty(),
+                        retainedBytes,
+                        safeBytes,
+                        sender),
+                0);
+    }
+
+    @Test
     void shouldConfirmOnlyWhatABackupHasUntilTooMuchIsHeld() {
         FlushTracker tracker = new FlushTracker(new Lsn(100));
         Lsn slot = new Lsn(50);
 
-        tracker.holdFor(new ReplicatedLog.BackupHold(new Lsn(40), 1_000), slot);
+        tracker.holdFor(new ReplicatedLog.BackupHold(new Lsn(40), 1_000), slot, null);
         assertThat(tracker.toReport()).as("never back").isEqualTo(Lsn.ZERO);
         assertThat(tracker.moved()).isFalse();
 
-        tracker.holdFor(new ReplicatedLog.BackupHold(new Lsn(200), 1_000), slot);
+        tracker.holdFor(new ReplicatedLog.BackupHold(new Lsn(200), 1_000), slot, null);
         assertThat(tracker.toReport()).as("never beyond the log").isEqualTo(new Lsn(100));
         tracker.stored(new Lsn(300));
         assertThat(tracker.toReport()).isEqualTo(new Lsn(200));
