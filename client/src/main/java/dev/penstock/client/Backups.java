@@ -19,6 +19,8 @@ public final class Backups {
      * @param target null if there is no schedule
      * @param newest name of the cluster's newest backup in the target; null if there is none
      * @param failure why the last attempt failed; null if it did not
+     * @param obstacle {@code foreign} or {@code missing} if no backups are made until an operator acts; else null
+     * @param history the id of the cluster's history; null if it has none
      */
     public record Status(
             @Nullable String target,
@@ -26,7 +28,20 @@ public final class Backups {
             @Nullable String newest,
             @Nullable String newestAt,
             @Nullable String failure,
-            List<Slot> sources) {
+            List<Slot> sources,
+            @Nullable String obstacle,
+            @Nullable String history) {
+
+        /** A status without an obstacle and a history. */
+        public Status(
+                @Nullable String target,
+                boolean noGap,
+                @Nullable String newest,
+                @Nullable String newestAt,
+                @Nullable String failure,
+                List<Slot> sources) {
+            this(target, noGap, newest, newestAt, failure, sources, null, null);
+        }
 
         /** JSON of the HTTP API, in one line. */
         public String toJson() {
@@ -48,6 +63,8 @@ public final class Backups {
     /** A snapshot that the leader holds open. */
     public record Snapshot(String id, String clusterId, String masterKeyFingerprint, String secretFingerprint) {}
 
+    record StartedOver(boolean changed) {}
+
     private final Requests requests;
 
     Backups(Requests requests) {
@@ -57,6 +74,16 @@ public final class Backups {
     /** Asks the leader. */
     public Status status() {
         return requests.get("/v1/backup", Status.class);
+    }
+
+    /**
+     * Lets backups and new sources continue although the target has another history, or has lost backups.
+     *
+     * @return false if there was no such obstacle
+     */
+    public boolean startOver() {
+        return requests.call("POST", "/v1/backup/start-over", null, Duration.ZERO, true, StartedOver.class)
+                .changed();
     }
 
     /** Takes a snapshot of everything that is committed. The caller closes it. */

@@ -15,6 +15,7 @@ final class BackupRules {
 
     static List<Finding> evaluate(ClusterView view, BackupStatus backups) {
         List<Finding> findings = new ArrayList<>();
+        backups.obstacle().ifPresent(obstacle -> findings.add(stopped(view, obstacle)));
         if (!backups.failure().isEmpty()) {
             findings.add(
                     new Finding(
@@ -33,9 +34,40 @@ final class BackupRules {
                             "Look for a failure with `penstock backup status`. If there is none, backups take too long: check the target, or raise backup.rate."));
         }
         backups.sources().stream()
-                .filter(source -> backups.noGap() && !source.covered())
-                .forEach(source -> findings.add(gap(source.name())));
+                .filter(source -> backups.noGap() && (!source.covered() || source.endangered()))
+                .forEach(source -> findings.add(source.endangered() ? released(source.name()) : gap(source.name())));
         return findings;
+    }
+
+    private static Finding stopped(ClusterView view, BackupStatus.Obstacle obstacle) {
+        String summary = "No backups are made: " + Words.ending(obstacle.cause());
+        return switch (obstacle.kind()) {
+            case FOREIGN ->
+                new Finding(
+                        AlertCode.BACKUP_FOREIGN,
+                        view.cluster(),
+                        summary,
+                        "To get the data back, keep the slot, stop the nodes, move their data directories away, give them a new"
+                                + " cluster.id and cluster.secret, and run `penstock backup restore TARGET --config FILE` for each."
+                                + " To start over without that data, run `penstock backup start-over --yes`.");
+            case MISSING ->
+                new Finding(
+                        AlertCode.BACKUP_MISSING,
+                        view.cluster(),
+                        summary,
+                        "Mount the same share on every node, or bring the backups back; the leader then continues by itself."
+                                + " If they are gone for good, run `penstock backup start-over --yes`.");
+        };
+    }
+
+    private static Finding released(String source) {
+        return new Finding(
+                AlertCode.BACKUP_GAP,
+                Subject.source(source),
+                "A restore could lose changes of source " + source
+                        + ", because its slot has used half of max_slot_wal_keep_size and is not held for backups.",
+                "The hold returns when Postgres has freed the WAL. If this happens again, raise max_slot_wal_keep_size;"
+                        + " `penstock backup status` shows whether backups fail.");
     }
 
     private static Finding gap(String source) {
@@ -44,6 +76,6 @@ final class BackupRules {
                 Subject.source(source),
                 "A restore could lose changes of source " + source
                         + ", because no backup is known to reach the position of its slot.",
-                "The next backup ends this; `penstock backup status` shows whether backups fail. If it happens again, raise backup.max_wal.");
+                "The next backup ends this; `penstock backup status` shows whether backups fail. If it happens again, raise backup.max_wal or backup.max_hold.");
     }
 }

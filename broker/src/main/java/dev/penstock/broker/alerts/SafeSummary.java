@@ -64,6 +64,8 @@ public final class SafeSummary {
                     WEBHOOK_FAILING,
                     SINK_HANGING,
                     SINK_GAP,
+                    BACKUP_FOREIGN,
+                    BACKUP_MISSING,
                     BACKUP_FAILED,
                     BACKUP_OLD,
                     BACKUP_GAP -> summary;

@@ -116,6 +116,8 @@ final class SourceRules {
     private static String retry(String name, SourceProgress progress) {
         return switch (progress.code()) {
             case "disk_full" -> NodeRules.FREE_SPACE + " The source then continues by itself.";
+            case "backup_foreign", "backup_unchecked" ->
+                "Do not drop the slot, because a restore may need it. `penstock backup status` shows what the leader finds in the target.";
             case "slot_in_use" ->
                 "Stop the other program that reads the slot, because the changes that it takes are"
                         + " missing here: `SELECT slot_name, active_pid FROM pg_replication_slots`.";

@@ -1,29 +1,33 @@
 package dev.penstock.broker.boot;
 
+import dev.penstock.broker.backup.BackupRecord;
 import dev.penstock.broker.backup.BackupSchedule;
+import dev.penstock.broker.backup.HeldSlot;
 import dev.penstock.broker.backup.LeaderSnapshots;
 import dev.penstock.broker.backup.PacedSnapshot;
 import dev.penstock.broker.backup.SnapshotExports;
 import dev.penstock.broker.config.BackupSettings;
 import dev.penstock.broker.config.NodeConfig;
+import dev.penstock.broker.leader.SlotGuard;
+import dev.penstock.broker.ports.CommandExecutor;
 import dev.penstock.broker.ports.DaemonThreads;
 import dev.penstock.broker.ports.RepeatedTask;
 import dev.penstock.broker.raft.RaftNode;
 import dev.penstock.broker.raft.disk.StartRefused;
 import dev.penstock.broker.status.BackupStatus;
 import dev.penstock.replicator.flow.SourceStatus;
-import dev.penstock.replicator.log.ReplicatedLog;
 import dev.penstock.storage.backup.BackupSnapshot;
 import dev.penstock.storage.backup.BackupTarget;
 import dev.penstock.storage.backup.Origin;
 import dev.penstock.storage.machine.MachineView;
-import dev.penstock.storage.model.SourceState;
+import dev.penstock.storage.model.ClusterHistory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -50,16 +54,19 @@ final class NodeBackups implements AutoCloseable {
         LeaderSnapshots snapshots = new LeaderSnapshots(ports, this::pin);
         this.exports = new SnapshotExports(snapshots);
         BackupSettings settings = config.backup().orElse(null);
-        this.schedule = settings == null
-                ? Optional.empty()
-                : Optional.of(new BackupSchedule(
-                        settings,
-                        origin.cluster(),
-                        open.add("backup target", openTarget(settings)),
-                        () -> new PacedSnapshot(snapshots.take(), settings.rateBytes()),
-                        ports::leadership,
-                        () -> slots(sources.get()),
-                        Clock.systemUTC()));
+        if (settings == null) {
+            this.schedule = Optional.empty();
+            return;
+        }
+        BackupTarget target = open.add("backup target", openTarget(settings));
+        BackupSchedule.Cluster cluster = new BackupSchedule.Cluster(
+                origin.cluster(),
+                config.node().id(),
+                new BackupRecord(ports, new CommandExecutor(ports, ports), target.toString()),
+                () -> new PacedSnapshot(snapshots.take(), settings.rateBytes()),
+                ports::leadership,
+                () -> slots(sources.get()));
+        this.schedule = Optional.of(new BackupSchedule(settings, cluster, target, Clock.systemUTC()));
     }
 
     private static BackupTarget openTarget(BackupSettings settings) throws StartRefused {
@@ -80,28 +87,37 @@ final class NodeBackups implements AutoCloseable {
         });
     }
 
+    /** A backup of a new cluster that lacked its identity would pass for one of an earlier cluster. */
     private Optional<BackupSnapshot> pin(long atLeast) throws IOException {
         RaftNode node = raft;
-        return node == null
-                ? Optional.empty()
-                : node.snapshotRows().pin(atLeast, scratch.resolve("backup-" + UUID.randomUUID()), origin);
+        if (node == null || ports.awaitsHistory()) {
+            return Optional.empty();
+        }
+        long index =
+                Math.max(atLeast, ports.history().map(ClusterHistory::index).orElse(0L));
+        return node.snapshotRows().pin(index, scratch.resolve("backup-" + UUID.randomUUID()), origin);
     }
 
-    private List<BackupSchedule.Slot> slots(List<SourceStatus> sources) {
+    private List<HeldSlot> slots(List<SourceStatus> sources) {
         try (MachineView view = ports.openView()) {
             return sources.stream()
                     .filter(status -> status.state() == SourceStatus.State.STREAMING)
                     .flatMap(status -> view
                             .source(status.source())
-                            .map(source ->
-                                    new BackupSchedule.Slot(source, status.confirmed(), status.retainedWalBytes()))
+                            .map(source -> new HeldSlot(
+                                    source, status.confirmed(), status.retainedWalBytes(), status.safeWalBytes()))
                             .stream())
                     .toList();
         }
     }
 
-    Optional<ReplicatedLog.BackupHold> hold(SourceState source) {
-        return schedule.flatMap(present -> present.hold(source));
+    SlotGuard guard() {
+        return schedule.map(present -> new SlotGuard(present::hold, present::slotRefusal))
+                .orElse(SlotGuard.NONE);
+    }
+
+    CompletableFuture<Boolean> startOver() {
+        return schedule.map(BackupSchedule::startOver).orElseGet(() -> CompletableFuture.completedFuture(false));
     }
 
     /** Empty unless this node leads and has a schedule. */

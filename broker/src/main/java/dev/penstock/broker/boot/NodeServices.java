@@ -107,7 +107,7 @@ final class NodeServices {
         sources = new ClusterSources(NodeSettings.sources(config), ports, added -> NodeSettings.source(config, added));
         groups = openGroups(config, submitter, batches, network, open);
         backups = new NodeBackups(config, ports, this::sourceStatus, open);
-        readers = new SourceReaders(groups.delivery().sourceLog(), ports, sources, backups::hold);
+        readers = new SourceReaders(groups.delivery().sourceLog(), ports, sources, backups.guard());
         backfills = new BackfillService(submitter, ports, ports, readers);
 
         Optional<MasterKey> masterKey = NodeSettings.masterKey(config);

@@ -23,7 +23,8 @@ import picocli.CommandLine.Option;
             StoredBackupCommands.Verify.class,
             StoredBackupCommands.Prune.class,
             StoredBackupCommands.Restore.class,
-            BackupCommand.Status.class
+            BackupCommand.Status.class,
+            BackupCommand.StartOver.class
         })
 final class BackupCommand extends ParentCommand {
 
@@ -47,12 +48,20 @@ final class BackupCommand extends ParentCommand {
                 description = "How much to read per second at most. Default: " + BackupSettings.DEFAULT_RATE + ".")
         private String rate = BackupSettings.DEFAULT_RATE;
 
+        @Option(
+                names = "--start-over",
+                description = "Make it although the target's backups with this cluster's id are of another history.")
+        private boolean startsOver;
+
         @Override
         public void run() {
             long bytesPerSecond = rateBytes();
             Backups api = session.client().backups();
             options.run(target -> print(BackupWriter.write(
-                    target, () -> new PacedSnapshot(RemoteSnapshot.take(api), bytesPerSecond), Clock.systemUTC())));
+                    target,
+                    () -> new PacedSnapshot(RemoteSnapshot.take(api), bytesPerSecond),
+                    BackupWriter.Options.ofCommand(startsOver),
+                    Clock.systemUTC())));
         }
 
         private long rateBytes() {
@@ -107,10 +116,20 @@ final class BackupCommand extends ParentCommand {
         private static void print(Backups.Status status, PrintWriter out) {
             String time = status.newestAt();
             out.println("target   " + status.target());
+            if (status.history() != null) {
+                out.println("history  " + status.history());
+            }
             out.println("newest   " + (time == null ? "none" : status.newest() + " of " + Quantities.time(time)));
             out.println("no_gap   " + status.noGap());
             if (status.failure() != null) {
                 out.println("failure  " + status.failure());
+            }
+            if (status.obstacle() != null) {
+                out.println("fix      "
+                        + ("foreign".equals(status.obstacle())
+                                ? "run penstock backup restore for each node"
+                                : "bring the backups back")
+                        + ", or run penstock backup start-over");
             }
             TextTable table = new TextTable("SOURCE", "AFTER A RESTORE", "WAL HELD", "WAL RETAINED");
             for (Backups.Slot slot : status.sources()) {
@@ -123,6 +142,34 @@ final class BackupCommand extends ParentCommand {
             }
             out.println();
             table.print(out);
+        }
+    }
+
+    @Command(
+            name = "start-over",
+            description = {
+                "Lets scheduled backups go on without the earlier ones.",
+                "Use it if the cluster started empty on purpose, or if its backups are gone for good. It deletes no backup of another history."
+            },
+            footer = {"", "Example: ./penstock backup start-over --yes"})
+    static final class StartOver extends ClientCommand implements Runnable {
+
+        @Mixin
+        private final ConfirmOption consent = new ConfirmOption();
+
+        @Override
+        public void run() {
+            consent.require("", "the slots will advance, so a restore of an earlier backup will have a gap", "");
+            boolean changed = session.client().backups().startOver();
+            if (session.isJson()) {
+                session.out().println("{\"changed\":" + changed + "}");
+            } else if (changed) {
+                session.out().println("the backups start over; penstock backup status shows the first one");
+            } else {
+                session.out()
+                        .println(
+                                "nothing was changed, because the leader has found no other history and misses no backup");
+            }
         }
     }
 }

@@ -4,6 +4,7 @@ import dev.penstock.broker.boot.BackupTargets;
 import dev.penstock.broker.config.S3Settings;
 import dev.penstock.broker.config.Secret;
 import dev.penstock.storage.backup.BackupTarget;
+import dev.penstock.storage.backup.ForeignHistoryException;
 import dev.penstock.storage.backup.TargetBusyException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -69,6 +70,11 @@ final class BackupTargetOptions {
         try (BackupTarget opened = BackupTargets.open(
                 target, () -> configured.filter(any -> url.isEmpty()).orElseGet(() -> s3(url)))) {
             work.in(opened);
+        } catch (ForeignHistoryException e) {
+            throw new CommandFailed(
+                    ExitCode.CONFLICT,
+                    String.valueOf(e.getMessage()),
+                    "get the data back with penstock backup restore, or add --start-over to keep both histories");
         } catch (TargetBusyException e) {
             throw new CommandFailed(ExitCode.CONFLICT, String.valueOf(e.getMessage()), "");
         } catch (IOException e) {

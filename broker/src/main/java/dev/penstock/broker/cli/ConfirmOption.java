@@ -34,8 +34,8 @@ final class ConfirmOption {
             throw new CommandFailed(
                     ExitCode.USAGE,
                     consequence,
-                    "to confirm, run " + Objects.requireNonNull(command).qualifiedName(" ") + " " + name + " --yes"
-                            + instead);
+                    "to confirm, run " + Objects.requireNonNull(command).qualifiedName(" ") + " "
+                            + (name + " --yes").strip() + instead);
         }
     }
 

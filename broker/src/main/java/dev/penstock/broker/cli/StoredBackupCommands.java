@@ -7,24 +7,28 @@ import dev.penstock.broker.Excerpt;
 import dev.penstock.broker.boot.NodeRestore;
 import dev.penstock.broker.config.BackupSettings;
 import dev.penstock.broker.config.NodeConfig;
+import dev.penstock.storage.backup.BackupCatalog;
 import dev.penstock.storage.backup.BackupId;
+import dev.penstock.storage.backup.BackupOwner;
 import dev.penstock.storage.backup.BackupSummary;
 import dev.penstock.storage.backup.BackupTarget;
 import dev.penstock.storage.backup.DamagedBackupException;
+import dev.penstock.storage.backup.LockHolder;
 import dev.penstock.storage.backup.Pruning;
 import dev.penstock.storage.backup.StoredBackup;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Clock;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -87,6 +91,11 @@ final class StoredBackupCommands {
                 .put("bytes", bytes);
     }
 
+    /** The first group of digits of a history's id, which is enough to tell those of one cluster apart. */
+    private static String label(String history) {
+        return history.isEmpty() ? "none" : history.split("-", 2)[0];
+    }
+
     private static String time(BackupSummary backup) {
         return Quantities.time(Instant.ofEpochMilli(backup.createdMillis()).toString());
     }
@@ -107,17 +116,23 @@ final class StoredBackupCommands {
         }
 
         private void list(BackupTarget target) throws IOException {
-            TextTable table = new TextTable("NAME", "CREATED", "EVENTS", "SIZE");
+            TextTable table = new TextTable("NAME", "CREATED", "EVENTS", "SIZE", "HISTORY", "EARLY");
             ArrayNode all = JsonNodeFactory.instance.arrayNode();
-            List<String> problems = new ArrayList<>();
-            for (BackupId id : find(target, null)) {
-                try {
-                    StoredBackup backup = StoredBackup.open(target, id);
-                    table.row(id, time(backup.summary()), backup.summary().events(), Quantities.bytes(backup.bytes()));
-                    all.add(json(backup.summary(), backup.bytes()));
-                } catch (DamagedBackupException e) {
-                    problems.add(String.valueOf(e.getMessage()));
-                }
+            var unused = find(target, null);
+            BackupCatalog catalog = BackupCatalog.read(target);
+            Collection<String> problems = new TreeMap<>(catalog.damaged()).values();
+            for (BackupCatalog.Entry backup : catalog.entries()) {
+                String history = catalog.historyOf(backup.id());
+                table.row(
+                        backup.id(),
+                        time(backup.summary()),
+                        backup.summary().events(),
+                        Quantities.bytes(backup.bytes()),
+                        label(history),
+                        backup.early() ? "yes" : "no");
+                all.add(json(backup.summary(), backup.bytes())
+                        .put("history", history.isEmpty() ? null : history)
+                        .put("early", backup.early()));
             }
             if (asJson) {
                 out().println("{\"backups\":" + all + "}");
@@ -182,7 +197,7 @@ final class StoredBackupCommands {
                 names = "--keep",
                 paramLabel = "N",
                 required = true,
-                description = "How many of its newest backups each cluster keeps.")
+                description = "How many of its newest backups each history of a cluster keeps.")
         private int keep;
 
         @Option(
@@ -190,6 +205,12 @@ final class StoredBackupCommands {
                 paramLabel = "ID",
                 description = "Delete only backups of this cluster. It allows --keep 0.")
         private @Nullable String cluster;
+
+        @Option(
+                names = "--history",
+                paramLabel = "ID",
+                description = "Delete only backups of this history, as the list shows it.")
+        private @Nullable String history;
 
         @Mixin
         private final ConfirmOption consent = new ConfirmOption();
@@ -205,14 +226,25 @@ final class StoredBackupCommands {
             options.run(this::prune);
         }
 
+        private boolean isChosen(BackupOwner owner) {
+            return (cluster == null || cluster.equals(owner.cluster()))
+                    && (history == null || history.equals(owner.history()) || history.equals(label(owner.history())));
+        }
+
+        private String scope() {
+            return (history == null ? "" : "history " + history + " of ")
+                    + (cluster == null ? "any cluster" : "cluster " + cluster);
+        }
+
         private void prune(BackupTarget target) throws IOException {
-            Predicate<String> chosen = id -> cluster == null || cluster.equals(id);
-            if (find(target, null).stream().map(BackupId::cluster).noneMatch(chosen)) {
-                throw new CommandFailed(ExitCode.NOT_FOUND, target + " has no backup of cluster " + cluster, "");
+            BackupCatalog catalog = BackupCatalog.read(target);
+            if (find(target, null).stream().map(catalog::ownerOf).noneMatch(this::isChosen)) {
+                throw new CommandFailed(ExitCode.NOT_FOUND, target + " has no backup of " + scope(), "");
             }
-            consent.ask("all but the newest " + Quantities.count(keep, "backup") + " of "
-                    + (cluster == null ? "each cluster" : cluster) + " will be deleted");
-            Pruning.Pruned pruned = Pruning.prune(target, chosen, keep, Clock.systemUTC());
+            consent.ask(
+                    "all but the newest " + Quantities.count(keep, "backup") + " of " + scope() + " will be deleted");
+            Pruning.Pruned pruned =
+                    Pruning.prune(target, this::isChosen, keep, LockHolder.ofCommand(), Clock.systemUTC());
             pruned.deleted().forEach(id -> out().println("deleted " + id));
             out().println("kept " + Quantities.count(pruned.kept(), "backup") + ", freed "
                     + Quantities.bytes(pruned.freedBytes()));
@@ -251,15 +283,26 @@ final class StoredBackupCommands {
             options.run(config.backup().flatMap(BackupSettings::s3), target -> restore(target, config));
         }
 
-        private void restore(BackupTarget target, NodeConfig config) throws IOException {
+        /** The newest of all may be the empty backup of a cluster that has started over, so only a person can choose a history. */
+        private BackupId choose(BackupTarget target) throws IOException {
             List<BackupId> found = find(target, name);
-            BackupId id = found.get(found.size() - 1);
-            if (found.stream().anyMatch(other -> !other.cluster().equals(id.cluster()))) {
-                throw new CommandFailed(
-                        ExitCode.USAGE,
-                        target + " has backups of several clusters",
-                        "choose one with --backup; the newest is " + id);
+            if (found.size() > 1) {
+                BackupCatalog catalog = BackupCatalog.read(target);
+                Map<BackupOwner, String> newest = new LinkedHashMap<>();
+                found.forEach(id -> newest.put(catalog.ownerOf(id), id.toString()));
+                if (newest.size() > 1) {
+                    throw new CommandFailed(
+                            ExitCode.USAGE,
+                            target + " has backups of several clusters or histories",
+                            "compare them with penstock backup list, and choose one with --backup; the newest of each are "
+                                    + String.join(", ", newest.values()));
+                }
             }
+            return found.get(found.size() - 1);
+        }
+
+        private void restore(BackupTarget target, NodeConfig config) throws IOException {
+            BackupId id = choose(target);
             StoredBackup backup = StoredBackup.open(target, id);
             failFor(
                     NodeRestore.obstacles(config, backup, BackupId.allIn(target)),

@@ -21,7 +21,7 @@ public record BackupSettings(
 
         @Setting(
                 key = "keep",
-                doc = "How many of this cluster's backups stay in the target.",
+                doc = "How many of this cluster's backups stay in the target. Early backups do not count.",
                 fallback = "24",
                 atLeast = "1",
                 atMost = "1000")
@@ -48,6 +48,14 @@ public record BackupSettings(
                 atLeast = "16MiB",
                 atMost = "16TiB")
         long maxWalBytes,
+
+        @Setting(
+                key = "max_hold",
+                doc = "How long a slot may stand still because of `no_gap`.",
+                fallback = "12h",
+                atLeast = "10s",
+                atMost = "60d")
+        long maxHoldMillis,
 
         @Setting(key = "s3", doc = "How to reach the bucket.")
         Optional<S3Settings> s3) {

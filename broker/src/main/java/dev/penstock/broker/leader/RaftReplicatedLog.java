@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,21 +35,16 @@ final class RaftReplicatedLog implements ReplicatedLog {
     private final CommandSubmitter submitter;
     private final AppliedState state;
     private final long term;
-    private final Function<SourceState, Optional<BackupHold>> backupHolds;
+    private final SlotGuard guard;
     private final ReadWhenApplied<List<BackfillState>> backfills;
     private int streamId = UNKNOWN;
 
     RaftReplicatedLog(String source, CommandSubmitter submitter, AppliedState state, long term) {
-        this(source, submitter, state, term, any -> Optional.empty());
+        this(source, submitter, state, term, SlotGuard.NONE);
     }
 
-    RaftReplicatedLog(
-            String source,
-            CommandSubmitter submitter,
-            AppliedState state,
-            long term,
-            Function<SourceState, Optional<BackupHold>> backupHolds) {
-        this.backupHolds = backupHolds;
+    RaftReplicatedLog(String source, CommandSubmitter submitter, AppliedState state, long term, SlotGuard guard) {
+        this.guard = guard;
         this.source = source;
         this.submitter = submitter;
         this.state = state;
@@ -193,7 +187,12 @@ final class RaftReplicatedLog implements ReplicatedLog {
 
     @Override
     public Optional<BackupHold> backupHold(SourceState of) {
-        return backupHolds.apply(of);
+        return guard.hold().apply(of);
+    }
+
+    @Override
+    public Optional<RetryLater> slotRefusal(boolean exists) {
+        return guard.refusal().apply(exists);
     }
 
     /** A source keeps its stream. */

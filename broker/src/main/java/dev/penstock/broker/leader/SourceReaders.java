@@ -12,13 +12,10 @@ import dev.penstock.replicator.flow.PausedSlot;
 import dev.penstock.replicator.flow.Replicator;
 import dev.penstock.replicator.flow.SourceEmitter;
 import dev.penstock.replicator.flow.SourceStatus;
-import dev.penstock.replicator.log.ReplicatedLog;
-import dev.penstock.storage.model.SourceState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,7 +30,7 @@ public final class SourceReaders implements SourceView {
     private final CommandSubmitter submitter;
     private final AppliedState state;
     private final ClusterSources sources;
-    private final Function<SourceState, Optional<ReplicatedLog.BackupHold>> backupHolds;
+    private final SlotGuard guard;
     private volatile List<Reading> readings = List.of();
 
     /**
@@ -63,12 +60,8 @@ public final class SourceReaders implements SourceView {
         }
     }
 
-    public SourceReaders(
-            CommandSubmitter submitter,
-            AppliedState state,
-            ClusterSources sources,
-            Function<SourceState, Optional<ReplicatedLog.BackupHold>> backupHolds) {
-        this.backupHolds = backupHolds;
+    public SourceReaders(CommandSubmitter submitter, AppliedState state, ClusterSources sources, SlotGuard guard) {
+        this.guard = guard;
         this.submitter = submitter;
         this.state = state;
         this.sources = sources;
@@ -167,7 +160,7 @@ public final class SourceReaders implements SourceView {
         if (source.paused()) {
             paused = Optional.of(new PausedSlot(source.config(), source.bound(), term));
         } else {
-            RaftReplicatedLog log = new RaftReplicatedLog(source.name(), submitter, state, term, backupHolds);
+            RaftReplicatedLog log = new RaftReplicatedLog(source.name(), submitter, state, term, guard);
             replicator = Optional.of(new Replicator(source.config(), log, term));
             replicator.get().start();
         }

@@ -76,6 +76,8 @@ public final class Scenes {
                         List.of(new StateSurvey.FailedBackfill("shop", "public.a", "denied", NOW_MILLIS)),
                         List.of()));
             case NO_SOURCE -> well.with("n1", leader().withoutSources());
+            case BACKUP_FOREIGN -> stoppedBackups(well, BackupStatus.Obstacle.Kind.FOREIGN);
+            case BACKUP_MISSING -> stoppedBackups(well, BackupStatus.Obstacle.Kind.MISSING);
             case BACKUP_FAILED -> backups(well, 0, "cannot write /mnt/backups", true);
             case BACKUP_OLD -> backups(well, 3 * 3_600_000, "", true);
             case BACKUP_GAP -> backups(well, 0, "", false);
@@ -135,7 +137,25 @@ public final class Scenes {
                 Optional.of("000001_c1_7"),
                 well.view().wallMillis() - ageMillis,
                 failure,
-                List.of(new BackupStatus.Source("main", covered, 0, 0)));
+                List.of(new BackupStatus.Source("main", covered, 0, 0, false)),
+                "",
+                Optional.empty(),
+                List.of());
+        return well.state(StateSurvey.EMPTY.withBackups(Optional.of(status)));
+    }
+
+    private static Scene stoppedBackups(Scene well, BackupStatus.Obstacle.Kind kind) {
+        BackupStatus status = new BackupStatus(
+                "/mnt/backups",
+                3_600_000,
+                false,
+                Optional.empty(),
+                well.view().wallMillis(),
+                "",
+                List.of(),
+                "",
+                Optional.of(new BackupStatus.Obstacle(kind, "the target has other backups")),
+                List.of());
         return well.state(StateSurvey.EMPTY.withBackups(Optional.of(status)));
     }
 }

@@ -136,4 +136,26 @@ class BackupCommandIT {
         assertFails(backup("list", "gs://bucket"), ExitCode.USAGE, "s3://BUCKET");
         assertFails(backup("list", "s3://bucket"), ExitCode.USAGE, "--s3-endpoint");
     }
+
+    @Test
+    void shouldKeepTheHistoriesOfOneClusterApart() throws Exception {
+        String copy = copyOfTarget("histories").toString();
+        nodes.withNode(nodes.configure("emptied", "old", MASTER_KEY), cli -> {
+            assertFails(CliRun.of(cli, "backup", "create", copy), ExitCode.CONFLICT, "another history", "--start-over");
+            succeed(CliRun.of(cli, "backup", "create", copy, "--start-over"));
+            succeed(CliRun.of(cli, "backup", "create", copy));
+            assertFails(CliRun.of(cli, "backup", "start-over"), ExitCode.USAGE, "start-over --yes");
+            assertThat(succeed(CliRun.of(cli, "backup", "start-over", "--yes"))).startsWith("nothing was changed");
+        });
+
+        assertThat(succeed(backup("prune", copy, "--keep", "1"))).contains("kept 2 backups");
+        String config = nodes.configure("undecided", "new", MASTER_KEY);
+        assertFails(backup("restore", copy, "--config", config), ExitCode.USAGE, "000002_old_", "000004_old_");
+        String history = new ObjectMapper()
+                .readTree(succeed(backup("list", copy, "--json")))
+                .at("/backups/1/history")
+                .asText();
+        assertThat(succeed(backup("prune", copy, "--cluster", "old", "--history", history, "--keep", "0")))
+                .contains("deleted 000004_old_", "kept 1 backup");
+    }
 }

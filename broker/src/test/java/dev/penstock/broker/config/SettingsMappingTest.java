@@ -110,6 +110,7 @@ class SettingsMappingTest {
               rate: 4MiB
               no_gap: true
               max_wal: 1GiB
+              max_hold: 2h
               s3:
                 endpoint: https://s3.example
                 region: eu-west-1
@@ -214,6 +215,7 @@ class SettingsMappingTest {
                                 4 << 20,
                                 true,
                                 1 << 30,
+                                7_200_000,
                                 Optional.of(new S3Settings(
                                         "https://s3.example",
                                         "eu-west-1",

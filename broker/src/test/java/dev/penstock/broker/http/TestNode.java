@@ -307,7 +307,8 @@ public final class TestNode implements AutoCloseable {
         routes.addAll(ConsoleRoutes.of(readers));
         routes.add(AuditApi.route(trail, () -> peers, peerClient, peerHandlers));
         routes.addAll(MemberRoutes.of(memberControl));
-        routes.addAll(BackupRoutes.of(exports, Optional::empty, readers));
+        routes.addAll(
+                BackupRoutes.of(exports, Optional::empty, () -> CompletableFuture.completedFuture(false), readers));
         routes.add(StatsApi.route(sampler.history(), service, stored, readers, groups.clock));
         KeyRing ring = new KeyRing(keyLog, masterKey, System::nanoTime);
         routes.addAll(KeyRoutes.of(

@@ -12,7 +12,6 @@ import dev.penstock.storage.kv.InMemoryStore;
 import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.machine.MachineView;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -63,7 +62,7 @@ class LeaderTasksTest {
             throw new AssertionError("there is no source");
         });
         LeaderTasks tasks = new LeaderTasks(
-                log, log, state, new SourceReaders(log, state, sources, any -> Optional.empty()), new LargeEventTurn());
+                log, log, state, new SourceReaders(log, state, sources, SlotGuard.NONE), new LargeEventTurn());
         tasks.start("shop", DiskShareInputs.NONE);
         await().until(() -> reads.get() >= READS_UNTIL_ALL_REST);
 

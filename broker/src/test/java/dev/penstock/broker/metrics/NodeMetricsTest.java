@@ -77,7 +77,16 @@ class NodeMetricsTest {
 
     private static Optional<BackupStatus> backups(Optional<String> newest, boolean noGap) {
         return Optional.of(new BackupStatus(
-                "/backups", 1_000, noGap, newest, 5_000, "", List.of(new BackupStatus.Source("main", true, 7, 9))));
+                "/backups",
+                1_000,
+                noGap,
+                newest,
+                5_000,
+                "",
+                List.of(new BackupStatus.Source("main", true, 7, 9, false)),
+                "",
+                Optional.empty(),
+                List.of()));
     }
 
     @Test

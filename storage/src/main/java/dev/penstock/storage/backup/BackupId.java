@@ -18,6 +18,9 @@ public record BackupId(long number, String cluster, long index) implements Compa
 
     static final String FOLDER = "backups/";
 
+    /** Has an empty file for each early backup. A mark in the manifest would hide it from older nodes during an upgrade. */
+    static final String EARLY_FOLDER = "early/";
+
     private static final Pattern FORM = Pattern.compile("([0-9]{6,18})_([A-Za-z0-9-]{1,63})_([0-9]{1,18})");
     private static final Comparator<BackupId> ORDER = Comparator.comparingLong(BackupId::number)
             .thenComparingLong(BackupId::index)
@@ -25,8 +28,12 @@ public record BackupId(long number, String cluster, long index) implements Compa
 
     /** Returns the backups of a target, the oldest first. */
     public static List<BackupId> allIn(BackupTarget target) throws IOException {
-        return target.list(FOLDER).keySet().stream()
-                .map(name -> FORM.matcher(name.substring(FOLDER.length())))
+        return namedIn(target, FOLDER);
+    }
+
+    static List<BackupId> namedIn(BackupTarget target, String folder) throws IOException {
+        return target.list(folder).keySet().stream()
+                .map(name -> FORM.matcher(name.substring(folder.length())))
                 .filter(Matcher::matches)
                 .map(name -> new BackupId(Long.parseLong(name.group(1)), name.group(2), Long.parseLong(name.group(3))))
                 .sorted()
@@ -39,6 +46,10 @@ public record BackupId(long number, String cluster, long index) implements Compa
 
     String file() {
         return FOLDER + this;
+    }
+
+    String earlyFile() {
+        return EARLY_FOLDER + this;
     }
 
     @Override

@@ -21,7 +21,8 @@ public record BackupSummary(
         long term,
         long digest,
         long events,
-        List<SourceEnd> sources) {
+        List<SourceEnd> sources,
+        BackupHistory history) {
 
     public BackupSummary {
         sources = List.copyOf(sources);

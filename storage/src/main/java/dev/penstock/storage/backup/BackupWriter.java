@@ -10,6 +10,7 @@ import dev.penstock.storage.kv.KeyReader.Row;
 import dev.penstock.storage.kv.RowHash;
 import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.table.BatchMetadata;
+import dev.penstock.storage.table.HistoryTable;
 import dev.penstock.storage.table.LogTable;
 import dev.penstock.storage.table.MetaTable;
 import dev.penstock.storage.table.RowPage;
@@ -19,6 +20,7 @@ import java.io.IOException;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -40,6 +42,16 @@ public final class BackupWriter {
      */
     public record Written(BackupSummary summary, long bytes, long writtenBytes) {}
 
+    /**
+     * @param early whether the backup is made only so that a slot can advance, and is pruned once there is a later one
+     * @param startsOver whether it may be the first of its history beside the backups of another history with the cluster's id
+     */
+    public record Options(LockHolder holder, boolean early, boolean startsOver) {
+        public static Options ofCommand(boolean startsOver) {
+            return new Options(LockHolder.ofCommand(), false, startsOver);
+        }
+    }
+
     private final BackupTarget target;
     private final TargetLock lock;
     private final BackupSnapshot snapshot;
@@ -55,25 +67,26 @@ public final class BackupWriter {
     }
 
     /** If this fails, the earlier backups are as they were. */
-    public static Written write(BackupTarget target, BackupSnapshot.Taker snapshots, InstantSource clock)
+    public static Written write(
+            BackupTarget target, BackupSnapshot.Taker snapshots, Options options, InstantSource clock)
             throws IOException {
-        try (TargetLock lock = TargetLock.take(target, TargetLock.Purpose.BACKUP, clock)) {
+        try (TargetLock lock = TargetLock.take(target, TargetLock.Purpose.BACKUP, options.holder, clock)) {
             Map<String, Long> present = target.list(DataFile.FOLDER);
             List<BackupId> earlier = BackupId.allIn(target);
             try (BackupSnapshot snapshot = snapshots.take()) {
-                return new BackupWriter(target, lock, snapshot, present).writeAfter(earlier, clock.millis());
+                return new BackupWriter(target, lock, snapshot, present).writeAfter(earlier, options, clock.millis());
             }
         } catch (StoredFormatException e) {
             throw new IOException("the cluster's snapshot cannot be read: " + e.getMessage(), e);
         }
     }
 
-    private Written writeAfter(List<BackupId> earlier, long nowMillis) throws IOException {
+    private Written writeAfter(List<BackupId> earlier, Options options, long nowMillis) throws IOException {
         List<StreamState> streams =
                 stateRows(StreamTable.range()).stream().map(StreamTable::of).toList();
         long number = earlier.stream().mapToLong(BackupId::number).max().orElse(0) + 1;
         BackupSummary summary = summary(number, streams, nowMillis);
-        List<DataFile> previous = previousFiles(earlier);
+        List<DataFile> previous = previousFiles(earlier, summary, options);
         byte[] next = MetaTable.progressKey();
         for (StreamState stream : streams) {
             copyState(new KeyRange(next, BatchMetadata.key(stream.id(), stream.earliest())));
@@ -86,6 +99,10 @@ public final class BackupWriter {
                     "the rows of the cluster's snapshot do not match its digest; make another node the leader");
         }
         Manifest manifest = new Manifest(summary, files);
+        lock.requireHeld();
+        if (options.early) {
+            put(summary.id().earlyFile(), new byte[0]);
+        }
         put(summary.id().file(), manifest.encode());
         return new Written(summary, manifest.bytes(), writtenBytes);
     }
@@ -102,22 +119,39 @@ public final class BackupWriter {
                 .map(SourceTable::of)
                 .map(one -> new SourceEnd(one.name(), one.streamId(), one.epoch(), one.systemId(), one.bound()))
                 .toList();
+        BackupHistory history = BackupHistory.of(
+                Optional.ofNullable(stateValue(HistoryTable.key())).map(HistoryTable::decode));
         BackupId id = new BackupId(number, snapshot.origin().cluster(), progress.index());
         return new BackupSummary(
-                id, snapshot.origin(), nowMillis, level, progress.term(), progress.digest(), events, sources);
+                id, snapshot.origin(), nowMillis, level, progress.term(), progress.digest(), events, sources, history);
     }
 
     /** A cluster without a backup of its own may have been restored from the newest one. */
-    private List<DataFile> previousFiles(List<BackupId> earlier) throws IOException {
-        if (earlier.isEmpty()) {
-            return List.of();
+    private List<DataFile> previousFiles(List<BackupId> earlier, BackupSummary next, Options options)
+            throws IOException {
+        List<BackupId> newestFirst =
+                earlier.stream().sorted(Comparator.reverseOrder()).toList();
+        List<BackupSummary> foreign = new ArrayList<>();
+        for (BackupId id : newestFirst) {
+            Optional<Manifest> manifest = id.cluster().equals(next.id().cluster()) ? readable(id) : Optional.empty();
+            if (manifest.isPresent() && next.history().owns(manifest.get().summary())) {
+                return manifest.get().files();
+            }
+            manifest.map(Manifest::summary).ifPresent(foreign::add);
         }
-        BackupId previous =
-                BackupId.newestOf(snapshot.origin().cluster(), earlier).orElse(earlier.get(earlier.size() - 1));
+        if (!foreign.isEmpty() && !options.startsOver) {
+            throw new ForeignHistoryException(target, foreign.get(0));
+        }
+        return earlier.isEmpty()
+                ? List.of()
+                : readable(newestFirst.get(0)).map(Manifest::files).orElse(List.of());
+    }
+
+    private Optional<Manifest> readable(BackupId id) throws IOException {
         try {
-            return Manifest.read(target, previous).files();
+            return Optional.of(Manifest.read(target, id));
         } catch (DamagedBackupException e) {
-            return List.of();
+            return Optional.empty();
         }
     }
 

@@ -19,6 +19,7 @@ record Manifest(BackupSummary summary, List<DataFile> files) {
     private static final String WHAT = "manifest of a backup";
     private static final int MAGIC = 0x504d;
     private static final int VERSION = 1;
+    private static final int HAS_HISTORY = 1;
     private static final int CHECKSUM_AT = 4;
     private static final int SHA_256_BYTES = 32;
 
@@ -45,7 +46,7 @@ record Manifest(BackupSummary summary, List<DataFile> files) {
         ByteWriter out = new ByteWriter(256 + 72 * files.size())
                 .u16(MAGIC)
                 .u8(VERSION)
-                .u8(0)
+                .u8(summary.history().isNamed() ? HAS_HISTORY : 0)
                 .i32(0);
         out.varint(summary.id().number())
                 .text(summary.id().cluster())
@@ -57,6 +58,9 @@ record Manifest(BackupSummary summary, List<DataFile> files) {
         for (SourceEnd source : summary.sources()) {
             out.text(source.name()).i32(source.streamId()).i32(source.epoch());
             out.text(source.systemId()).i64(source.bound().value());
+        }
+        if (summary.history().isNamed()) {
+            out.text(summary.history().id()).varint(summary.history().inheritsBelow());
         }
         out.varint(files.size());
         for (DataFile file : files) {
@@ -81,7 +85,7 @@ record Manifest(BackupSummary summary, List<DataFile> files) {
         int flags = in.u8();
         in.i32();
         Checksums.check(WHAT, content, CHECKSUM_AT);
-        if (version != VERSION || flags != 0) {
+        if (version != VERSION || (flags & ~HAS_HISTORY) != 0) {
             throw new UnknownFormatException("format of a backup", version, "format " + VERSION);
         }
         BackupId id = new BackupId(in.varint(), in.text(), in.varint());
@@ -93,10 +97,8 @@ record Manifest(BackupSummary summary, List<DataFile> files) {
                 in.varint(),
                 in.i64(),
                 in.varint(),
-                in.list(
-                        "sources",
-                        1,
-                        () -> new SourceEnd(in.text(), in.i32(), in.i32(), in.text(), new Lsn(in.i64()))));
+                in.list("sources", 1, () -> new SourceEnd(in.text(), in.i32(), in.i32(), in.text(), new Lsn(in.i64()))),
+                flags == HAS_HISTORY ? new BackupHistory(in.text(), in.varint()) : BackupHistory.UNNAMED);
         requireKnown(summary.featureLevel());
         List<DataFile> files = in.list("files", SHA_256_BYTES, () -> file(in));
         in.finish();

@@ -2,14 +2,18 @@ package dev.penstock.storage.backup;
 
 import java.io.IOException;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Deletes old backups, and then the files that no backup needs. It can be interrupted and repeated. Stateless. */
 public final class Pruning {
@@ -22,43 +26,65 @@ public final class Pruning {
     private Pruning() {}
 
     /**
-     * Deletes nothing if a backup that stays cannot be read, or if the newest one of a pruned cluster lacks a file.
+     * Deletes nothing if a backup that stays cannot be read, or if the newest one of a pruned history lacks a file.
      *
-     * @param clusters selects the clusters whose backups may be deleted
-     * @param keep how many backups each of them keeps
+     * @param chosen selects the histories whose backups may be deleted
+     * @param keep how many backups each of them keeps; an early backup does not count, and stays only while it is the newest
      */
-    public static Pruned prune(BackupTarget target, Predicate<String> clusters, int keep, InstantSource clock)
+    public static Pruned prune(
+            BackupTarget target, Predicate<BackupOwner> chosen, int keep, LockHolder holder, InstantSource clock)
             throws IOException {
-        try (TargetLock lock = TargetLock.take(target, TargetLock.Purpose.PRUNE, clock)) {
-            List<BackupId> all = BackupId.allIn(target);
-            Map<String, Long> present = target.list(DataFile.FOLDER);
-            Map<String, Long> unneeded = new TreeMap<>(present);
-            unneeded.keySet().removeIf(OWN_FILE.asMatchPredicate().negate());
-            Map<String, Integer> counts = new TreeMap<>();
-            List<BackupId> old = new ArrayList<>();
-            for (BackupId id : all.stream().sorted(Comparator.reverseOrder()).toList()) {
-                int rank = clusters.test(id.cluster()) ? counts.merge(id.cluster(), 1, Integer::sum) : 0;
-                if (rank > keep) {
-                    old.add(0, id);
-                    continue;
-                }
-                lock.renew();
-                for (DataFile file : Manifest.read(target, id).files()) {
-                    if (rank == 1 && !file.isIn(present)) {
-                        throw new DamagedBackupException(
-                                target,
-                                file.name(),
-                                "of the newest backup is missing or incomplete, so nothing was pruned");
-                    }
-                    unneeded.remove(file.name());
-                }
-            }
+        try (TargetLock lock = TargetLock.take(target, TargetLock.Purpose.PRUNE, holder, clock)) {
+            NavigableSet<BackupId> kept = new TreeSet<>(BackupId.allIn(target));
+            Set<BackupId> early = new TreeSet<>(BackupId.namedIn(target, BackupId.EARLY_FOLDER));
+            BackupCatalog catalog = BackupCatalog.read(target);
+            Map<BackupOwner, List<BackupId>> histories = kept.descendingSet().stream()
+                    .collect(Collectors.groupingBy(catalog::ownerOf, HashMap::new, Collectors.toList()));
+            histories.keySet().removeIf(chosen.negate());
+            List<BackupId> old = histories.values().stream()
+                    .flatMap(ids -> outdated(ids, early, keep))
+                    .sorted()
+                    .toList();
+            old.forEach(kept::remove);
+            early.removeAll(kept);
+            List<BackupId> newest =
+                    histories.values().stream().map(ids -> ids.get(0)).toList();
+            Map<String, Long> unneeded = unneeded(target, lock, kept, newest);
+            lock.requireHeld();
             delete(target, lock, old.stream().map(BackupId::file).toList());
+            delete(target, lock, early.stream().map(BackupId::earlyFile).toList());
             delete(target, lock, unneeded.keySet());
             long freedBytes =
                     unneeded.values().stream().mapToLong(Long::longValue).sum();
-            return new Pruned(old, all.size() - old.size(), freedBytes);
+            return new Pruned(old, kept.size(), freedBytes);
         }
+    }
+
+    private static Stream<BackupId> outdated(List<BackupId> newestFirst, Set<BackupId> early, int keep) {
+        return Stream.concat(
+                newestFirst.stream().filter(id -> !early.contains(id)).skip(keep),
+                newestFirst.stream().skip(Math.min(1, keep)).filter(early::contains));
+    }
+
+    /** Returns the sizes of the data files that no kept backup has, by name. */
+    private static Map<String, Long> unneeded(
+            BackupTarget target, TargetLock lock, Set<BackupId> kept, List<BackupId> newest) throws IOException {
+        Map<String, Long> present = target.list(DataFile.FOLDER);
+        Map<String, Long> unneeded = new TreeMap<>(present);
+        unneeded.keySet().removeIf(OWN_FILE.asMatchPredicate().negate());
+        for (BackupId id : kept) {
+            lock.renew();
+            for (DataFile file : Manifest.read(target, id).files()) {
+                if (!file.isIn(present) && newest.contains(id)) {
+                    throw new DamagedBackupException(
+                            target,
+                            file.name(),
+                            "of the newest backup is missing or incomplete, so nothing was pruned");
+                }
+                unneeded.remove(file.name());
+            }
+        }
+        return unneeded;
     }
 
     private static void delete(BackupTarget target, TargetLock lock, Collection<String> names) throws IOException {

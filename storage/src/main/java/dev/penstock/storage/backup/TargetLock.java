@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Locale;
-import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -20,7 +19,7 @@ final class TargetLock implements AutoCloseable {
     }
 
     private static final String FOLDER = "locks/";
-    private static final Pattern NAME = Pattern.compile(FOLDER + "(backup|prune)_([0-9]{1,18})_[0-9a-f-]+");
+    private static final Pattern NAME = Pattern.compile(FOLDER + "(backup|prune)_([0-9]{1,18})_([0-9a-f-]+)");
     private static final Duration RENEWED_AFTER = Duration.ofMinutes(1);
 
     /** The holder gives up well before others ignore its file. The difference is how far clocks may be apart. */
@@ -28,21 +27,26 @@ final class TargetLock implements AutoCloseable {
 
     private static final Duration IGNORED_AFTER = Duration.ofMinutes(30);
 
+    /** For the lock of an earlier leader: the nodes watch each other's clocks, and a holder that finds its file gone gives up. */
+    private static final Duration IGNORED_BY_PEERS_AFTER = Duration.ofMinutes(3);
+
     private final BackupTarget target;
     private final String purpose;
     private final InstantSource clock;
-    private final UUID holder = UUID.randomUUID();
+    private final LockHolder holder;
     private long writtenMillis;
 
-    private TargetLock(BackupTarget target, Purpose purpose, InstantSource clock) {
+    private TargetLock(BackupTarget target, Purpose purpose, LockHolder holder, InstantSource clock) {
+        this.holder = holder;
         this.target = target;
         this.purpose = purpose.name().toLowerCase(Locale.ROOT);
         this.clock = clock;
         this.writtenMillis = clock.millis();
     }
 
-    static TargetLock take(BackupTarget target, Purpose purpose, InstantSource clock) throws IOException {
-        TargetLock lock = new TargetLock(target, purpose, clock);
+    static TargetLock take(BackupTarget target, Purpose purpose, LockHolder holder, InstantSource clock)
+            throws IOException {
+        TargetLock lock = new TargetLock(target, purpose, holder, clock);
         target.write(lock.name(lock.writtenMillis), new byte[0]);
         try {
             lock.requireNoConflict();
@@ -56,15 +60,18 @@ final class TargetLock implements AutoCloseable {
     private void requireNoConflict() throws IOException {
         for (String file : target.list(FOLDER).keySet()) {
             Matcher other = NAME.matcher(file);
-            if (!other.matches() || other.group(1).equals(purpose)) {
+            if (!other.matches() || file.equals(name(writtenMillis))) {
                 continue;
             }
-            if (writtenMillis - Long.parseLong(other.group(2)) < IGNORED_AFTER.toMillis()) {
+            LockHolder owner = new LockHolder(other.group(3));
+            Duration valid = holder.isPeerOf(owner) ? IGNORED_BY_PEERS_AFTER : IGNORED_AFTER;
+            if (owner.equals(holder) || writtenMillis - Long.parseLong(other.group(2)) >= valid.toMillis()) {
+                target.delete(file);
+            } else if (!other.group(1).equals(purpose)) {
                 throw new TargetBusyException(
                         "a " + other.group(1) + " is running in this target; if its process has ended, wait "
-                                + IGNORED_AFTER.toMinutes() + " minutes or delete " + target + "/" + file);
+                                + valid.toMinutes() + " minutes or delete " + target + "/" + file);
             }
-            target.delete(file);
         }
     }
 
@@ -76,6 +83,7 @@ final class TargetLock implements AutoCloseable {
                     + " minutes, so its lock on " + target + " has expired");
         }
         if (nowMillis - writtenMillis >= RENEWED_AFTER.toMillis()) {
+            requireHeld();
             String old = name(writtenMillis);
             target.write(name(nowMillis), new byte[0]);
             writtenMillis = nowMillis;
@@ -83,8 +91,15 @@ final class TargetLock implements AutoCloseable {
         }
     }
 
+    /** Fails if somebody has deleted the lock, or if the target is another one than at the start, as after an unmount. */
+    void requireHeld() throws IOException {
+        if (!target.list(FOLDER).containsKey(name(writtenMillis))) {
+            throw new IOException("the lock of the " + purpose + " has vanished from " + target);
+        }
+    }
+
     private String name(long millis) {
-        return FOLDER + purpose + "_" + millis + "_" + holder;
+        return FOLDER + purpose + "_" + millis + "_" + holder.name();
     }
 
     /** Works on an interrupted thread too, so that a node that stops leaves no lock. */

@@ -3,6 +3,7 @@ package dev.penstock.storage.codec;
 import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.KnownBackup;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.QueueConfig;
 import dev.penstock.storage.model.Retention;
@@ -340,5 +341,16 @@ public final class ModelCodec {
             throw in.failure("expected the id of a group, but got " + groupId);
         }
         return groupId;
+    }
+
+    public static ByteWriter writeKnownBackup(ByteWriter out, KnownBackup backup) {
+        return out.text(backup.target())
+                .varint(backup.number())
+                .varint(backup.index())
+                .i64(backup.wallMillis());
+    }
+
+    public static KnownBackup readKnownBackup(ByteReader in) {
+        return new KnownBackup(in.text(), in.varint(), in.varint(), in.i64());
     }
 }

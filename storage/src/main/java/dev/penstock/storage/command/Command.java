@@ -2,6 +2,7 @@ package dev.penstock.storage.command;
 
 import dev.penstock.storage.model.DelayPlan;
 import dev.penstock.storage.model.KeyPlan;
+import dev.penstock.storage.model.KnownBackup;
 import dev.penstock.storage.model.LeaseRef;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.ReceiveAttempt;
@@ -52,6 +53,7 @@ public sealed interface Command
                 Command.ExpireOrRelease,
                 Command.RetryNow,
                 Command.Sweep,
+                Command.RecordBackup,
                 Command.Mark,
                 Command.RaiseFeatureLevel {
 
@@ -309,6 +311,9 @@ public sealed interface Command
 
     /** Removes at most {@code max} rows of ended generations. Repeated: removes the next rows. */
     record Sweep(int max) implements Command {}
+
+    /** Replaces the backup that the cluster expects in its target. Repeated: changes nothing. */
+    record RecordBackup(KnownBackup backup) implements Command {}
 
     /**
      * Records the digests at this place of the log, for comparison between nodes; also the no-op for an idle follower.

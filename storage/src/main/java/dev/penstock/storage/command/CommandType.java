@@ -348,6 +348,7 @@ public enum CommandType {
             in -> new RetentionCommand.Trim(in.integer(), in.integer())),
     BEGIN_HISTORY(75, 6, HistoryCommand.BeginHistory.class, HistoryCodec::writeBegin, HistoryCodec::readBegin),
     MARK(51, Command.Mark.class, (out, c) -> {}, in -> new Command.Mark()),
+    RECORD_BACKUP(80, 6, Command.RecordBackup.class, BackupCodec::write, BackupCodec::read),
     RAISE_FEATURE_LEVEL(
             52,
             Command.RaiseFeatureLevel.class,

@@ -17,6 +17,7 @@ import dev.penstock.storage.kv.KeyRange;
 import dev.penstock.storage.kv.KeyValueStore;
 import dev.penstock.storage.kv.Transaction;
 import dev.penstock.storage.model.SkippedEntry;
+import dev.penstock.storage.table.KnownBackupTable;
 import dev.penstock.storage.table.MetaTable;
 import dev.penstock.storage.table.SkippedEntryTable;
 import java.nio.file.Path;
@@ -276,6 +277,7 @@ public final class Machine {
             case TRIM_ACKNOWLEDGED -> diskShares.trim(entry, (RetentionCommand.TrimAcknowledged) command);
             case BEGIN_HISTORY -> histories.begin(entry, (HistoryCommand.BeginHistory) command);
             case MARK -> mark(entry);
+            case RECORD_BACKUP -> recordBackup(entry, (Command.RecordBackup) command);
             case RAISE_FEATURE_LEVEL -> raise((Command.RaiseFeatureLevel) command);
         };
     }
@@ -318,5 +320,10 @@ public final class Machine {
             throw new IllegalStateException("expected an entry after (term " + progress.term() + ", index "
                     + progress.index() + "), but got (term " + term + ", index " + index + ")");
         }
+    }
+
+    private static Reply recordBackup(ApplyContext entry, Command.RecordBackup c) {
+        KnownBackupTable.set(entry.tx, c.backup());
+        return new Reply.Done();
     }
 }

@@ -17,6 +17,7 @@ import dev.penstock.storage.model.DiskShare;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupPast;
 import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.KnownBackup;
 import dev.penstock.storage.model.MoveTask;
 import dev.penstock.storage.model.ReceiveAttempt;
 import dev.penstock.storage.model.RedrivenOffset;
@@ -40,6 +41,7 @@ import dev.penstock.storage.table.ExhaustedTable;
 import dev.penstock.storage.table.GroupPastTable;
 import dev.penstock.storage.table.GroupTable;
 import dev.penstock.storage.table.HistoryTable;
+import dev.penstock.storage.table.KnownBackupTable;
 import dev.penstock.storage.table.MetaTable;
 import dev.penstock.storage.table.MoveTable;
 import dev.penstock.storage.table.PassedGroupsTable;
@@ -178,6 +180,10 @@ public final class MachineView implements AutoCloseable {
     /** Names of the paused sources. */
     public Set<String> pausedSources() {
         return PausedSourceTable.all(view);
+    }
+
+    public Optional<KnownBackup> knownBackup() {
+        return KnownBackupTable.get(view);
     }
 
     /** Entries that operators had skipped, by index. */

@@ -38,7 +38,7 @@ public final class HistoryTable {
         tx.upsert(ColumnFamily.STATE, key(), out.toBytes());
     }
 
-    private static ClusterHistory decode(byte[] value) {
+    public static ClusterHistory decode(byte[] value) {
         ByteReader in = RowValue.read("history row", value);
         ClusterHistory history = new ClusterHistory(
                 in.uuid(),

@@ -11,6 +11,7 @@ public final class MemoryTarget implements BackupTarget {
 
     public final NavigableMap<String, byte[]> files = new TreeMap<>();
     public int changesLeft = Integer.MAX_VALUE;
+    public boolean unreadable;
 
     public MemoryTarget copy() {
         MemoryTarget copy = new MemoryTarget();
@@ -36,7 +37,10 @@ public final class MemoryTarget implements BackupTarget {
     }
 
     @Override
-    public Map<String, Long> list(String folder) {
+    public Map<String, Long> list(String folder) throws IOException {
+        if (unreadable) {
+            throw new IOException("the target is gone");
+        }
         Map<String, Long> sizes = new TreeMap<>();
         files.subMap(folder, folder + "~").forEach((name, content) -> sizes.put(name, (long) content.length));
         return sizes;

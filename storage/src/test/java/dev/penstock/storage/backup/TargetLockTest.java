@@ -14,7 +14,11 @@ class TargetLockTest {
     private long minutes;
 
     private TargetLock take(Purpose purpose) throws IOException {
-        return TargetLock.take(target, purpose, () -> Instant.ofEpochSecond(60 * minutes));
+        return take(purpose, LockHolder.ofCommand());
+    }
+
+    private TargetLock take(Purpose purpose, LockHolder holder) throws IOException {
+        return TargetLock.take(target, purpose, holder, () -> Instant.ofEpochSecond(60 * minutes));
     }
 
     @Test
@@ -41,5 +45,20 @@ class TargetLockTest {
         minutes = 30;
         take(Purpose.BACKUP).close();
         assertThat(target.files).isEmpty();
+    }
+
+    @Test
+    void shouldTakeOverFromAnEarlierLeaderSoonAndStopIt() throws IOException {
+        TargetLock deposed = take(Purpose.PRUNE, LockHolder.ofNode("c1", BackupHistory.UNNAMED, "n1"));
+        LockHolder successor = LockHolder.ofNode("c1", BackupHistory.UNNAMED, "n2");
+        LockHolder stranger = LockHolder.ofNode("c2", BackupHistory.UNNAMED, "n1");
+
+        minutes = 2;
+        assertThatThrownBy(() -> take(Purpose.BACKUP, successor)).isInstanceOf(TargetBusyException.class);
+        minutes = 3;
+        assertThatThrownBy(() -> take(Purpose.BACKUP, stranger)).isInstanceOf(TargetBusyException.class);
+        take(Purpose.BACKUP, successor).close();
+
+        assertThatThrownBy(deposed::renew).hasMessageContaining("has vanished");
     }
 }

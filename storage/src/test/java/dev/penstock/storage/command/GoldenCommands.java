@@ -10,6 +10,7 @@ import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupParts;
 import dev.penstock.storage.model.KeyOrder;
 import dev.penstock.storage.model.KeyPlan;
+import dev.penstock.storage.model.KnownBackup;
 import dev.penstock.storage.model.LeaseRef;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.QueueConfig;
@@ -350,6 +351,11 @@ public final class GoldenCommands {
         return List.of(
                 new BackfillCommand.BackfillForGroup(1, List.of("public.orders", "ä.日本"), "id > 5", 100, false),
                 new BackfillCommand.BackfillForGroup(-1, List.of(), "", Integer.MIN_VALUE, true));
+    }
+
+    /** Commands of feature level 6 for backups. */
+    public static List<Command> ofBackups() {
+        return List.of(new Command.RecordBackup(new KnownBackup("s3://vault/shop", 300, 70_000, 1_767_225_600_000L)));
     }
 
     /** Commands of feature level 6 for histories. */

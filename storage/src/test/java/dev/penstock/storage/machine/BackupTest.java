@@ -3,10 +3,12 @@ package dev.penstock.storage.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.penstock.storage.backup.BackupHistory;
 import dev.penstock.storage.backup.BackupId;
 import dev.penstock.storage.backup.BackupSummary;
 import dev.penstock.storage.backup.BackupWriter;
 import dev.penstock.storage.backup.DamagedBackupException;
+import dev.penstock.storage.backup.LockHolder;
 import dev.penstock.storage.backup.MemoryTarget;
 import dev.penstock.storage.backup.Origin;
 import dev.penstock.storage.backup.Pruning;
@@ -14,12 +16,14 @@ import dev.penstock.storage.backup.StoreSnapshot;
 import dev.penstock.storage.backup.StoredBackup;
 import dev.penstock.storage.codec.Checksums;
 import dev.penstock.storage.codec.GoldenFile;
+import dev.penstock.storage.command.HistoryCommand;
 import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.kv.Changes;
 import dev.penstock.storage.kv.ColumnFamily;
 import dev.penstock.storage.kv.InMemoryStore;
 import dev.penstock.storage.kv.KeyRange;
 import dev.penstock.storage.kv.KeyReader;
+import dev.penstock.storage.model.ClusterHistory;
 import dev.penstock.storage.model.GroupConfig.Ordering;
 import dev.penstock.storage.model.LeaseRef;
 import dev.penstock.storage.model.Retention;
@@ -40,6 +44,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -70,7 +75,9 @@ class BackupTest {
     }
 
     private BackupId backUp(StoreSnapshot snapshot) throws IOException {
-        return BackupWriter.write(target, () -> snapshot, () -> now).summary().id();
+        return BackupWriter.write(target, () -> snapshot, BackupWriter.Options.ofCommand(false), () -> now)
+                .summary()
+                .id();
     }
 
     private BackupId backUp() throws IOException {
@@ -78,7 +85,7 @@ class BackupTest {
     }
 
     private Pruning.Pruned prune(int keep) throws IOException {
-        return Pruning.prune(target, "c1"::equals, keep, () -> now);
+        return Pruning.prune(target, owner -> owner.cluster().equals("c1"), keep, LockHolder.ofCommand(), () -> now);
     }
 
     private List<String> restored(BackupId id) throws IOException {
@@ -262,5 +269,18 @@ class BackupTest {
 
         assertThatThrownBy(() -> restored(id)).hasMessageContaining("format of a backup");
         assertThatThrownBy(() -> prune(1)).hasMessageContaining("format of a backup");
+    }
+
+    @Test
+    void shouldReadTheHistoryInTheGoldenManifest() throws IOException {
+        UUID history = new UUID(1, 2);
+        f.apply(new HistoryCommand.BeginHistory(history, "c1", ClusterHistory.Kind.UPGRADED, ""));
+        BackupId id = backUp();
+        String file = "backups/" + id;
+        List<String> golden = GoldenFile.lines("backup-history.txt", () -> List.of(hex(target.files.get(file))));
+        target.files.put(file, HexFormat.of().parseHex(golden.get(0)));
+
+        assertThat(StoredBackup.open(target, id).summary().history())
+                .isEqualTo(new BackupHistory(history.toString(), id.index()));
     }
 }

@@ -213,6 +213,7 @@ final class Model {
             // A history changes nothing that the model has.
             case BEGIN_HISTORY -> new Reply.Done();
             case MARK -> new Reply.Marked(0);
+            case RECORD_BACKUP -> new Reply.Done();
             case RAISE_FEATURE_LEVEL ->
                 ((Command.RaiseFeatureLevel) command).level() < 1 ? no(Rejection.MALFORMED) : new Reply.Done();
         };

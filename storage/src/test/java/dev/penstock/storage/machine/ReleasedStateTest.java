@@ -63,7 +63,11 @@ class ReleasedStateTest {
 
     private static InMemoryStore backedUpAndRestored(KeyReader store) throws IOException {
         MemoryTarget target = new MemoryTarget();
-        BackupSummary backup = BackupWriter.write(target, () -> new StoreSnapshot(store, "c1"), () -> Instant.EPOCH)
+        BackupSummary backup = BackupWriter.write(
+                        target,
+                        () -> new StoreSnapshot(store, "c1"),
+                        BackupWriter.Options.ofCommand(false),
+                        () -> Instant.EPOCH)
                 .summary();
         InMemoryStore restored = new InMemoryStore();
         StoredBackup.open(target, backup.id()).copyTo(restored);

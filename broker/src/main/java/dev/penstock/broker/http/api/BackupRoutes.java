@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -33,11 +34,19 @@ public final class BackupRoutes {
 
     private BackupRoutes() {}
 
-    public static List<Route> of(SnapshotExports exports, Supplier<Optional<BackupStatus>> status, ReaderPool readers) {
+    public static List<Route> of(
+            SnapshotExports exports,
+            Supplier<Optional<BackupStatus>> status,
+            Supplier<CompletableFuture<Boolean>> startOver,
+            ReaderPool readers) {
         return List.of(
                 route("GET", "/v1/backup", Access.monitor(), exchange -> {
                     exchange.request().onlyQuery();
                     return readers.read(() -> json(200, out -> write(out, status.get())));
+                }),
+                route("POST", "/v1/backup/start-over", Access.admin(), exchange -> {
+                    exchange.request().onlyQuery();
+                    return startOver.get().thenApply(BackupRoutes::startedOver);
                 }),
                 route("POST", SNAPSHOTS, Access.admin(), exchange -> {
                             exchange.request().onlyQuery();
@@ -79,6 +88,14 @@ public final class BackupRoutes {
         return HexFormat.of().parseHex(hex);
     }
 
+    private static Response startedOver(boolean changed) {
+        return json(200, out -> {
+            out.writeStartObject();
+            out.writeBooleanField("changed", changed);
+            out.writeEndObject();
+        });
+    }
+
     private static Response json(int status, Json.Writer body) {
         return Response.of(status, Response.JSON, Json.bytes(body));
     }
@@ -93,6 +110,7 @@ public final class BackupRoutes {
     }
 
     private static void write(JsonGenerator out, Optional<BackupStatus> status) throws IOException {
+        Optional<BackupStatus.Obstacle> obstacle = status.flatMap(BackupStatus::obstacle);
         out.writeStartObject();
         out.writeStringField("target", status.map(BackupStatus::target).orElse(null));
         out.writeBooleanField("no_gap", status.filter(BackupStatus::noGap).isPresent());
@@ -106,7 +124,15 @@ public final class BackupRoutes {
                 "failure",
                 status.map(BackupStatus::failure)
                         .filter(text -> !text.isEmpty())
+                        .or(() -> obstacle.map(BackupStatus.Obstacle::cause))
                         .orElse(null));
+        out.writeStringField(
+                "obstacle",
+                obstacle.map(one -> one.kind().name().toLowerCase(Locale.ROOT)).orElse(null));
+        out.writeStringField(
+                "history",
+                status.map(BackupStatus::history).filter(id -> !id.isEmpty()).orElse(null));
+        writeBackups(out, status.map(BackupStatus::backups).orElse(List.of()));
         out.writeArrayFieldStart("sources");
         for (BackupStatus.Source source : status.map(BackupStatus::sources).orElse(List.of())) {
             out.writeStartObject();
@@ -118,5 +144,22 @@ public final class BackupRoutes {
         }
         out.writeEndArray();
         out.writeEndObject();
+    }
+
+    private static void writeBackups(JsonGenerator out, List<BackupStatus.Backup> backups) throws IOException {
+        out.writeArrayFieldStart("backups");
+        for (BackupStatus.Backup backup : backups) {
+            out.writeStartObject();
+            out.writeStringField("name", backup.name());
+            out.writeStringField("history", backup.history().isEmpty() ? null : backup.history());
+            out.writeBooleanField("own", backup.own());
+            out.writeBooleanField("early", backup.early());
+            out.writeStringField(
+                    "created_at", Instant.ofEpochMilli(backup.createdMillis()).toString());
+            out.writeNumberField("events", backup.events());
+            out.writeNumberField("bytes", backup.bytes());
+            out.writeEndObject();
+        }
+        out.writeEndArray();
     }
 }

@@ -66,7 +66,8 @@ final class ClusterShapes {
             .with("sources", Shape.of("name events lag_bytes retained_wal_bytes"))
             .with("tables", Shape.of("stream table events_per_second"));
 
-    static final Shape BACKUP = Shape.of("target no_gap newest newest_at failure")
+    static final Shape BACKUP = Shape.of("target no_gap newest newest_at failure obstacle history")
+            .with("backups", Shape.of("name history own early created_at events bytes"))
             .with("sources", Shape.of("name covered held_wal_bytes retained_wal_bytes"));
 
     static final Shape KEY = Shape.of("id origin state scopes created_at changed_at last_used_at previous_valid_for");

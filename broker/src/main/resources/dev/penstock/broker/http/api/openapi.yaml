@@ -3823,6 +3823,26 @@ paths:
                   newest: { type: [string, 'null'], description: Name of the newest backup of this cluster in the target. }
                   newest_at: { type: [string, 'null'], format: date-time }
                   failure: { type: [string, 'null'], description: Why the last attempt failed. }
+                  obstacle:
+                    type: [string, 'null']
+                    description: >-
+                      Why no backups are made until an operator acts: `foreign` if those in the target are of another history,
+                      and `missing` if the newest one has vanished.
+                  history: { type: [string, 'null'], description: The id of this cluster's history. }
+                  backups:
+                    type: array
+                    description: The backups that the target has under this cluster's id, the oldest first.
+                    items:
+                      type: object
+                      required: [name, history, own, early, created_at, events, bytes]
+                      properties:
+                        name: { type: string }
+                        history: { type: [string, 'null'], description: Null if its history had no id. }
+                        own: { type: boolean, description: It is of this cluster's history. }
+                        early: { type: boolean, description: It was made so that a slot can advance. }
+                        created_at: { type: string, format: date-time }
+                        events: { type: integer, format: int64 }
+                        bytes: { type: integer, format: int64, description: Includes the files that it shares with other backups. }
                   sources:
                     type: array
                     description: The sources that are being read.
@@ -3836,7 +3856,30 @@ paths:
                         retained_wal_bytes: { type: [integer, 'null'], format: int64, description: All WAL that the slot retains. }
               examples:
                 unscheduled:
-                  value: { target: null, no_gap: false, newest: null, newest_at: null, failure: null, sources: [] }
+                  value: { target: null, no_gap: false, newest: null, newest_at: null, failure: null, obstacle: null, history: null, backups: [], sources: [] }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+
+  /v1/backup/start-over:
+    post:
+      operationId: startBackupsOver
+      tags: [node]
+      summary: Let backups and new sources continue although the target has another history, or has lost backups.
+      security: [{ bearer: [admin] }]
+      responses:
+        '200':
+          description: The leader continues within seconds. It deletes no backup of another history.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [changed]
+                properties:
+                  changed: { type: boolean, description: False if there was no obstacle. }
+              examples:
+                unneeded:
+                  value: { changed: false }
         '401': { $ref: '#/components/responses/Unauthenticated' }
         '403': { $ref: '#/components/responses/Forbidden' }
         '503': { $ref: '#/components/responses/Unavailable' }

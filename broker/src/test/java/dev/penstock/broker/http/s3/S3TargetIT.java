@@ -9,6 +9,7 @@ import dev.penstock.broker.http.auth.S3Signer;
 import dev.penstock.storage.backup.BackupId;
 import dev.penstock.storage.backup.BackupTarget;
 import dev.penstock.storage.backup.BackupWriter;
+import dev.penstock.storage.backup.LockHolder;
 import dev.penstock.storage.backup.Pruning;
 import dev.penstock.storage.backup.StoreSnapshot;
 import dev.penstock.storage.backup.StoredBackup;
@@ -98,11 +99,16 @@ class S3TargetIT extends TargetContract {
         for (String source : List.of("one", "two")) {
             byte[] command = CommandCodec.encodeCommand(new Command.SourceIntent(source, "shop", source, source));
             machine.apply(1, machine.appliedIndex() + 1, CommandCodec.envelope(1, 0, 0, List.of(command)));
-            BackupWriter.write(target, () -> new StoreSnapshot(store, "c1"), Clock.systemUTC());
+            BackupWriter.write(
+                    target,
+                    () -> new StoreSnapshot(store, "c1"),
+                    BackupWriter.Options.ofCommand(false),
+                    Clock.systemUTC());
         }
         InMemoryStore restored = new InMemoryStore();
 
-        assertThat(Pruning.prune(target, any -> true, 1, Clock.systemUTC()).freedBytes())
+        assertThat(Pruning.prune(target, any -> true, 1, LockHolder.ofCommand(), Clock.systemUTC())
+                        .freedBytes())
                 .isPositive();
         StoredBackup.open(target, BackupId.allIn(target).get(0)).copyTo(restored);
 
