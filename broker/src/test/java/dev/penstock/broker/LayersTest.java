@@ -172,6 +172,7 @@ class LayersTest {
         confine("org.apache.kafka..", "dev.penstock.sinks.kafka..");
         confine("io.micrometer..", "dev.penstock.broker.metrics..");
         confine("org.commonmark..", "dev.penstock.broker.http.console..");
+        confine("software.amazon..", "dev.penstock.broker.http.aws..");
         confine("picocli..", "dev.penstock.broker.cli..");
         confine("org.bouncycastle..", "dev.penstock.broker.tls..");
         confine("net.jpountz..", "dev.penstock.storage.codec..");

@@ -1,13 +1,14 @@
 package dev.penstock.broker.boot;
 
 import dev.penstock.broker.config.S3Settings;
-import dev.penstock.broker.http.auth.S3Signer;
-import dev.penstock.broker.http.s3.S3Target;
+import dev.penstock.broker.http.aws.AwsIdentity;
+import dev.penstock.broker.http.aws.S3Target;
 import dev.penstock.storage.backup.BackupTarget;
 import dev.penstock.storage.backup.DirectoryTarget;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Opens the target that an operator has named. Stateless. */
@@ -16,14 +17,13 @@ public final class BackupTargets {
     private BackupTargets() {}
 
     /** @param s3 is asked only if the target is a bucket */
-    public static BackupTarget open(String target, Supplier<S3Settings> s3) throws IOException {
+    public static BackupTarget open(String target, Supplier<S3Settings> s3, Optional<AwsIdentity> aws)
+            throws IOException {
         try {
             if (!target.startsWith(S3Settings.SCHEME)) {
                 return new DirectoryTarget(Path.of(target));
             }
-            S3Settings server = s3.get();
-            S3Signer signer = new S3Signer(server.accessKeyId(), server.secretAccessKey()::reveal, server.region());
-            return new S3Target(URI.create(target), URI.create(server.endpoint()), signer, server.authoritiesFile());
+            return new S3Target(URI.create(target), s3.get(), aws);
         } catch (IllegalArgumentException e) {
             throw new IOException(e.getMessage(), e);
         }

@@ -8,6 +8,7 @@ import dev.penstock.broker.backup.PacedSnapshot;
 import dev.penstock.broker.backup.SnapshotExports;
 import dev.penstock.broker.config.BackupSettings;
 import dev.penstock.broker.config.NodeConfig;
+import dev.penstock.broker.http.aws.AwsIdentity;
 import dev.penstock.broker.leader.SlotGuard;
 import dev.penstock.broker.ports.CommandExecutor;
 import dev.penstock.broker.ports.DaemonThreads;
@@ -46,7 +47,12 @@ final class NodeBackups implements AutoCloseable {
             Executors.newSingleThreadScheduledExecutor(new DaemonThreads("penstock-backup"));
     private volatile @Nullable RaftNode raft;
 
-    NodeBackups(NodeConfig config, RaftPorts ports, Supplier<List<SourceStatus>> sources, OpenParts open)
+    NodeBackups(
+            NodeConfig config,
+            RaftPorts ports,
+            Supplier<List<SourceStatus>> sources,
+            Optional<AwsIdentity> aws,
+            OpenParts open)
             throws StartRefused {
         this.ports = ports;
         this.origin = NodeSettings.origin(config);
@@ -58,7 +64,7 @@ final class NodeBackups implements AutoCloseable {
             this.schedule = Optional.empty();
             return;
         }
-        BackupTarget target = open.add("backup target", openTarget(settings));
+        BackupTarget target = open.add("backup target", openTarget(settings, aws));
         BackupSchedule.Cluster cluster = new BackupSchedule.Cluster(
                 origin.cluster(),
                 config.node().id(),
@@ -69,9 +75,9 @@ final class NodeBackups implements AutoCloseable {
         this.schedule = Optional.of(new BackupSchedule(settings, cluster, target, Clock.systemUTC()));
     }
 
-    private static BackupTarget openTarget(BackupSettings settings) throws StartRefused {
+    private static BackupTarget openTarget(BackupSettings settings, Optional<AwsIdentity> aws) throws StartRefused {
         try {
-            return BackupTargets.open(settings.target(), settings.s3()::orElseThrow);
+            return BackupTargets.open(settings.target(), settings.s3()::orElseThrow, aws);
         } catch (IOException e) {
             throw new StartRefused(
                     StartRefused.Reason.UNWRITABLE,

@@ -15,6 +15,8 @@ import dev.penstock.broker.groups.GroupLimits;
 import dev.penstock.broker.groups.GroupService;
 import dev.penstock.broker.groups.StreamRetention;
 import dev.penstock.broker.http.audit.AuditTrail;
+import dev.penstock.broker.http.aws.AwsIdentity;
+import dev.penstock.broker.http.aws.RdsLogins;
 import dev.penstock.broker.inspect.FilterTrial;
 import dev.penstock.broker.keys.KeyCatchUp;
 import dev.penstock.broker.keys.KeyRing;
@@ -104,9 +106,12 @@ final class NodeServices {
         filters = new FilterTrial(ports, batches);
         retention = new StreamRetention(ports, ports, ports);
 
-        sources = new ClusterSources(NodeSettings.sources(config), ports, added -> NodeSettings.source(config, added));
+        Optional<AwsIdentity> aws = NodeSettings.aws(config);
+        RdsLogins logins = new RdsLogins(aws, Clock.systemUTC());
+        sources = new ClusterSources(
+                NodeSettings.sources(config, logins), ports, added -> NodeSettings.source(config, added, logins));
         groups = openGroups(config, submitter, batches, network, open);
-        backups = new NodeBackups(config, ports, this::sourceStatus, open);
+        backups = new NodeBackups(config, ports, this::sourceStatus, aws, open);
         readers = new SourceReaders(groups.delivery().sourceLog(), ports, sources, backups.guard());
         backfills = new BackfillService(submitter, ports, ports, readers);
 
@@ -126,7 +131,7 @@ final class NodeServices {
         metrics.countWith(groups.delivery().policyCounts());
         metrics.watchBackups(backups::status);
         var endpoints = open.add("endpoint connections", NodeWebhooks.openClient(config, network.loops()));
-        sinks = NodeSinks.open(config, ports, groups, endpoints, sources, metrics.sinks());
+        sinks = NodeSinks.open(config, ports, groups, endpoints, sources, logins, metrics.sinks());
         webhooks = NodeWebhooks.open(
                 config, ports, groups, masterKey, network, metrics.webhooks(), sinks.stored(), endpoints);
         status = open.add("status", openStatus(config, disk, network));

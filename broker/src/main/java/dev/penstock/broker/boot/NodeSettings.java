@@ -8,6 +8,8 @@ import dev.penstock.broker.config.SourceSettings;
 import dev.penstock.broker.http.HttpLimits;
 import dev.penstock.broker.http.auth.ApiKey;
 import dev.penstock.broker.http.auth.Permission;
+import dev.penstock.broker.http.aws.AwsIdentity;
+import dev.penstock.broker.http.aws.RdsLogins;
 import dev.penstock.broker.keys.MasterKey;
 import dev.penstock.broker.raft.RaftConfig;
 import dev.penstock.broker.raft.members.NodeAddress;
@@ -23,6 +25,7 @@ import dev.penstock.storage.kv.rocks.RocksTuning;
 import dev.penstock.storage.model.AddedSource;
 import dev.penstock.storage.model.SourceSetup;
 import dev.penstock.storage.model.TaggedFields;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -76,15 +79,26 @@ public final class NodeSettings {
                 defaults.maxBackgroundJobs());
     }
 
+    public static Optional<AwsIdentity> aws(NodeConfig config) {
+        return config.aws().map(settings -> new AwsIdentity(settings, Clock.systemUTC()));
+    }
+
+    /** For checks outside a running node, which get their own credentials for AWS. */
     public static List<SourceConfig> sources(NodeConfig config) {
-        return config.source().map(source -> List.of(source(config, source))).orElse(List.of());
+        return sources(config, new RdsLogins(aws(config), Clock.systemUTC()));
+    }
+
+    static List<SourceConfig> sources(NodeConfig config, RdsLogins logins) {
+        return config.source()
+                .map(source -> List.of(source(config, source, logins)))
+                .orElse(List.of());
     }
 
     /**
      * Settings of a source that was added while the cluster ran. The password is read, or opened, again at each
      * connection.
      */
-    static SourceConfig source(NodeConfig config, AddedSource added) {
+    static SourceConfig source(NodeConfig config, AddedSource added, RdsLogins logins) {
         SourceSetup setup = added.setup();
         TaggedFields fields = AddedSourceSettings.of(added);
         SourceSettings settings = new SourceSettings(
@@ -99,7 +113,7 @@ public final class NodeSettings {
                 SourceConfig.Limits.defaults().walSenderTimeoutMillis(),
                 // SourceService decides about the adoption when the source is added.
                 Optional.of(false));
-        return source(config, settings, () -> password(config, added));
+        return source(config, settings, () -> logins.password(settings.url(), password(config, added)));
     }
 
     private static String password(NodeConfig config, AddedSource added) {
@@ -116,9 +130,12 @@ public final class NodeSettings {
                                         + " cluster.master_key, or add the source again with its password"));
     }
 
-    private static SourceConfig source(NodeConfig config, SourceSettings source) {
+    private static SourceConfig source(NodeConfig config, SourceSettings source, RdsLogins logins) {
         return source(
-                config, source, () -> source.password().map(Secret::reveal).orElse(""));
+                config,
+                source,
+                () -> logins.password(
+                        source.url(), source.password().map(Secret::reveal).orElse("")));
     }
 
     private static SourceConfig source(NodeConfig config, SourceSettings source, Supplier<String> password) {

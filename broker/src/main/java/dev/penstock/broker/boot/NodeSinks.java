@@ -1,7 +1,9 @@
 package dev.penstock.broker.boot;
 
+import dev.penstock.broker.config.DatabaseUrl;
 import dev.penstock.broker.config.NodeConfig;
 import dev.penstock.broker.groups.GroupService;
+import dev.penstock.broker.http.aws.RdsLogins;
 import dev.penstock.broker.http.webhooks.SearchRequests;
 import dev.penstock.broker.ports.CommandExecutor;
 import dev.penstock.broker.settings.SettingCodec;
@@ -29,13 +31,15 @@ record NodeSinks(SinkService service, StoredSinks stored) {
             GroupService groups,
             EndpointClient client,
             ClusterSources sources,
+            RdsLogins logins,
             SinkObserver observer) {
         AddressRule rule = AddressRule.allowing(config.webhooks().allowedNetworks());
         SinkPorts sinkPorts = new SinkPorts(
                 rule::allows,
                 term -> confirmLeader(ports, term),
                 new SearchRequests(client),
-                stream -> new PostgresSinkSource(sources, ports, stream));
+                stream -> new PostgresSinkSource(sources, ports, stream),
+                (url, given) -> logins.password(DatabaseUrl.parse(url), given));
         SettingCodec codec = new SettingCodec(ports::hasFeatureLevel, NodeSettings.masterKey(config));
         SinkService service = new SinkService(
                 groups,

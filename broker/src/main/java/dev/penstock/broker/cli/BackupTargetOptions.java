@@ -1,8 +1,12 @@
 package dev.penstock.broker.cli;
 
 import dev.penstock.broker.boot.BackupTargets;
+import dev.penstock.broker.boot.NodeSettings;
+import dev.penstock.broker.config.BackupSettings;
+import dev.penstock.broker.config.NodeConfig;
 import dev.penstock.broker.config.S3Settings;
 import dev.penstock.broker.config.Secret;
+import dev.penstock.broker.http.aws.AwsIdentity;
 import dev.penstock.storage.backup.BackupTarget;
 import dev.penstock.storage.backup.ForeignHistoryException;
 import dev.penstock.storage.backup.TargetBusyException;
@@ -21,6 +25,8 @@ final class BackupTargetOptions {
 
     private static final String KEY_ID = "PENSTOCK_S3_ACCESS_KEY_ID";
     private static final String SECRET = "PENSTOCK_S3_SECRET_ACCESS_KEY";
+    private static final String TOKEN = "PENSTOCK_S3_SESSION_TOKEN";
+    private static final String PROXY = "PENSTOCK_S3_PROXY";
 
     interface Work {
         void in(BackupTarget target) throws IOException;
@@ -29,20 +35,22 @@ final class BackupTargetOptions {
     @Parameters(
             index = "0",
             paramLabel = "TARGET",
-            description = "A directory of this machine, or s3://BUCKET/PREFIX. A bucket needs the variables " + KEY_ID
-                    + " and " + SECRET + ".")
+            description =
+                    "A directory of this machine, or s3://BUCKET/PREFIX. A bucket needs --config, or the variables "
+                            + KEY_ID + " and " + SECRET + ", with " + TOKEN + " for a temporary key.")
     private String target = "";
 
     @Option(
             names = "--s3-endpoint",
             paramLabel = "URL",
-            description = "Server of the bucket. Default: PENSTOCK_S3_ENDPOINT.")
+            description = "Server of the bucket. Default: PENSTOCK_S3_ENDPOINT. " + PROXY + " can name a proxy.")
     private String endpoint = "";
 
     @Option(
             names = "--s3-region",
             paramLabel = "NAME",
-            description = "Default: PENSTOCK_S3_REGION, else " + S3Settings.DEFAULT_REGION + ".")
+            description = "Default: PENSTOCK_S3_REGION, else the region in the endpoint's name, else "
+                    + S3Settings.DEFAULT_REGION + ".")
     private String region = "";
 
     @Option(
@@ -51,15 +59,29 @@ final class BackupTargetOptions {
             description = "Further trusted certificates for that server, in PEM.")
     private @Nullable Path authorities;
 
+    @Option(names = "--s3-virtual-host", description = "Put the bucket in the host name instead of the path.")
+    private boolean virtualHost;
+
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            description =
+                    "A node's configuration, whose sections backup.s3 and aws say how to reach the bucket. Default for restore: penstock.yaml.")
+    private @Nullable Path config;
+
     @Spec(Spec.Target.MIXEE)
     private @Nullable CommandSpec command;
 
     void run(Work work) {
-        run(Optional.empty(), work);
+        run(config == null ? Optional.empty() : Optional.of(node()), work);
     }
 
-    /** @param configured applies if neither an option nor a variable names an endpoint */
-    void run(Optional<S3Settings> configured, Work work) {
+    NodeConfig node() {
+        return StoppedNode.load(config == null ? Path.of("penstock.yaml") : config, Objects.requireNonNull(command));
+    }
+
+    /** @param node its backup.s3 applies if neither an option nor a variable names an endpoint */
+    void run(Optional<NodeConfig> node, Work work) {
         if (target.isBlank() || (target.matches("(?s)\\w+:/.*") && !target.matches(S3Settings.TARGET))) {
             throw new CommandFailed(
                     ExitCode.USAGE,
@@ -67,8 +89,11 @@ final class BackupTargetOptions {
                     "a prefix may have letters, digits and the characters _ . = - /");
         }
         String url = endpoint.isEmpty() ? variable("PENSTOCK_S3_ENDPOINT") : endpoint;
+        Optional<S3Settings> configured =
+                node.flatMap(NodeConfig::backup).flatMap(BackupSettings::s3).filter(any -> url.isEmpty());
+        Optional<AwsIdentity> aws = node.flatMap(NodeSettings::aws);
         try (BackupTarget opened = BackupTargets.open(
-                target, () -> configured.filter(any -> url.isEmpty()).orElseGet(() -> s3(url)))) {
+                target, () -> withOptions(configured.orElseGet(() -> s3(url, aws.isPresent()))), aws)) {
             work.in(opened);
         } catch (ForeignHistoryException e) {
             throw new CommandFailed(
@@ -83,23 +108,49 @@ final class BackupTargetOptions {
     }
 
     /** The variables of AWS are not read, because beside Penstock they usually have a key of its SQS API. */
-    private S3Settings s3(String url) {
+    private S3Settings s3(String url, boolean hasProvider) {
         if (!url.matches(S3Settings.ENDPOINT)) {
             throw new CommandFailed(
                     ExitCode.USAGE,
                     "a bucket needs the URL of its server, without a path",
-                    "give --s3-endpoint https://HOST, or set PENSTOCK_S3_ENDPOINT");
+                    "give --s3-endpoint https://HOST, set PENSTOCK_S3_ENDPOINT, or give --config with backup.s3");
         }
-        if (variable(KEY_ID).isEmpty() || variable(SECRET).isEmpty()) {
-            throw new CommandFailed(ExitCode.USAGE, "no credentials for " + target, "set " + KEY_ID + " and " + SECRET);
+        Optional<String> keyId = given(variable(KEY_ID));
+        if (keyId.isPresent() != secret(SECRET).isPresent() || (keyId.isEmpty() && !hasProvider)) {
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    "no credentials for " + target,
+                    "set " + KEY_ID + " and " + SECRET + ", or give --config with aws.credentials");
         }
-        String named = region.isEmpty() ? variable("PENSTOCK_S3_REGION") : region;
         return new S3Settings(
                 url,
-                named.isEmpty() ? S3Settings.DEFAULT_REGION : named,
-                variable(KEY_ID),
-                new Secret.FromEnvironment(SECRET, variable(SECRET)),
-                Optional.ofNullable(authorities));
+                given(variable("PENSTOCK_S3_REGION")),
+                keyId,
+                secret(SECRET),
+                secret(TOKEN),
+                false,
+                Optional.empty(),
+                Optional.empty());
+    }
+
+    private S3Settings withOptions(S3Settings s3) {
+        return new S3Settings(
+                s3.endpoint(),
+                given(region).or(s3::region),
+                s3.accessKeyId(),
+                s3.secretAccessKey(),
+                s3.sessionToken(),
+                virtualHost || s3.virtualHost(),
+                secret(PROXY).or(s3::proxy),
+                Optional.ofNullable(authorities).or(s3::authoritiesFile));
+    }
+
+    private Optional<Secret> secret(String name) {
+        return given(variable(name)).map(value -> new Secret.FromEnvironment(name, value));
+    }
+
+    private static Optional<String> given(String text) {
+        return text.isEmpty() ? Optional.empty() : Optional.of(text);
     }
 
     private String variable(String name) {

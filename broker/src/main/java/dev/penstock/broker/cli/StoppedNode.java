@@ -36,7 +36,7 @@ final class StoppedNode {
     }
 
     void change(Change change) {
-        NodeConfig node = load();
+        NodeConfig node = load(config, Objects.requireNonNull(command));
         Path root = node.node().dataDir();
         if (!DataDirectory.isBelongingToANode(root)) {
             throw new CommandFailed(
@@ -55,11 +55,9 @@ final class StoppedNode {
         }
     }
 
-    NodeConfig load() {
+    static NodeConfig load(Path config, CommandSpec command) {
         try {
-            return ConfigLoader.load(
-                            config,
-                            PenstockCommand.cli(Objects.requireNonNull(command)).environment())
+            return ConfigLoader.load(config, PenstockCommand.cli(command).environment())
                     .config();
         } catch (ConfigRefused e) {
             throw new CommandFailed(

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.broker.Excerpt;
 import dev.penstock.broker.boot.NodeRestore;
-import dev.penstock.broker.config.BackupSettings;
 import dev.penstock.broker.config.NodeConfig;
 import dev.penstock.storage.backup.BackupCatalog;
 import dev.penstock.storage.backup.BackupId;
@@ -27,6 +26,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -271,16 +271,13 @@ final class StoredBackupCommands {
                   ./penstock sources resync SOURCE --yes
                 Sinks and saved offsets may be ahead of the backup: see docs/production/backup.md.""";
 
-        @Mixin
-        private final StoppedNode node = new StoppedNode();
-
         @Option(names = "--backup", paramLabel = "NAME", description = "The backup to restore. Default: the newest.")
         private @Nullable String name;
 
         @Override
         public void run() {
-            NodeConfig config = node.load();
-            options.run(config.backup().flatMap(BackupSettings::s3), target -> restore(target, config));
+            NodeConfig config = options.node();
+            options.run(Optional.of(config), target -> restore(target, config));
         }
 
         /** The newest of all may be the empty backup of a cluster that has started over, so only a person can choose a history. */

@@ -58,6 +58,7 @@ public final class ConfigLoader {
             return null;
         }
         EnvironmentOverrides.apply(environment, top, problems);
+        AwsVariables.apply(environment, top);
         Path baseDirectory = file.toAbsolutePath().normalize().resolveSibling("");
         SecretBinder secrets = new SecretBinder(problems, environment, baseDirectory);
         BoundValues bound = new BoundValues();
@@ -124,6 +125,7 @@ public final class ConfigLoader {
                 config.webhooks(),
                 config.storage(),
                 config.backup(),
+                config.aws(),
                 config.timeouts(),
                 config.log(),
                 config.insecure());

@@ -44,7 +44,8 @@ final class NodeChecks {
         new RaftTlsChecks(bound, problems).run();
         checkNetworks("http.trusted_proxies");
         checkNetworks("webhooks.allowed_networks");
-        checkProxy();
+        List.of("webhooks.proxy", "aws.proxy", "backup.s3.proxy").forEach(this::checkProxy);
+        new AwsChecks(bound, problems).run();
         checkBackupTarget();
         checkOrder("timeouts.election_min", "timeouts.election_max", true);
         checkOrder("limits.connections_per_address", "limits.connections", false);
@@ -67,7 +68,7 @@ final class NodeChecks {
         bound.get("backup.target", String.class).ifPresent(target -> {
             if (target.startsWith(S3Settings.SCHEME)) {
                 if (bound.get("backup.s3.endpoint", String.class).isEmpty()) {
-                    add("backup.target", "expected backup.s3 with the endpoint and the credentials of this bucket");
+                    add("backup.target", "expected backup.s3 with the endpoint of this bucket");
                 }
             } else if (bound.get("node.data_dir", Path.class)
                     .filter(data -> (target + "/").startsWith(data + "/"))
@@ -242,12 +243,12 @@ final class NodeChecks {
         }
     }
 
-    private void checkProxy() {
-        bound.get("webhooks.proxy", Secret.class).ifPresent(url -> {
+    private void checkProxy(String key) {
+        bound.get(key, Secret.class).ifPresent(url -> {
             try {
                 EndpointProxy.parse(url.reveal().strip());
             } catch (IllegalArgumentException e) {
-                add("webhooks.proxy", String.valueOf(e.getMessage()));
+                add(key, String.valueOf(e.getMessage()));
             }
         });
     }

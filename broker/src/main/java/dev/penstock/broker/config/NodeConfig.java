@@ -58,6 +58,11 @@ public record NodeConfig(
                 doc = "Scheduled [backups](../production/backup.md); without it there are none. The same on all nodes.")
         Optional<BackupSettings> backup,
 
+        @Setting(
+                key = "aws",
+                doc = "The node's [credentials for AWS](../production/aws.md); without it the node looks for none.")
+        Optional<AwsSettings> aws,
+
         @Setting(key = "timeouts", doc = "How long a node waits.")
         TimeoutSettings timeouts,
 

@@ -3,7 +3,7 @@ package dev.penstock.broker.config;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** The server and the credentials of a bucket. Nothing is looked up elsewhere. */
+/** The server of a bucket, and its key if it has one of its own. */
 public record S3Settings(
         @Setting(
                 key = "endpoint",
@@ -12,14 +12,32 @@ public record S3Settings(
                 patternInWords = "a URL without a path, such as https://s3.example:9000")
         String endpoint,
 
-        @Setting(key = "region", doc = "The region of the bucket.", fallback = S3Settings.DEFAULT_REGION)
-        String region,
+        @Setting(
+                key = "region",
+                doc =
+                        "By default the region in the name of an endpoint of AWS, else `aws.region` if the bucket has no key, else `"
+                                + S3Settings.DEFAULT_REGION + "`.")
+        Optional<String> region,
 
-        @Setting(key = "access_key_id", doc = "The key must be allowed to list, get, put and delete objects.")
-        String accessKeyId,
+        @Setting(
+                key = "access_key_id",
+                doc = "A key for this bucket alone. Without it the credentials come from `aws`.")
+        Optional<String> accessKeyId,
 
         @Setting(key = "secret_access_key", doc = "The secret of that key.", inlineSecret = true)
-        Secret secretAccessKey,
+        Optional<Secret> secretAccessKey,
+
+        @Setting(key = "session_token", doc = "If that key is temporary.", inlineSecret = true)
+        Optional<Secret> sessionToken,
+
+        @Setting(
+                key = "virtual_host",
+                doc = "Requests have the bucket in the host name instead of the path.",
+                fallback = "false")
+        boolean virtualHost,
+
+        @Setting(key = "proxy", doc = "URL of an HTTP proxy, or `none`. By default `aws.proxy`.", inlineSecret = true)
+        Optional<Secret> proxy,
 
         @Setting(key = "ca_file", doc = "Further authorities for the server, PEM, besides those of Java.")
         Optional<Path> authoritiesFile) {

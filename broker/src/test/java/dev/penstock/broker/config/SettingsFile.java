@@ -9,12 +9,12 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Writes configuration files for tests and loads them. */
-final class SettingsFile {
+public final class SettingsFile {
 
     static final String SECRET = "0123456789abcdef0123456789abcdef";
 
     /** The least that a node needs. Five lines. */
-    static final String MINIMAL = """
+    public static final String MINIMAL = """
             cluster: { id: c1, secret: { value: 0123456789abcdef0123456789abcdef } }
             node: { id: n1, data_dir: data }
             keys:
@@ -31,7 +31,7 @@ final class SettingsFile {
         }
     }
 
-    static NodeConfig load(Path directory, String text) {
+    public static NodeConfig load(Path directory, String text) {
         return load(directory, text, Map.of());
     }
 

@@ -117,6 +117,23 @@ class SettingsMappingTest {
                 access_key_id: KEY
                 secret_access_key: { env: DB_PASSWORD }
                 ca_file: /etc/penstock/s3.crt
+                session_token: session
+                virtual_host: true
+                proxy: none
+            aws:
+              credentials: web_identity
+              region: eu-west-2
+              role_arn: arn:role
+              token_file: token
+              endpoint: http://127.0.0.1:1/sts
+              proxy: http://127.0.0.1:2
+              ca_file: ca.pem
+              rds_logins: [reader@db.example]
+              # These belong to other providers.
+              access_key_id:
+              secret_access_key:
+              session_token:
+              token:
             timeouts:
               election_min: 1s
               election_max: 2s
@@ -218,10 +235,26 @@ class SettingsMappingTest {
                                 7_200_000,
                                 Optional.of(new S3Settings(
                                         "https://s3.example",
-                                        "eu-west-1",
-                                        "KEY",
-                                        new Secret.FromEnvironment("DB_PASSWORD", "hunter2"),
+                                        Optional.of("eu-west-1"),
+                                        Optional.of("KEY"),
+                                        Optional.of(new Secret.FromEnvironment("DB_PASSWORD", "hunter2")),
+                                        Optional.of(new Secret.Inline("session")),
+                                        true,
+                                        Optional.of(new Secret.Inline("none")),
                                         Optional.of(Path.of("/etc/penstock/s3.crt")))))),
+                        Optional.of(new AwsSettings(
+                                AwsSettings.Provider.WEB_IDENTITY,
+                                "eu-west-2",
+                                Optional.empty(),
+                                Optional.empty(),
+                                Optional.empty(),
+                                Optional.of("arn:role"),
+                                Optional.of(directory.resolve("token")),
+                                Optional.empty(),
+                                Optional.of("http://127.0.0.1:1/sts"),
+                                Optional.of(new Secret.Inline("http://127.0.0.1:2")),
+                                Optional.of(directory.resolve("ca.pem")),
+                                List.of("reader@db.example"))),
                         new TimeoutSettings(1_000, 2_000, 3_000, 3_000, 20_000),
                         new LogSettings(
                                 LogSettings.Level.DEBUG,

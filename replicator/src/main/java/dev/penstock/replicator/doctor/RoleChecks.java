@@ -43,14 +43,18 @@ final class RoleChecks {
                         refusal.detail(),
                         "the slot is read on such a connection",
                         // Other refusals name their cause, and have a check of their own.
-                        refusal.code().equals("authentication_failed")
-                                ? Fix.byHand(
-                                        "pg_hba.conf needs a line for the database itself (not for 'replication') that"
-                                                + " admits the role from all Penstock nodes")
-                                : Fix.NONE))
+                        refusal.code().equals("authentication_failed") ? loginFix(refusal) : Fix.NONE))
                 .orElseGet(() -> Finding.ok(
                         Check.REPLICATION_CONNECTION,
                         "system " + replication.systemId() + ", timeline " + replication.timeline()));
+    }
+
+    /** An ordinary login has succeeded, so only what replication needs besides can be missing. */
+    private static Fix loginFix(Refusal refusal) {
+        return Fix.byHand(
+                refusal.detail().contains("token of IAM")
+                        ? "set rds.iam_auth_for_replication = 1 in the parameter group"
+                        : "pg_hba.conf needs a line for the database itself (not for 'replication') that admits the role from all Penstock nodes");
     }
 
     static Finding select(Target target, DatabaseState database) {

@@ -9,6 +9,7 @@ import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.storage.model.Lsn;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -89,23 +90,9 @@ final class SqlFaults {
             return pooler(settings, reported);
         }
         return switch (state) {
-            case "28P01" ->
-                retry(
-                        "authentication_failed",
-                        "Postgres refused the password of role '" + settings.user()
-                                + "': " + passwordHint(settings)
-                                + "correct the password in the configuration, or ALTER ROLE "
-                                + quoted(settings.user())
-                                + " PASSWORD '…'; if it has expired, also VALID UNTIL 'infinity' (" + reported + ")",
-                        error);
+            case "28P01", "28000" ->
+                retry("authentication_failed", refusedLogin(state, settings, reported) + " (" + reported + ")", error);
             case "08004" -> rejected(error, settings, reported);
-            case "28000" ->
-                retry(
-                        "authentication_failed",
-                        "Postgres refused role '" + settings.user()
-                                + "': the role must exist WITH LOGIN and pg_hba.conf must admit it from this host to this"
-                                + " database (" + reported + ")",
-                        error);
             case "3D000" ->
                 retry(
                         "database_missing",
@@ -156,9 +143,23 @@ final class SqlFaults {
         };
     }
 
-    private static String passwordHint(PgSettings settings) {
+    private static String refusedLogin(String state, PgSettings settings, String reported) {
+        String role = quoted(settings.user());
+        String password = password(settings);
+        Optional<String> iam = IamHint.of(role, password, reported);
+        if (iam.isEmpty() && state.equals("28P01")) {
+            return "Postgres refused the password of role '" + settings.user() + "': " + PasswordHint.of(password)
+                    + "correct the password in the configuration, or ALTER ROLE " + role
+                    + " PASSWORD '…'; if it has expired, also VALID UNTIL 'infinity'";
+        }
+        return "Postgres refused role '" + settings.user() + "': "
+                + iam.orElse(
+                        "the role must exist WITH LOGIN and pg_hba.conf must admit it from this host to this database");
+    }
+
+    private static String password(PgSettings settings) {
         try {
-            return PasswordHint.of(settings.password().get());
+            return settings.password().get();
         } catch (RuntimeException unreadable) {
             // The file has gone since the connection was opened; the next attempt reports that.
             return "";

@@ -61,11 +61,11 @@ final class Connections {
         }
     }
 
-    private static Properties properties(Server server, int timeoutSeconds) {
+    private static Properties properties(Server server, int timeoutSeconds) throws NotWritten {
         Properties properties = new Properties();
         PGProperty.USER.set(properties, server.user());
         // Even an empty password keeps the driver from looking for one in the node's files.
-        PGProperty.PASSWORD.set(properties, server.password());
+        PGProperty.PASSWORD.set(properties, password(server));
         // With these methods the node would log in with its own Kerberos ticket.
         PGProperty.REQUIRE_AUTH.set(properties, "!gss,!sspi");
         PGProperty.GSS_ENC_MODE.set(properties, "disable");
@@ -84,6 +84,14 @@ final class Connections {
         PGProperty.LOG_SERVER_ERROR_DETAIL.set(properties, false);
         setTls(server.tls(), properties);
         return properties;
+    }
+
+    private static String password(Server server) throws NotWritten {
+        try {
+            return server.password().get();
+        } catch (IllegalStateException e) {
+            throw new NotWritten(Outcome.unavailable("cannot connect to " + server + ": " + e.getMessage()));
+        }
     }
 
     private static void setTls(Server.Tls tls, Properties properties) {

@@ -4,19 +4,21 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
  * A database and how to log in. It has no free-form properties, because some of the driver's load classes or read files.
  *
  * @param hosts unresolved; of several, the primary is used
+ * @param password is asked for each connection; throws {@link IllegalStateException} if it cannot make a token
  * @param addresses says to which addresses a connection may be made
  */
 public record Server(
         List<InetSocketAddress> hosts,
         String database,
         String user,
-        String password,
+        Supplier<String> password,
         Tls tls,
         Predicate<InetAddress> addresses) {
 

@@ -120,6 +120,11 @@ final class SqlFailures {
         String state = state(e);
         String reason = "cannot connect to " + server + ": " + causes(e);
         boolean refusedByDriver = details(e).isEmpty() && state.equals("08004");
+        if (state.startsWith("28") && reason.contains("PAM authentication")) {
+            return Outcome.misconfigured(
+                    reason
+                            + "; on RDS the role logs in with IAM, so the sink needs an entry in aws.rds_logins and the permission rds-db:connect");
+        }
         if (state.startsWith("28") || state.equals("3D000") || state.equals("42501") || refusedByDriver) {
             return Outcome.misconfigured(reason + "; correct the settings database and password");
         }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -151,13 +152,25 @@ class FaultsIT {
 
         assertOutcome(check(db.server("postgres", "a/b?c=d")), Fault.CONFIGURATION, "\"a/b?c=d\" does not exist");
         assertOutcome(
-                check(new Server(good.hosts(), "postgres", "postgres", "", required, good.addresses())),
+                check(new Server(good.hosts(), "postgres", "postgres", () -> "", required, good.addresses())),
                 Fault.CONFIGURATION,
                 "does not support SSL");
         assertOutcome(
-                check(new Server(good.hosts(), "postgres", "postgres", "", good.tls(), address -> false)),
+                check(new Server(good.hosts(), "postgres", "postgres", () -> "", good.tls(), address -> false)),
                 Fault.CONFIGURATION,
                 "127.0.0.1, which is not public");
+    }
+
+    @Test
+    void shouldTryAgainLaterIfThereIsNoTokenForTheLogin() {
+        Server good = db.server("postgres");
+        Supplier<String> none = () -> {
+            throw new IllegalStateException("no credentials");
+        };
+
+        assertThat(check(new Server(good.hosts(), "postgres", "postgres", none, good.tls(), good.addresses())))
+                .isEqualTo(Outcome.unavailable(
+                        "cannot connect to postgres@" + good.places() + "/postgres: no credentials"));
     }
 
     private Outcome check(Server server) {

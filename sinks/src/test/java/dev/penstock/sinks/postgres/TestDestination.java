@@ -139,7 +139,7 @@ final class TestDestination implements BeforeEachCallback, AfterEachCallback {
 
     Server server(String user, String name) {
         List<InetSocketAddress> hosts = List.of(InetSocketAddress.createUnresolved("127.0.0.1", port()));
-        return new Server(hosts, name, user, "s3cret", Server.Tls.PREFERRED, InetAddress::isLoopbackAddress);
+        return new Server(hosts, name, user, () -> "s3cret", Server.Tls.PREFERRED, InetAddress::isLoopbackAddress);
     }
 
     PostgresSettings settings(Server server, Mode mode, Option... options) {

@@ -38,7 +38,7 @@ final class SigningKeys {
         return derived;
     }
 
-    static Hmac derive(String secret, String date, String region, String service) {
+    private static Hmac derive(String secret, String date, String region, String service) {
         Hmac derived = new Hmac(bytes("AWS4" + secret));
         for (String part : List.of(date, region, service, "aws4_request")) {
             derived = new Hmac(derived.of(bytes(part)));

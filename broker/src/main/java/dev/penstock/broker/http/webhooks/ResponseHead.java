@@ -39,6 +39,7 @@ record ResponseHead(int status, OptionalLong retryAfterMillis, Map<String, Strin
             "upgrade",
             "via",
             "www-authenticate",
+            "x-amz-bucket-region",
             "x-amzn-errortype",
             "x-amzn-requestid",
             "x-ratelimit-limit",

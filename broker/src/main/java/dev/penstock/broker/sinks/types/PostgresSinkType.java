@@ -123,8 +123,11 @@ final class PostgresSinkType implements SinkType {
         Transform transform = GroupSettings.transformOf(config.group());
         checkGroup(config.group(), mode, transform);
         PostgresUrl url = PostgresUrl.parse(config.get(DATABASE));
-        Server server =
-                url.server(config.find(PASSWORD).orElse(""), config.find(TLS_CA).orElse(""), ports.addresses());
+        String password = config.find(PASSWORD).orElse("");
+        Server server = url.server(
+                () -> ports.postgresPassword().apply(url.text(), password),
+                config.find(TLS_CA).orElse(""),
+                ports.addresses());
         PostgresSettings settings = new PostgresSettings(
                 config.name(),
                 server,

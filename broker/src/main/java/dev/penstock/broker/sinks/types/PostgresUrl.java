@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * The connection string of a Postgres sink. It is read like that of a source, but may name no file, because whoever
@@ -79,7 +80,7 @@ final class PostgresUrl {
     }
 
     /** @param authorities certificates in PEM, or empty */
-    Server server(String password, String authorities, Predicate<InetAddress> addresses) {
+    Server server(Supplier<String> password, String authorities, Predicate<InetAddress> addresses) {
         DatabaseUrl url = string.url();
         List<InetSocketAddress> hosts = url.hosts().stream()
                 .map(host -> InetSocketAddress.createUnresolved(host.host(), host.port()))

@@ -25,10 +25,14 @@ import java.util.function.Function;
 public final class MemorySinkType implements SinkType {
 
     public static final String PASSWORD = "correct horse";
-    public static final SinkPorts PORTS =
-            new SinkPorts(address -> false, CompletableFuture::completedFuture, new TypesenseStandIn(), stream -> {
+    public static final SinkPorts PORTS = new SinkPorts(
+            address -> false,
+            CompletableFuture::completedFuture,
+            new TypesenseStandIn(),
+            stream -> {
                 throw new UnsupportedOperationException("these sinks have no source");
-            });
+            },
+            (url, password) -> password);
 
     private static final Setting<URI> ENDPOINT =
             Setting.tagged(1, 5, "endpoint", ValueType.url("mem"), "The list.").required();

@@ -63,14 +63,14 @@ class PostgresUrlTest {
         "?sslmode=require, PEM, verify-ca"
     })
     void shouldVerifyTheServerAsLibpqDoes(String query, String authorities, String mode) {
-        Server server = PostgresUrl.parse(URL + query).server("", authorities, address -> false);
+        Server server = PostgresUrl.parse(URL + query).server(() -> "", authorities, address -> false);
 
         assertThat(server.tls().mode()).isEqualTo(mode);
     }
 
     @Test
     void shouldRefuseAuthoritiesThatWouldNotBeUsed() {
-        assertThatThrownBy(() -> PostgresUrl.parse(URL + "?sslmode=prefer").server("", "PEM", address -> false))
+        assertThatThrownBy(() -> PostgresUrl.parse(URL + "?sslmode=prefer").server(() -> "", "PEM", address -> false))
                 .hasMessageContaining("'tls_ca' has no effect");
     }
 }

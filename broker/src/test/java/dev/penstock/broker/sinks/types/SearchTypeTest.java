@@ -53,7 +53,11 @@ class SearchTypeTest {
         return type.destination(
                 config,
                 new SinkPorts(
-                        address -> false, CompletableFuture::completedFuture, server, MemorySinkType.PORTS.sources()));
+                        address -> false,
+                        CompletableFuture::completedFuture,
+                        server,
+                        MemorySinkType.PORTS.sources(),
+                        MemorySinkType.PORTS.postgresPassword()));
     }
 
     private List<Outcome> send(GroupConfig group, String index, String id, SinkEvent e) throws Exception {

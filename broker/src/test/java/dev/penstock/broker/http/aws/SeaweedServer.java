@@ -1,4 +1,4 @@
-package dev.penstock.broker.http.s3;
+package dev.penstock.broker.http.aws;
 
 import dev.penstock.broker.FreePorts;
 import java.io.IOException;

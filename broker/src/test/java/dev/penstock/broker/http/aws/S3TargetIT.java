@@ -1,11 +1,12 @@
-package dev.penstock.broker.http.s3;
+package dev.penstock.broker.http.aws;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.penstock.broker.http.auth.S3Signer;
+import dev.penstock.broker.config.S3Settings;
+import dev.penstock.broker.config.Secret;
 import dev.penstock.storage.backup.BackupId;
 import dev.penstock.storage.backup.BackupTarget;
 import dev.penstock.storage.backup.BackupWriter;
@@ -63,8 +64,15 @@ class S3TargetIT extends TargetContract {
     private static S3Target open(String location, String secret) throws IOException {
         return new S3Target(
                 URI.create(location),
-                server.endpoint,
-                new S3Signer(SeaweedServer.KEY_ID, () -> secret, "us-east-1"),
+                new S3Settings(
+                        server.endpoint.toString(),
+                        Optional.empty(),
+                        Optional.of(SeaweedServer.KEY_ID),
+                        Optional.of(new Secret.Inline(secret)),
+                        Optional.empty(),
+                        false,
+                        Optional.empty(),
+                        Optional.empty()),
                 Optional.empty());
     }
 
