@@ -10,12 +10,14 @@ import org.jspecify.annotations.Nullable;
  * @param to offset after the seek; with a dry run the offset that the group would have
  * @param events number of events from {@code to} on, before the filter
  * @param matching what the group's filter selects; null unless it was a dry run
+ * @param moved number of events between the two offsets, negative backwards; null unless a restore has made the offsets jump there
  */
 public record Sought(
         String from,
         String to,
         long events,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Matching matching) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Matching matching,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long moved) {
 
     /**
      * Numbers of events that the group's filter selects.
@@ -29,6 +31,10 @@ public record Sought(
 
     public Sought(String from, String to, long events) {
         this(from, to, events, null);
+    }
+
+    public Sought(String from, String to, long events, @Nullable Matching matching) {
+        this(from, to, events, matching, null);
     }
 
     /** JSON of the HTTP API, in one line. */

@@ -158,7 +158,11 @@ final class NodeSamples {
 
     private static Samples.Stream stream(StreamState stream) {
         return new Samples.Stream(
-                stream.name(), stream.end() - stream.earliest(), stream.bytes(), stream.earliest(), stream.end());
+                stream.name(),
+                stream.end() - stream.earliest(),
+                stream.bytes(),
+                stream.shown(stream.earliest()),
+                stream.shown(stream.end()));
     }
 
     private List<Samples.Group> groups() {

@@ -10,6 +10,7 @@ import dev.penstock.client.Transform;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -87,7 +88,8 @@ final class GroupsCommand extends ParentCommand {
     }
 
     private static String effect(Sought seek) {
-        long forward = Long.parseLong(seek.to()) - Long.parseLong(seek.from());
+        long forward =
+                Objects.requireNonNullElse(seek.moved(), Long.parseLong(seek.to()) - Long.parseLong(seek.from()));
         String moved = Quantities.count(Math.abs(forward), "event") + " of the stream";
         return (forward > 0 ? "it skips " + moved + ", " : forward < 0 ? "it reads " + moved + " again, " : "it ")
                 + "drops its unacknowledged messages before the new position, and its receipts become invalid";

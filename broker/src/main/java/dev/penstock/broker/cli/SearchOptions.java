@@ -2,6 +2,7 @@ package dev.penstock.broker.cli;
 
 import dev.penstock.client.EventSearch;
 import dev.penstock.client.PenstockClient;
+import dev.penstock.storage.model.Numbering;
 import picocli.CommandLine.Option;
 
 /** The options that {@code events} and {@code history} share, and the progress of their search. One use. */
@@ -40,7 +41,11 @@ final class SearchOptions {
             long left = newestFirst
                     ? Long.parseLong(scan.from()) - Long.parseLong(scan.earliest())
                     : Long.parseLong(scan.end()) - Long.parseLong(scan.to());
-            session.err().println("searching: " + Quantities.count(left, "event") + " left");
+            // After a restore the offsets can jump, and their difference is no count.
+            boolean isCount = Long.parseLong(scan.end()) < Numbering.LOWEST_JUMP;
+            String at = newestFirst ? scan.from() : scan.to();
+            session.err()
+                    .println("searching: " + (isCount ? Quantities.count(left, "event") + " left" : "at offset " + at));
         }
     }
 }

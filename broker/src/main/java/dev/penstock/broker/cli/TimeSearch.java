@@ -1,7 +1,9 @@
 package dev.penstock.broker.cli;
 
 import dev.penstock.client.Event;
+import dev.penstock.client.EventQuery;
 import dev.penstock.client.PenstockClient;
+import dev.penstock.client.StartAt;
 import dev.penstock.client.StreamInfo;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,6 +21,12 @@ final class TimeSearch {
     static long shortlyBefore(PenstockClient client, StreamInfo stream, Instant time) {
         long low = Long.parseLong(stream.earliest());
         long high = Long.parseLong(stream.latest());
+        if (high - low != stream.events()) {
+            // The offsets jump after a restore. Nodes that can do this can also search by time.
+            EventQuery query = EventQuery.OLDEST.startingAt(StartAt.time(time));
+            return Long.parseLong(
+                    client.search(stream.name()).list(query, 1).scan().from());
+        }
         while (low < high) {
             long middle = (low + high) >>> 1;
             List<Event> found = client.events(stream.name(), Long.toString(middle), 1, Duration.ZERO)

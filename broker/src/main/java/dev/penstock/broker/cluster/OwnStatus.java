@@ -193,7 +193,7 @@ public final class OwnStatus implements AutoCloseable {
                     .map(stream -> new StreamEnd(
                             stream.id(),
                             stream.name(),
-                            stream.end(),
+                            stream.shown(stream.end()),
                             String.format(Locale.ROOT, "%016x", stream.chain())))
                     .toList();
             Map<String, SourcePosition> positions = new LinkedHashMap<>();

@@ -109,7 +109,17 @@ final class AppendGrants {
                 .filter(source -> source.last().equals(header.previous()))
                 .flatMap(source -> view.stream(id))
                 .map(stream -> new LogBatch(new StoredBatch(
-                        id, stream.end(), header.eventCount(), append.batch(), 0, 0, 0, 0, 0, List.of())));
+                        id,
+                        stream.end(),
+                        header.eventCount(),
+                        append.batch(),
+                        0,
+                        0,
+                        0,
+                        0,
+                        0,
+                        List.of(),
+                        stream.numbering())));
     }
 
     /** Only applying finds duplicates and the time of a delay. Ready messages of a queue may be beyond its retention. */

@@ -14,7 +14,7 @@ import java.util.List;
 
 /**
  * Reads events of the local log, on any node. Thread-safe; reads block on the store: call it from the reader pool, never
- * from an event loop. Refusals are thrown as {@link Refused}.
+ * from an event loop. Refusals are thrown as {@link Refused}. It takes and returns offsets as clients know them.
  */
 public final class EventReader {
 
@@ -53,15 +53,16 @@ public final class EventReader {
         }
         try (MachineView view = state.openView()) {
             StreamState of = Streams.named(stream, state, view);
-            if (offset < of.earliest()) {
+            long stored = ClientOffsets.next(of, offset);
+            if (stored < of.earliest()) {
                 throw new Refused(
                         ErrorCode.OFFSET_TRIMMED,
-                        "expected an offset from " + Offsets.format(of.earliest()) + " on, but got "
+                        "expected an offset from " + Offsets.format(of.shown(of.earliest())) + " on, but got "
                                 + Offsets.format(offset) + ": it was trimmed; read from the earliest",
-                        of.earliest(),
-                        of.end());
+                        of.shown(of.earliest()),
+                        of.shown(of.end()));
             }
-            return page(view, of, offset, selector, new Filling(selector, stream, limit, maxBytes));
+            return page(view, of, stored, selector, new Filling(selector, stream, limit, maxBytes));
         }
     }
 
@@ -73,7 +74,8 @@ public final class EventReader {
                     .orElseThrow(() -> new Refused(ErrorCode.UNKNOWN_GROUP, "the group was deleted meanwhile"));
             EventRenderer renderer = new EventRenderer(stream.name());
             List<byte[]> events = new ArrayList<>(offsets.length);
-            for (long offset : offsets) {
+            for (long shown : offsets) {
+                long offset = stream.stored(shown);
                 events.add(
                         renderer.render(batchAt(view, stream, offset), offset).json());
             }
@@ -96,14 +98,14 @@ public final class EventReader {
                 int i = Math.toIntExact(next - batch.baseOffset());
                 boolean isWanted = wanted.has(i);
                 if (isWanted && !page.add(new GroupEvent(batch, i, next))) {
-                    return new Page(page.events, next, false);
+                    return new Page(page.events, of.shown(next), false);
                 }
                 boolean wasRead = readsValues || (isWanted && page.isTransformed);
                 work += EVENT_WORK + (wasRead ? batch.columns().bodyLength(i) : 0);
                 next++;
             }
         }
-        return new Page(page.events, next, next >= of.end());
+        return new Page(page.events, of.shown(next), next >= of.end());
     }
 
     /** The events of one page so far. */

@@ -202,8 +202,8 @@ public final class EventRenderer {
 
         out.ensure(body.to() - body.from() + ENVELOPE_BYTES);
         Json json = new Json(body.bytes(), body.from());
-        out.raw(ID).raw(EventId.ulid(EventId.of(commitMicros, position.epoch(), event.offset())));
-        out.raw(OFFSET).raw(Offsets.ascii(event.offset()));
+        out.raw(ID).raw(EventId.ulid(EventId.of(event)));
+        out.raw(OFFSET).raw(Offsets.ascii(event.shownOffset()));
         json.fragment(action, NULL);
         json.fragment(CHANGES, EMPTY_OBJECT);
         json.fragment(UNCHANGED, EMPTY_ARRAY);
@@ -259,19 +259,19 @@ public final class EventRenderer {
     private static RenderedEvent rendered(
             GroupEvent event, byte[] json, byte[] key, byte[] body, List<TableRules> rules) {
         LogBatch batch = event.batch();
-        long offset = event.offset();
         int i = event.index();
         EventBatch.Columns columns = batch.columns();
         EventSubject subject = subject(event);
         SourcePosition position = columns.position(i);
         boolean isTable = subject.kind() == EventSubject.Type.TABLE;
         return new RenderedEvent(
-                offset,
-                EventId.of(columns.commitMicros(i), position.epoch(), offset),
+                event.shownOffset(),
+                EventId.of(event),
                 json,
                 columns.action(i),
                 isTable ? subject.schema() : "",
                 isTable ? subject.name() : "",
+                position.epoch(),
                 position.commitLsn(),
                 columns.commitMicros(i),
                 key,

@@ -42,7 +42,7 @@ public final class EventSearch {
      * @param to exclusive
      * @param whole false if retention has removed its first events, or its last ones are not stored yet
      */
-    public record Transaction(Lsn commitLsn, long from, long to, boolean whole, Page page) {}
+    public record Transaction(Lsn commitLsn, long from, long to, long events, boolean whole, Page page) {}
 
     private final AppliedState state;
 
@@ -76,7 +76,12 @@ public final class EventSearch {
     /** Returns the events up to the position, including those at its offset, time or LSN. */
     public Page newestFirst(String stream, StartPosition start, Wanted wanted, BooleanSupplier timeOver) {
         try (StreamScan scan = scan(stream, timeOver)) {
-            StartLookup.requireStored(scan.view(), scan.stream(), start);
+            // Backwards nothing is missed from an offset that a jump has left out, and the page before a jump begins at
+            // one.
+            if (!(start instanceof StartPosition.AtOffset at
+                    && scan.stream().numbering().skips(at.offset()))) {
+                StartLookup.requireStored(scan.view(), scan.stream(), start);
+            }
             long to = Math.min(offsetOf(scan, after(start)), scan.stream().end());
             return new Walk(scan, wanted, -1).page(to - 1, scan.stream().earliest() - 1);
         }
@@ -110,8 +115,10 @@ public final class EventSearch {
                             || from > scan.stream().earliest();
             boolean ends = to < scan.stream().end()
                     || BatchCodec.header(scan.batchAt(to - 1).encoded()).endsTransaction();
-            Page page = new Walk(scan, wanted, 1).page(Math.min(Math.max(offset, from), to), to);
-            return new Transaction(at.commitLsn(), from, to, begins && ends, page);
+            StreamState of = scan.stream();
+            Page page = new Walk(scan, wanted, 1).page(Math.min(Math.max(of.stored(offset), from), to), to);
+            return new Transaction(
+                    at.commitLsn(), of.shown(from), of.shown(to - 1) + 1, to - from, begins && ends, page);
         }
     }
 

@@ -10,10 +10,12 @@ import java.util.UUID;
 /**
  * One event as served: the JSON object of the contract, and the metadata that protocols return beside it.
  *
+ * @param offset as clients know it, which after a restore need not be the stored one
  * @param id the event's id: the 128 bits of its ULID
  * @param json the event object after the reader's rules for columns, UTF-8; the same bytes on every node, any time
  * @param schema empty where the event has none
  * @param table empty where the event has none
+ * @param epoch of its source
  * @param key the row's key as a JSON object in UTF-8; empty if the event has none, or if a column of it is hidden, because
  *     the rest does not identify the row
  * @param body the message that the reader gets: one JSON value, and the same array as {@code json} unless a transform has
@@ -27,13 +29,14 @@ public record RenderedEvent(
         Action action,
         String schema,
         String table,
+        int epoch,
         Lsn commitLsn,
         long commitMicros,
         byte[] key,
         byte[] body,
         List<TableRules> rules) {
 
-    /** Makes an event that is not transformed. */
+    /** Makes an event of the first epoch that is not transformed. */
     public RenderedEvent(
             long offset,
             UUID id,
@@ -44,7 +47,7 @@ public record RenderedEvent(
             Lsn commitLsn,
             long commitMicros,
             byte[] key) {
-        this(offset, id, json, action, schema, table, commitLsn, commitMicros, key, json, List.of());
+        this(offset, id, json, action, schema, table, 1, commitLsn, commitMicros, key, json, List.of());
     }
 
     /** Makes an event without a key. */

@@ -25,7 +25,7 @@ public final class StartLookup {
         this.batches = batches;
     }
 
-    /** The position with its offset, if it needs one. */
+    /** Returns a client's position with its stored offset, if it needs one. */
     public StartPosition resolved(MachineView view, StreamState stream, StartPosition position) {
         if (position instanceof StartPosition.AtTime at) {
             return new StartPosition.AtTime(at.micros(), ofTime(view, stream, at.micros()));
@@ -33,18 +33,22 @@ public final class StartLookup {
         if (position instanceof StartPosition.AtLsn at) {
             return new StartPosition.AtLsn(at.lsn(), ofLsn(view, stream, at.lsn()));
         }
-        return position;
+        return position instanceof StartPosition.AtOffset at
+                ? new StartPosition.AtOffset(stream.stored(at.offset()))
+                : position;
     }
 
-    /** Refuses an offset that retention has removed, with the first that is left. */
+    /** Refuses an offset that retention has removed or a restore has abandoned, with the first that is left. */
     public static void requireStored(MachineView view, StreamState stream, StartPosition position) {
-        if (position instanceof StartPosition.AtOffset at && at.offset() < stream.earliest()) {
+        if (position instanceof StartPosition.AtOffset at
+                && ClientOffsets.next(stream, at.offset()) < stream.earliest()) {
             throw new Refused(
                             ErrorCode.OFFSET_TRIMMED,
-                            "expected an offset from " + Offsets.format(stream.earliest()) + " on, but got "
-                                    + Offsets.format(at.offset()) + ": it was trimmed; begin at the earliest",
-                            stream.earliest(),
-                            stream.end())
+                            "expected an offset from " + Offsets.format(stream.shown(stream.earliest()))
+                                    + " on, but got " + Offsets.format(at.offset())
+                                    + ": it was trimmed; begin at the earliest",
+                            stream.shown(stream.earliest()),
+                            stream.shown(stream.end()))
                     .withLogIndex(view.appliedIndex());
         }
     }

@@ -1,5 +1,6 @@
 package dev.penstock.broker.events;
 
+import dev.penstock.broker.plan.BatchCache;
 import dev.penstock.broker.plan.GroupEvent;
 import dev.penstock.broker.plan.LargeEventTurn;
 import dev.penstock.broker.plan.LogBatch;
@@ -8,9 +9,14 @@ import dev.penstock.broker.ports.ErrorCode;
 import dev.penstock.broker.ports.Refused;
 import dev.penstock.broker.ports.Streams;
 import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.Lsn;
+import dev.penstock.storage.model.Numbering;
+import dev.penstock.storage.model.SourcePosition;
+import dev.penstock.storage.model.SourceState;
 import dev.penstock.storage.model.StoredBatch;
 import dev.penstock.storage.model.StreamState;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -27,7 +33,7 @@ public final class StreamScan implements AutoCloseable {
     private static final long BATCH_WORK = 4 << 10;
 
     /**
-     * What a scan has covered.
+     * What a scan has covered, in offsets as clients know them.
      *
      * @param to exclusive
      * @param complete true if nothing is left in the direction of the scan
@@ -90,7 +96,12 @@ public final class StreamScan implements AutoCloseable {
     }
 
     public Range range(long from, long to, boolean complete) {
-        return new Range(from, to, complete, stream.earliest(), stream.end());
+        return new Range(
+                stream.shown(from),
+                stream.shown(to),
+                complete,
+                stream.shown(stream.earliest()),
+                stream.shown(stream.end()));
     }
 
     /**
@@ -100,24 +111,71 @@ public final class StreamScan implements AutoCloseable {
      */
     public GroupEvent event(String event) {
         Optional<UUID> id = EventId.parse(event);
-        long offset = id.isPresent() ? id.get().getLeastSignificantBits() : offset(event);
+        if (id.isEmpty()) {
+            return atOffset(event, offset(event));
+        }
+        OptionalLong offset = EventId.offset(id.get());
+        if (offset.isEmpty()) {
+            return atPosition(event, id.get());
+        }
+        GroupEvent found = atOffset(event, offset.getAsLong());
+        if (!id.get().equals(EventId.of(found))) {
+            throw unknown(event);
+        }
+        return found;
+    }
+
+    private GroupEvent atOffset(String event, long shown) {
+        long offset = ClientOffsets.event(stream, shown);
         if (offset < 0 || offset >= stream.end()) {
             throw unknown(event);
         }
         if (offset < stream.earliest()) {
-            throw new Refused(
-                    ErrorCode.OFFSET_TRIMMED,
-                    "expected an event that is still stored, from offset " + Offsets.format(stream.earliest())
-                            + " on, but '" + event + "' would be at " + Offsets.format(offset) + ": it was trimmed",
-                    stream.earliest(),
-                    stream.end());
+            throw trimmed(event, "at " + Offsets.format(shown));
         }
+        return at(offset);
+    }
+
+    /** An id has neither the epoch nor the upper bits of the LSN, so this searches each run of events that share them. */
+    private GroupEvent atPosition(String event, UUID id) {
+        StartLookup lookup = new StartLookup(new BatchCache(0));
+        Numbering.PositionIds ids = stream.numbering().ids();
+        long run = stream.earliest();
+        while (run < stream.end()) {
+            SourcePosition wanted = EventId.position(id, ids, positionAt(run));
+            long offset = lookup.ofPosition(view, stream, wanted);
+            if (offset < stream.end() && id.equals(EventId.of(at(offset)))) {
+                return at(offset);
+            }
+            Lsn last = new Lsn(wanted.commitLsn().value() | EventId.LSN_MASK);
+            run = lookup.ofPosition(view, stream, new SourcePosition(wanted.epoch(), last, Long.MAX_VALUE));
+        }
+        SourcePosition oldest = stream.earliest() < stream.end()
+                ? positionAt(stream.earliest())
+                : view.source(stream.id()).map(SourceState::last).orElse(SourcePosition.ORIGIN);
+        boolean isTrimmed = stream.earliest() > ids.fromOffset()
+                && !EventId.position(id, ids, oldest).isAfter(oldest);
+        throw isTrimmed ? trimmed(event, "before it") : unknown(event);
+    }
+
+    private GroupEvent at(long offset) {
         LogBatch batch = new LogBatch(batchAt(offset));
-        GroupEvent found = new GroupEvent(batch, Math.toIntExact(offset - batch.baseOffset()), offset);
-        if (id.isPresent() && !id.get().equals(EventRenderer.metadata(found).id())) {
-            throw unknown(event);
-        }
-        return found;
+        return new GroupEvent(batch, Math.toIntExact(offset - batch.baseOffset()), offset);
+    }
+
+    private SourcePosition positionAt(long offset) {
+        GroupEvent event = at(offset);
+        return event.batch().columns().position(event.index());
+    }
+
+    private Refused trimmed(String event, String where) {
+        long earliest = stream.shown(stream.earliest());
+        return new Refused(
+                ErrorCode.OFFSET_TRIMMED,
+                "expected an event that is still stored, from offset " + Offsets.format(earliest) + " on, but '" + event
+                        + "' would be " + where + ": it was trimmed",
+                earliest,
+                stream.shown(stream.end()));
     }
 
     private static long offset(String text) {

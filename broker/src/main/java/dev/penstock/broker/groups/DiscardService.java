@@ -1,5 +1,6 @@
 package dev.penstock.broker.groups;
 
+import dev.penstock.broker.events.ClientOffsets;
 import dev.penstock.broker.events.Offsets;
 import dev.penstock.broker.ports.AppliedState;
 import dev.penstock.broker.ports.CommandExecutor;
@@ -52,9 +53,10 @@ public final class DiscardService {
     }
 
     /** Blocks on the store. */
-    private Command command(String name, long offset) {
+    private Command command(String name, long shown) {
         try (MachineView view = state.openView()) {
             GroupState group = GroupCommandExecutor.named(view, name);
+            long offset = ClientOffsets.event(view.stream(group.streamId()).orElseThrow(), shown);
             long stored = view.unsettled(group, offset).isPresent() ? offset : redriven(view, group, offset);
             return new Command.Discard(group.id(), group.generation(), stored);
         }
@@ -77,7 +79,8 @@ public final class DiscardService {
         String why = offset >= group.readPosition()
                 ? "the group has not read that far yet"
                 : "the event is acknowledged, a dead letter, blocked by an earlier message, or not selected; its trace shows which";
-        throw notFound(group.name(), offset, why).withLogIndex(view.appliedIndex());
+        throw notFound(group.name(), view.numbering(group.streamId()).shown(offset), why)
+                .withLogIndex(view.appliedIndex());
     }
 
     private static Refused notFound(String group, long offset, String why) {

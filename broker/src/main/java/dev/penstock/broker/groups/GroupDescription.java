@@ -1,6 +1,7 @@
 package dev.penstock.broker.groups;
 
 import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.Numbering;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 
@@ -19,6 +20,7 @@ public record GroupDescription(
         GroupState group,
         SortedMap<String, String> attributes,
         String stream,
+        Numbering numbering,
         GroupDelivery delivery,
         long lowWatermark,
         long backlog,

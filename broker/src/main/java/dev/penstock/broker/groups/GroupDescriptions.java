@@ -109,6 +109,7 @@ final class GroupDescriptions {
                 group,
                 AcceptedLoss.without(view.attributes(group)),
                 stream.name(),
+                stream.numbering(),
                 GroupDelivery.of(view, group),
                 lowWatermark,
                 backlog.events(),

@@ -18,8 +18,18 @@ import java.util.concurrent.CompletableFuture;
 /** Moves the read positions of groups. Thread-safe, never blocks; futures complete exceptionally with {@link Refused} only. */
 public final class GroupSeeks {
 
-    /** @param events number of events from {@code to} on, before the filter */
-    public record SeekResult(long logIndex, long from, long to, long events) {}
+    /**
+     * Offsets are as clients know them.
+     *
+     * @param moved number of events between the two offsets, negative for a seek backwards
+     * @param events number of events from {@code to} on, before the filter
+     */
+    public record SeekResult(long logIndex, long from, long to, long moved, long events) {
+
+        private static SeekResult of(long logIndex, StreamState stream, long from, long to) {
+            return new SeekResult(logIndex, stream.shown(from), stream.shown(to), to - from, stream.end() - to);
+        }
+    }
 
     private final GroupCommandExecutor commands;
     private final AppliedState state;
@@ -38,7 +48,10 @@ public final class GroupSeeks {
                     found -> new GroupCommand.SeekGroup(found.id(), found.generation(), resolved(found, to)),
                     (found, index, reply) -> {
                         Reply.SeekDone done = CommandExecutor.expect(Reply.SeekDone.class, reply);
-                        return new SeekResult(index, done.from(), done.to(), endOf(found) - done.to());
+                        try (MachineView view = state.openView()) {
+                            return SeekResult.of(
+                                    index, view.stream(found.streamId()).orElseThrow(), done.from(), done.to());
+                        }
                     });
         }
         return commands.withGroup(group, (view, found) -> {
@@ -46,17 +59,19 @@ public final class GroupSeeks {
             StartLookup.requireStored(view, stream, to);
             long target = lookup.resolved(view, stream, to).resolve(stream.earliest(), stream.end());
             if (target < stream.earliest() || target > stream.end()) {
+                long earliest = stream.shown(stream.earliest());
+                long end = stream.shown(stream.end());
                 return CompletableFuture.failedFuture(new Refused(
                                 ErrorCode.OFFSET_OUT_OF_RANGE,
-                                "expected an offset from " + Offsets.format(stream.earliest()) + " to "
-                                        + Offsets.format(stream.end()) + ", but got " + Offsets.format(target),
-                                stream.earliest(),
-                                stream.end())
+                                "expected an offset from " + Offsets.format(earliest) + " to " + Offsets.format(end)
+                                        + ", but got " + Offsets.format(stream.shown(target)),
+                                earliest,
+                                end)
                         .withLogIndex(view.appliedIndex()));
             }
             // From where a real seek would start.
             return CompletableFuture.completedFuture(
-                    new SeekResult(view.appliedIndex(), found.readPosition(), target, stream.end() - target));
+                    SeekResult.of(view.appliedIndex(), stream, found.readPosition(), target));
         });
     }
 
@@ -68,7 +83,11 @@ public final class GroupSeeks {
         return commands.withGroup(
                 group,
                 (view, found) -> commands.execute(
-                        new GroupCommand.SeekGroup(found.id(), generation, new StartPosition.AtOffset(offset)),
+                        new GroupCommand.SeekGroup(
+                                found.id(),
+                                generation,
+                                new StartPosition.AtOffset(
+                                        view.numbering(found.streamId()).stored(offset))),
                         (index, reply) -> {
                             CommandExecutor.expect(Reply.SeekDone.class, reply);
                             return index;
@@ -80,12 +99,6 @@ public final class GroupSeeks {
             StreamState stream = view.stream(group.streamId()).orElseThrow();
             StartLookup.requireStored(view, stream, position);
             return lookup.resolved(view, stream, position);
-        }
-    }
-
-    private long endOf(GroupState group) {
-        try (MachineView view = state.openView()) {
-            return view.stream(group.streamId()).map(StreamState::end).orElse(0L);
         }
     }
 }

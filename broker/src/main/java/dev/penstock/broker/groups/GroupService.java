@@ -28,6 +28,7 @@ import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupParts;
 import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.Numbering;
 import dev.penstock.storage.model.StartPosition;
 import java.time.Clock;
 import java.util.List;
@@ -221,6 +222,12 @@ public final class GroupService implements AutoCloseable {
     public Optional<GroupState> state(String name) {
         try (MachineView view = state.openView()) {
             return view.group(name);
+        }
+    }
+
+    public Numbering numberingOf(GroupState group) {
+        try (MachineView view = state.openView()) {
+            return view.numbering(group.streamId());
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.penstock.broker.groups;
 
+import dev.penstock.broker.events.ClientOffsets;
 import dev.penstock.broker.ports.AppliedState;
 import dev.penstock.broker.ports.CommandExecutor;
 import dev.penstock.broker.ports.ErrorCode;
@@ -56,7 +57,7 @@ public final class RetryService {
             return CompletableFuture.failedFuture(new Refused(
                     ErrorCode.UPGRADE_UNFINISHED, "retry-now can be used when the upgrade of the cluster is finished"));
         }
-        return retryFrom(group, offset, offset.orElse(0), 0).thenApply(retried -> {
+        return retryFrom(group, offset, 0, 0).thenApply(retried -> {
             listeners.forEach(listener -> listener.accept(group));
             return retried;
         });
@@ -99,9 +100,13 @@ public final class RetryService {
     private Page page(String name, OptionalLong only, long from) {
         try (MachineView view = state.openView()) {
             GroupState group = GroupCommandExecutor.named(view, name);
-            Predicate<UnsettledMessage> wanted = message ->
-                    message.awaitsRetry() && (only.isEmpty() || isOf(view, group, message, only.getAsLong()));
-            return new Page(view.appliedIndex(), group, view.unsettled(group, from, MAX_OFFSETS, wanted));
+            long offset = only.isEmpty()
+                    ? 0
+                    : ClientOffsets.event(view.stream(group.streamId()).orElseThrow(), only.getAsLong());
+            Predicate<UnsettledMessage> wanted =
+                    message -> message.awaitsRetry() && (only.isEmpty() || isOf(view, group, message, offset));
+            return new Page(
+                    view.appliedIndex(), group, view.unsettled(group, Math.max(from, offset), MAX_OFFSETS, wanted));
         }
     }
 

@@ -293,7 +293,8 @@ public final class EventTrace {
 
         private Unsettled seen(UnsettledMessage row) {
             OptionalLong remaining = GroupInspection.remaining(row, state.logTimeMillis());
-            return new Unsettled(row, remaining, log.event(row.offset(), false), log.lastError(row));
+            return new Unsettled(
+                    row, log.shown(row.offset()), remaining, log.event(row.offset(), false), log.lastError(row));
         }
 
         private Optional<InGroup> deadLetter() {

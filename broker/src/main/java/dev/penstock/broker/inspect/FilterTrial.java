@@ -81,7 +81,7 @@ public final class FilterTrial {
                     next++;
                 }
             }
-            return tally.result(from, next, next == of.end());
+            return tally.result(of.shown(from), of.shown(next), next == of.end());
         }
     }
 

@@ -11,6 +11,7 @@ import dev.penstock.broker.settings.GroupSettings;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.BlockedKey;
 import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.Numbering;
 import dev.penstock.storage.model.UnsettledMessage;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -44,12 +45,14 @@ public final class GroupInspection {
     public record Query(String group, Optional<UnsettledMessage.State> state, long from, int limit, boolean events) {}
 
     /**
+     * @param offset of the message as clients know it
      * @param remainingMillis until its lease or delay ends, in log time; empty if it is ready or exhausted
      * @param event empty if it is not stored any more; without JSON unless that was asked for
      * @param lastError the last one that was reported for it
      */
     public record Unsettled(
             UnsettledMessage message,
+            long offset,
             OptionalLong remainingMillis,
             Optional<RenderedEvent> event,
             Optional<String> lastError) {}
@@ -118,7 +121,8 @@ public final class GroupInspection {
         try (MachineView view = openView()) {
             GroupState group = GroupCommandExecutor.named(view, query.group());
             InspectedLog log = new InspectedLog(view, group, batches, new TimeLimit(nanoTime));
-            Rows rows = rows(view, group, query);
+            Numbering numbering = view.numbering(group.streamId());
+            Rows rows = rows(view, group, query, numbering.stored(query.from()));
             List<Unsettled> messages = new ArrayList<>();
             OptionalLong next = rows.next();
             long bytes = 0;
@@ -129,9 +133,13 @@ public final class GroupInspection {
                     next = OptionalLong.of(row.offset());
                     break;
                 }
-                messages.add(new Unsettled(row, remaining(row), event, log.lastError(row)));
+                messages.add(new Unsettled(row, log.shown(row.offset()), remaining(row), event, log.lastError(row)));
             }
-            return new Messages(view.appliedIndex(), wallClock.millis(), messages, next);
+            return new Messages(
+                    view.appliedIndex(),
+                    wallClock.millis(),
+                    messages,
+                    next.stream().map(numbering::shown).findFirst());
         }
     }
 
@@ -142,7 +150,7 @@ public final class GroupInspection {
             Collection<BlockedKey> all = log.waitingKeys(group, view.blocked(group));
             WaitingReasons reasons = new WaitingReasons(view, group, log, all);
             List<Map.Entry<Place, BlockedKey>> wanted =
-                    List.copyOf(byPlace(all, group).tailMap(query.from()).entrySet());
+                    List.copyOf(byPlace(all, group, log).tailMap(query.from()).entrySet());
             List<BlockedKeyEvents> keys = new ArrayList<>();
             long bytes = 0;
             for (int i = 0; i < wanted.size(); i++) {
@@ -181,24 +189,28 @@ public final class GroupInspection {
         }
         Optional<Unsettled> blockedBy = reason.root()
                 .map(message -> new Unsettled(
-                        message, remaining(message), log.event(message.offset(), false), log.lastError(message)));
-        BlockedKey shown = new BlockedKey(place.key(), blocked.offset(), blocked.subject());
+                        message,
+                        log.shown(message.offset()),
+                        remaining(message),
+                        log.event(message.offset(), false),
+                        log.lastError(message)));
+        BlockedKey shown = new BlockedKey(place.key(), place.offset(), blocked.subject());
         return new BlockedKeyEvents(shown, table, first, reason.why(), blockedBy);
     }
 
     /** @param next where to continue, if there is or may be more */
     private record Rows(List<UnsettledMessage> found, OptionalLong next) {}
 
-    private static Rows rows(MachineView view, GroupState group, Query query) {
+    private static Rows rows(MachineView view, GroupState group, Query query, long from) {
         Optional<UnsettledMessage.State> wanted = query.state();
         if (wanted.isPresent() && count(group, wanted.get()) == 0) {
             return new Rows(List.of(), OptionalLong.empty());
         }
         if (wanted.filter(one -> one == UnsettledMessage.State.READY).isPresent()) {
-            return cut(view.ready(group, query.from(), query.limit() + 1), query.limit(), OptionalLong.empty());
+            return cut(view.ready(group, from, query.limit() + 1), query.limit(), OptionalLong.empty());
         }
         List<UnsettledMessage> found = new ArrayList<>();
-        long at = query.from();
+        long at = from;
         for (int looked = 0; looked < InspectedLog.MAX_ROWS; looked += InspectedLog.ROWS_AT_ONCE) {
             List<UnsettledMessage> rows = InspectedLog.nextRows(view, group, at);
             for (UnsettledMessage row : rows) {
@@ -246,23 +258,21 @@ public final class GroupInspection {
      * A short key can be guessed from its hash, or from the positions at which a list continues. So in a group that hides
      * columns, a number that is made of the offset and the key's rank at that offset stands for the hash.
      */
-    private static SortedMap<Place, BlockedKey> byPlace(Collection<BlockedKey> all, GroupState group) {
+    private static SortedMap<Place, BlockedKey> byPlace(
+            Collection<BlockedKey> all, GroupState group, InspectedLog log) {
         SortedMap<Place, BlockedKey> byHash = new TreeMap<>();
-        all.forEach(blocked -> byHash.put(place(blocked), blocked));
+        all.forEach(blocked -> byHash.put(new Place(log.shown(blocked.offset()), blocked.key()), blocked));
         if (!GroupSettings.transformOf(group.config()).columns().hides()) {
             return byHash;
         }
         SortedMap<Place, BlockedKey> byRank = new TreeMap<>();
         for (BlockedKey blocked : byHash.values()) {
-            boolean follows = !byRank.isEmpty() && byRank.lastKey().offset() == blocked.offset();
+            long offset = log.shown(blocked.offset());
+            boolean follows = !byRank.isEmpty() && byRank.lastKey().offset() == offset;
             long number = follows ? byRank.lastKey().key() + 1 : blocked.offset() << RANK_BITS;
-            byRank.put(new Place(blocked.offset(), number), blocked);
+            byRank.put(new Place(offset, number), blocked);
         }
         return byRank;
-    }
-
-    private static Place place(BlockedKey blocked) {
-        return new Place(blocked.offset(), blocked.key());
     }
 
     private MachineView openView() {

@@ -125,6 +125,11 @@ final class InspectedLog {
         return Optional.empty();
     }
 
+    /** Returns the offset by which clients know a stored one. */
+    long shown(long offset) {
+        return view.numbering(streamId).shown(offset);
+    }
+
     private Optional<LogBatch> batchAt(long offset) {
         LogBatch batch = last;
         if (batch != null && batch.baseOffset() <= offset && offset < batch.endOffset()) {

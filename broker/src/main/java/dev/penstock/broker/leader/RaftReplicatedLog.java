@@ -8,6 +8,7 @@ import dev.penstock.replicator.log.ReplicatedLog;
 import dev.penstock.storage.codec.BatchCodec;
 import dev.penstock.storage.command.BackfillCommand;
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.HistoryCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.BackfillState;
@@ -146,6 +147,20 @@ final class RaftReplicatedLog implements ReplicatedLog {
     public CompletableFuture<Outcome> advance(Chunk chunk) {
         return submitter
                 .append(command(chunk, new byte[0]), term)
+                .handle((result, failure) -> outcomeOf(reply(result, failure)));
+    }
+
+    @Override
+    public boolean retraces() {
+        try (MachineView view = state.openView()) {
+            return view.numbering(streamId()).retraces();
+        }
+    }
+
+    @Override
+    public CompletableFuture<Outcome> diverge() {
+        return submitter
+                .append(new HistoryCommand.Diverge(streamId()), term)
                 .handle((result, failure) -> outcomeOf(reply(result, failure)));
     }
 

@@ -18,6 +18,11 @@ public record GroupEvent(LogBatch batch, int index, long offset, Optional<DeadLe
         this(batch, index, offset, Optional.empty());
     }
 
+    /** The offset by which clients know it. */
+    public long shownOffset() {
+        return batch.numbering().shown(offset);
+    }
+
     public int bodyLength() {
         return batch.columns().bodyLength(index);
     }

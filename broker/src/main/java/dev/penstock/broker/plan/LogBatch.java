@@ -4,6 +4,7 @@ import dev.penstock.storage.codec.BatchCodec;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.BatchHeader;
 import dev.penstock.storage.model.EventBatch;
+import dev.penstock.storage.model.Numbering;
 import dev.penstock.storage.model.StoredBatch;
 import java.util.BitSet;
 import java.util.Optional;
@@ -41,6 +42,10 @@ public final class LogBatch {
 
     public long endOffset() {
         return stored.endOffset();
+    }
+
+    public Numbering numbering() {
+        return stored.numbering();
     }
 
     public BatchHeader header() {

@@ -41,6 +41,7 @@ public enum ErrorCode {
     UPGRADE_UNFINISHED(409, "The cluster's upgrade is not finished"),
     MEMBER_CHANGE_REFUSED(409, "The members cannot be changed in this way"),
     MEMBER_CHANGE_RUNNING(409, "Another change of members is running"),
+    OFFSET_ABANDONED(410, "The offset is of a history that a restore has abandoned"),
     OFFSET_TRIMMED(410, "The offset is no longer stored"),
     PRECONDITION_FAILED(412, "The condition of the request is false"),
     BODY_TOO_LARGE(413, "The body is too large"),

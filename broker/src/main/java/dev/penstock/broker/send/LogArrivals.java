@@ -208,7 +208,7 @@ public final class LogArrivals {
             if (wanted[columns.subject(i)] && columns.xid(i) != 0) {
                 List<Long> offsets = found.computeIfAbsent(columns.xid(i), xid -> new ArrayList<>());
                 if (offsets.size() < MAX_OFFSETS) {
-                    offsets.add(offset);
+                    offsets.add(batch.numbering().shown(offset));
                 }
             }
         }

@@ -48,7 +48,7 @@ public final class RepeatedMessages {
             GroupState queue = GroupCommandExecutor.named(view, name);
             StreamState stream = view.stream(queue.streamId()).orElseThrow();
             for (int i = 0; i < offsets.size(); i++) {
-                long offset = offsets.get(i);
+                long offset = stream.stored(offsets.get(i));
                 OptionalLong first = first(view, queue, offset);
                 Optional<LogBatch> batch =
                         first.isEmpty() ? Optional.empty() : batches.at(view, stream.id(), first.getAsLong());

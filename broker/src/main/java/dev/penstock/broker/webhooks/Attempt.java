@@ -8,6 +8,7 @@ import java.util.Map;
  *
  * @param wallMillis when it began
  * @param events ids of its events
+ * @param offsets of the same events
  * @param deliveries of the first event, this one included
  * @param failed number of events that will be sent again
  * @param failure why there was no response, or why its body could not be read; or empty
@@ -17,6 +18,7 @@ import java.util.Map;
 public record Attempt(
         long wallMillis,
         List<String> events,
+        List<Long> offsets,
         int deliveries,
         int failed,
         int status,

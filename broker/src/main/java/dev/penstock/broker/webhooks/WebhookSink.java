@@ -60,6 +60,7 @@ record WebhookSink(Endpoint endpoint, EndpointClient client, Clock wallClock, Co
         long wallMillis = wallClock.millis();
         // The callback keeps only the ids, so that a request in flight holds its events once, in its body.
         List<String> ids = batch.events().stream().map(SinkEvent::id).toList();
+        List<Long> offsets = batch.events().stream().map(SinkEvent::offset).toList();
         int deliveries = batch.deliveries();
         return CompletableFuture.completedFuture(batch.events())
                 .thenCompose(events -> client.send(endpoint.request(events, route, wallMillis)))
@@ -68,11 +69,12 @@ record WebhookSink(Endpoint endpoint, EndpointClient client, Clock wallClock, Co
                         LoggerFactory.getLogger(WebhookSink.class)
                                 .error("A request to {} failed inside the node", endpoint, ForeignText.forLog(bug));
                     }
-                    return responded(bug == null ? response : BROKEN, ids, wallMillis, deliveries);
+                    return responded(bug == null ? response : BROKEN, ids, offsets, wallMillis, deliveries);
                 });
     }
 
-    private List<Outcome> responded(EndpointResponse got, List<String> ids, long sent, int deliveries) {
+    private List<Outcome> responded(
+            EndpointResponse got, List<String> ids, List<Long> offsets, long sent, int deliveries) {
         FailedEvents failed = FailedEvents.of(got, ids, endpoint.webhook().batchSize() > 1);
         Outcome failure = failed.ids().isEmpty() ? Outcome.ACCEPTED : ofPath(failure(got, ids.size()));
         List<Outcome> outcomes = ids.stream()
@@ -83,8 +85,8 @@ record WebhookSink(Endpoint endpoint, EndpointClient client, Clock wallClock, Co
                 : failed.ids().size();
         String why = failed.doubt().isEmpty() ? got.failure() : failed.doubt();
         byte[] body = Arrays.copyOf(got.body(), Math.min(got.body().length, Attempt.MAX_BODY_BYTES));
-        attempts.accept(
-                new Attempt(sent, ids, deliveries, again, got.status(), why, got.millis(), got.headers(), body));
+        attempts.accept(new Attempt(
+                sent, ids, offsets, deliveries, again, got.status(), why, got.millis(), got.headers(), body));
         return outcomes;
     }
 

@@ -182,7 +182,7 @@ class StateSurveyorTest {
     }
 
     private static Attempt attempt(long wallMillis, int failed, int status) {
-        return new Attempt(wallMillis, List.of("event"), 1, failed, status, "", 3, Map.of(), new byte[0]);
+        return new Attempt(wallMillis, List.of("event"), List.of(0L), 1, failed, status, "", 3, Map.of(), new byte[0]);
     }
 
     @Test

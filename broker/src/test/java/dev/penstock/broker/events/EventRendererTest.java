@@ -11,6 +11,7 @@ import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.EventBatch;
 import dev.penstock.storage.model.EventSubject;
 import dev.penstock.storage.model.Lsn;
+import dev.penstock.storage.model.Numbering;
 import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.StoredBatch;
 import java.lang.management.ManagementFactory;
@@ -168,8 +169,8 @@ class EventRendererTest {
         builder.add(event);
         builder.endTransaction(new Lsn(event.position().commitLsn().value() + 8));
         byte[] encoded = BatchCodec.encode(builder.build());
-        return new LogBatch(
-                new StoredBatch(1, event.position().ordinal() + baseOf(event), 1, encoded, 0, 0, 0, 0, 0, List.of()));
+        return new LogBatch(new StoredBatch(
+                1, event.position().ordinal() + baseOf(event), 1, encoded, 0, 0, 0, 0, 0, List.of(), Numbering.PLAIN));
     }
 
     private static long baseOf(ChangeEvent event) {

@@ -19,6 +19,7 @@ import dev.penstock.storage.table.StreamTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -36,6 +37,9 @@ public final class FakeLog implements AppliedState {
     public volatile int featureLevel = CommandCodec.FEATURE_LEVEL;
 
     public final AtomicInteger reads = new AtomicInteger();
+
+    /** Takes the place of the one stream in views when set. */
+    public volatile Optional<AppliedState> viewed = Optional.empty();
 
     private volatile boolean fallingBehind;
 
@@ -100,6 +104,9 @@ public final class FakeLog implements AppliedState {
     /** Knows the stream and nothing else; groups are in {@link InMemoryGroups}. */
     @Override
     public MachineView openView() {
+        if (viewed.isPresent()) {
+            return viewed.get().openView();
+        }
         MetaTable.Progress progress = new MetaTable.Progress(1, appliedIndex(), 0, Long.MAX_VALUE);
         InMemoryStore store = new InMemoryStore();
         Changes applied = new Changes().put(ColumnFamily.STATE, MetaTable.progressKey(), MetaTable.encode(progress));

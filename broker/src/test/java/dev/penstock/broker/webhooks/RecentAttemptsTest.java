@@ -28,7 +28,17 @@ class RecentAttemptsTest {
     }
 
     private static Attempt attempt(long wallMillis, int events) {
-        return new Attempt(wallMillis, Collections.nCopies(events, "01H"), 1, 0, 200, "", 3, Map.of(), new byte[0]);
+        return new Attempt(
+                wallMillis,
+                Collections.nCopies(events, "01H"),
+                Collections.nCopies(events, 0L),
+                1,
+                0,
+                200,
+                "",
+                3,
+                Map.of(),
+                new byte[0]);
     }
 
     @Test

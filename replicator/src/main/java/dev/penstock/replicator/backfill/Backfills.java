@@ -164,6 +164,18 @@ public final class Backfills implements AutoCloseable {
                         table.relation().schema(), table.relation().name()));
     }
 
+    /**
+     * Takes note of a message beyond the end of the log, before its commit. After a restore it can be that of the lost cluster, which
+     * stored rows in its place that Postgres does not send again.
+     */
+    public void markerAnnounced(String marker, long nowNanos) {
+        if (works.stream().noneMatch(work -> marker.equals(work.marker())) && log.retraces()) {
+            LOG.info("The lost cluster may have run a backfill after its backup, so the offsets of the stream jump");
+            batches.closeAll(nowNanos);
+            pendingAppends.diverge();
+        }
+    }
+
     /** Places the rows of a chunk at its message, which is alone in its transaction. */
     public void markerArrived(String marker, SourcePosition at, long commitMicros, int xid, Lsn end, long nowNanos) {
         // The message of an earlier leader or of an abandoned chunk matches none.

@@ -253,6 +253,9 @@ final class ChangeAssembler {
         if (message.prefix().equals(RowReader.MARKER_PREFIX)) {
             marker = new String(
                     message.bytes(), message.start(), message.end() - message.start(), StandardCharsets.UTF_8);
+            if (inTransaction && new SourcePosition(epoch, commitLsn, 0).isAfter(newest)) {
+                backfills.markerAnnounced(marker, nowNanos);
+            }
             return;
         }
         if (message.transactional()) {

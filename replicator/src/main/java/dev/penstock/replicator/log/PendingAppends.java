@@ -21,6 +21,7 @@ public final class PendingAppends {
     private final Queue<Proposed> outstanding = new ArrayDeque<>();
     private long outstandingBytes;
     private SourcePosition storedLast;
+    private @Nullable CompletableFuture<ReplicatedLog.Outcome> divergence;
 
     /** @param last position of the log's last event */
     public PendingAppends(ReplicatedLog log, int maxOutstandingBytes, SourcePosition last, Runnable wake) {
@@ -44,13 +45,19 @@ public final class PendingAppends {
         Outcomes.wake(outcome, wake);
     }
 
+    /** Has the log diverge after the proposed batches. The next batch has to wait, because the log would accept it without that. */
+    public void diverge() {
+        divergence = log.diverge();
+        Outcomes.wake(divergence, wake);
+    }
+
     public boolean isEmpty() {
         return outstanding.isEmpty();
     }
 
     /** True while the next batch has to wait. A single batch above the limit passes alone. */
     public boolean isFull() {
-        return outstandingBytes >= maxOutstandingBytes;
+        return outstandingBytes >= maxOutstandingBytes || divergence != null;
     }
 
     /** Position of the last event that is known to be stored. */
@@ -61,6 +68,10 @@ public final class PendingAppends {
     /** Header of the next stored batch; null if there is none. Any other outcome than "stored" is a fault. */
     @Nullable
     public BatchHeader takeStored() throws SourceFault {
+        if (divergence != null && divergence.isDone()) {
+            Outcomes.accepted(divergence, "leaving the offsets of the lost cluster");
+            divergence = null;
+        }
         Proposed next = outstanding.peek();
         if (next == null || !next.outcome().isDone()) {
             return null;

@@ -85,6 +85,12 @@ public interface ReplicatedLog {
     /** Advances the backfill by a chunk without rows to store. */
     CompletableFuture<Outcome> advance(Chunk chunk);
 
+    /** True while a restored log may be storing again what a lost cluster had at the same offsets. */
+    boolean retraces();
+
+    /** Ends that, so that later events get offsets that were never used; in the order of calls with {@link #append}. */
+    CompletableFuture<Outcome> diverge();
+
     /** Marks the backfill as failed. */
     CompletableFuture<Outcome> failBackfill(long backfill, String reason);
 

@@ -107,6 +107,27 @@ class FakeReplicatedLog implements ReplicatedLog {
         return leasesAreLate;
     }
 
+    volatile boolean retraces;
+
+    /** The end of the log when it diverged. */
+    volatile long divergedAt = -1;
+
+    @Override
+    public boolean retraces() {
+        return retraces;
+    }
+
+    @Override
+    public CompletableFuture<Outcome> diverge() {
+        return transport.carry(() -> {
+            if (retraces) {
+                divergedAt = eventCount();
+                retraces = false;
+            }
+            return new Outcome.Accepted();
+        });
+    }
+
     synchronized int bounds() {
         return bounds;
     }

@@ -121,6 +121,11 @@ final class FakeWalsender {
     }
 
     /** Cuts the connection, also within a transaction. */
+    /** Commits the message of a backfill that no source here runs. */
+    void markForAnother() {
+        wal.mark("7:0:lost");
+    }
+
     void cut() {
         if (reader != null) {
             reader.broken = true;

@@ -66,7 +66,13 @@ public sealed interface Command
      * Command that is compared with the stored position of its source, and keeps its place among the source's appends.
      */
     sealed interface InStreamOrder extends Command
-            permits Append, SourceBound, StopSource, ResumeSource, SourceTimeline, BackfillCommand.BackfillChunk {
+            permits HistoryCommand.Diverge,
+                    Append,
+                    SourceBound,
+                    StopSource,
+                    ResumeSource,
+                    SourceTimeline,
+                    BackfillCommand.BackfillChunk {
         int streamId();
     }
 

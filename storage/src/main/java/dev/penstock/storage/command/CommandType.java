@@ -347,6 +347,7 @@ public enum CommandType {
             (out, c) -> out.zigzag(c.streamId()).zigzag(c.max()),
             in -> new RetentionCommand.Trim(in.integer(), in.integer())),
     BEGIN_HISTORY(75, 6, HistoryCommand.BeginHistory.class, HistoryCodec::writeBegin, HistoryCodec::readBegin),
+    DIVERGE(76, 6, HistoryCommand.Diverge.class, HistoryCodec::writeDiverge, HistoryCodec::readDiverge),
     MARK(51, Command.Mark.class, (out, c) -> {}, in -> new Command.Mark()),
     RECORD_BACKUP(80, 6, Command.RecordBackup.class, BackupCodec::write, BackupCodec::read),
     RAISE_FEATURE_LEVEL(

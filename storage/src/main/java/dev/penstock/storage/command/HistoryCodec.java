@@ -17,4 +17,12 @@ final class HistoryCodec {
         return new HistoryCommand.BeginHistory(
                 in.uuid(), in.text(), in.coded("kind of history", ClusterHistory.Kind.values()), in.text());
     }
+
+    static void writeDiverge(ByteWriter out, HistoryCommand.Diverge c) {
+        out.zigzag(c.streamId());
+    }
+
+    static HistoryCommand.Diverge readDiverge(ByteReader in) {
+        return new HistoryCommand.Diverge(in.integer());
+    }
 }

@@ -14,4 +14,11 @@ public sealed interface HistoryCommand extends Command {
      */
     record BeginHistory(UUID id, String cluster, ClusterHistory.Kind kind, String parentCluster)
             implements HistoryCommand {}
+
+    /**
+     * Records that the lost cluster may have stored events at the present end of a restored stream which Postgres does not send
+     * again. The offsets of a stream that still {@linkplain dev.penstock.storage.model.Numbering#retraces retraces} jump here.
+     * Repeated: changes nothing.
+     */
+    record Diverge(int streamId) implements HistoryCommand, Command.InStreamOrder {}
 }

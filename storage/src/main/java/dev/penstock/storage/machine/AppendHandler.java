@@ -20,10 +20,12 @@ import java.util.List;
 final class AppendHandler {
 
     private final MachineState state;
+    private final HistoryHandler histories;
     private final Deduplication deduplication;
 
-    AppendHandler(MachineState state, Deduplication deduplication) {
+    AppendHandler(MachineState state, Deduplication deduplication, HistoryHandler histories) {
         this.state = state;
+        this.histories = histories;
         this.deduplication = deduplication;
     }
 
@@ -55,6 +57,9 @@ final class AppendHandler {
             reply = source.last().equals(c.previous()) ? new Reply.Done() : new Reply.Mismatch(source.last());
         } else {
             reply = compareAndStore(entry, source, c.gapBatch());
+        }
+        if (reply instanceof Reply.Appended gap) {
+            histories.divergeBefore(entry, c.streamId(), gap.endOffset() - gap.baseOffset());
         }
         if (reply instanceof Reply.Done || reply instanceof Reply.Appended) {
             SourceState now = state.source(c.streamId());

@@ -32,10 +32,12 @@ final class BackfillHandler {
     static final int MAX_QUEUED = 1_000;
 
     private final MachineState state;
+    private final HistoryHandler histories;
     private final AppendHandler appends;
 
-    BackfillHandler(MachineState state, AppendHandler appends) {
+    BackfillHandler(MachineState state, AppendHandler appends, HistoryHandler histories) {
         this.state = state;
+        this.histories = histories;
         this.appends = appends;
     }
 
@@ -200,6 +202,9 @@ final class BackfillHandler {
             return Refusal.malformed("expected a number of rows, but got " + c.rows());
         }
         Reply reply = c.batch().length == 0 ? new Reply.Done() : appends.compareAndStore(entry, source, c.batch());
+        if (reply instanceof Reply.Appended) {
+            histories.retraced(c.streamId());
+        }
         if (reply instanceof Reply.Done || reply instanceof Reply.Appended) {
             BackfillState moved = moved(backfill, c, entry.wallMillis);
             boolean orphaned = moved.isExclusive() && !moved.phase().isOver() && state.group(moved.groupId()) == null;

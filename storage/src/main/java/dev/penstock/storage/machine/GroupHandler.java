@@ -195,7 +195,8 @@ final class GroupHandler {
     private static Rejected outOfRange(StreamState stream) {
         return new Rejected(
                 Rejection.OFFSET_OUT_OF_RANGE,
-                "expected an offset from " + stream.earliest() + " to " + stream.end() + " of stream " + stream.name());
+                "expected an offset from " + stream.shown(stream.earliest()) + " to " + stream.shown(stream.end())
+                        + " of stream " + stream.name());
     }
 
     private @Nullable String faultOf(GroupCommand.CreateGroup c) {

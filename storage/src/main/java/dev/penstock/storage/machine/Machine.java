@@ -85,12 +85,13 @@ public final class Machine {
         DeadLetters stored = new DeadLetters(state);
         LeasedRanges ranges = new LeasedRanges(dueTimes);
         UnsettledMessages messages = new UnsettledMessages(state, dueTimes, ranges, stored);
-        sources = new SourceHandler(state);
+        histories = new HistoryHandler(state, store);
+        sources = new SourceHandler(state, histories);
         addedSources = new AddedSourceHandler(state);
         streams = new StreamHandler(state);
         DeduplicationWindow recent = new DeduplicationWindow(store);
-        appends = new AppendHandler(state, new Deduplication(state, recent));
-        backfills = new BackfillHandler(state, appends);
+        appends = new AppendHandler(state, new Deduplication(state, recent), histories);
+        backfills = new BackfillHandler(state, appends, histories);
         exclusiveBackfills = new ExclusiveBackfillHandler(state);
         groups = new GroupHandler(state);
         updates = new UpdateHandler(state);
@@ -104,7 +105,6 @@ public final class Machine {
         sweeps = new SweepHandler(messages, ranges, stored);
         trims = new TrimHandler(state, messages);
         diskShares = new DiskShareHandler(state, trims);
-        histories = new HistoryHandler(store);
     }
 
     /** Raft index of the last applied entry, -1 before the first. */
@@ -212,12 +212,12 @@ public final class Machine {
     private Reply handle(ApplyContext entry, Command command) {
         return switch (command.type()) {
             case SOURCE_INTENT -> sources.intent(entry, (Command.SourceIntent) command);
-            case SOURCE_READY -> sources.ready((Command.SourceReady) command);
+            case SOURCE_READY -> sources.ready(entry, (Command.SourceReady) command);
             case APPEND -> appends.append(entry, (Command.Append) command);
             case SOURCE_BOUND -> sources.bound((Command.SourceBound) command);
             case STOP_SOURCE -> appends.stop(entry, (Command.StopSource) command);
-            case RESUME_SOURCE -> sources.resume((Command.ResumeSource) command);
-            case SOURCE_TIMELINE -> sources.timeline((Command.SourceTimeline) command);
+            case RESUME_SOURCE -> sources.resume(entry, (Command.ResumeSource) command);
+            case SOURCE_TIMELINE -> sources.timeline(entry, (Command.SourceTimeline) command);
             case START_BACKFILL -> backfills.start(entry, (BackfillCommand.StartBackfill) command);
             case CHANGE_BACKFILL -> backfills.change(entry, (BackfillCommand.ChangeBackfill) command);
             case BACKFILL_CHUNK -> backfills.chunk(entry, (BackfillCommand.BackfillChunk) command);
@@ -276,6 +276,7 @@ public final class Machine {
             case SET_DEFAULT_DISK_SHARE -> diskShares.setDefault(entry, (RetentionCommand.SetDefaultDiskShare) command);
             case TRIM_ACKNOWLEDGED -> diskShares.trim(entry, (RetentionCommand.TrimAcknowledged) command);
             case BEGIN_HISTORY -> histories.begin(entry, (HistoryCommand.BeginHistory) command);
+            case DIVERGE -> histories.diverge(entry, (HistoryCommand.Diverge) command);
             case MARK -> mark(entry);
             case RECORD_BACKUP -> recordBackup(entry, (Command.RecordBackup) command);
             case RAISE_FEATURE_LEVEL -> raise((Command.RaiseFeatureLevel) command);

@@ -134,6 +134,13 @@ final class MachineState {
         return streamBytes;
     }
 
+    List<StreamState> sourceStreams() {
+        return streams.values().stream()
+                .map(kept -> kept.now)
+                .filter(stream -> !stream.isInternal())
+                .toList();
+    }
+
     boolean hasStream(String name) {
         return stream(name).isPresent();
     }

@@ -19,6 +19,7 @@ import dev.penstock.storage.model.GroupPast;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.KnownBackup;
 import dev.penstock.storage.model.MoveTask;
+import dev.penstock.storage.model.Numbering;
 import dev.penstock.storage.model.ReceiveAttempt;
 import dev.penstock.storage.model.RedrivenOffset;
 import dev.penstock.storage.model.SendOptions;
@@ -152,6 +153,10 @@ public final class MachineView implements AutoCloseable {
     /** Stream of a source, by name. */
     public Optional<StreamState> stream(String name) {
         return streams().stream().filter(stream -> stream.name().equals(name)).findFirst();
+    }
+
+    public Numbering numbering(int streamId) {
+        return stream(streamId).map(StreamState::numbering).orElse(Numbering.PLAIN);
     }
 
     public List<GroupState> groups() {
@@ -463,26 +468,17 @@ public final class MachineView implements AutoCloseable {
 
     /** @param beforeRead gets the size of the batch before that takes memory */
     public Optional<StoredBatch> batchAt(int streamId, long offset, IntConsumer beforeRead) {
-        return metadataAt(streamId, offset).map(metadata -> {
-            beforeRead.accept(metadata.batchBytes());
-            return metadata.withBatch(view, streamId);
-        });
+        return stream(streamId)
+                .flatMap(stream -> BatchMetadata.holding(view, stream, offset).map(metadata -> {
+                    beforeRead.accept(metadata.batchBytes());
+                    return metadata.withBatch(view, streamId, StreamTable.numberingOfEvents(view, stream));
+                }));
     }
 
     public Optional<BatchTimes> batchTimesAt(int streamId, long offset) {
-        return metadataAt(streamId, offset)
+        return stream(streamId)
+                .flatMap(stream -> BatchMetadata.holding(view, stream, offset))
                 .map(found -> new BatchTimes(found.logIndex(), found.wallMillis(), found.maxCommitMicros()));
-    }
-
-    private Optional<BatchMetadata> metadataAt(int streamId, long offset) {
-        StreamState stream = stream(streamId).orElse(null);
-        if (stream == null || offset < stream.earliest() || offset >= stream.end()) {
-            return Optional.empty();
-        }
-        // Most readers go on where the batch before ends, and a look-up costs less than a search.
-        return BatchMetadata.get(view, streamId, offset)
-                .or(() -> BatchMetadata.floor(view, streamId, offset))
-                .filter(metadata -> offset < metadata.endOffset());
     }
 
     @Override

@@ -18,9 +18,11 @@ import dev.penstock.storage.table.StreamChain;
 final class SourceHandler {
 
     private final MachineState state;
+    private final HistoryHandler histories;
 
-    SourceHandler(MachineState state) {
+    SourceHandler(MachineState state, HistoryHandler histories) {
         this.state = state;
+        this.histories = histories;
     }
 
     Reply intent(ApplyContext entry, Command.SourceIntent c) {
@@ -47,7 +49,8 @@ final class SourceHandler {
         int streamId = counters.nextStreamId();
         state.counters(new MetaTable.Counters(
                 counters.clockMillis(), counters.featureLevel(), streamId + 1, counters.nextGroupId()));
-        state.put(new StreamState(streamId, c.source(), 0, 0, 0, StreamChain.EMPTY, Retention.UNLIMITED));
+        state.put(histories.numbered(
+                new StreamState(streamId, c.source(), 0, 0, 0, StreamChain.EMPTY, Retention.UNLIMITED)));
         DiskShareTable.set(
                 entry.tx, streamId, DiskShareTable.ofNewStreams(entry.tx).orElse(DiskShare.NONE));
         state.put(SourceState.intended(c.source(), streamId, c.database(), c.slot(), c.publication()));
@@ -55,7 +58,7 @@ final class SourceHandler {
     }
 
     /** Marks the source as ready. The start of the slot may be confirmed: the slot retains nothing before it. */
-    Reply ready(Command.SourceReady c) {
+    Reply ready(ApplyContext entry, Command.SourceReady c) {
         SourceState source = state.source(c.streamId());
         if (source == null) {
             return Refusal.unknownSource(c.streamId());
@@ -71,6 +74,7 @@ final class SourceHandler {
                     ? new Reply.Done()
                     : conflict(source, "ready since " + source.consistentPoint() + " on timeline " + source.timeline());
         }
+        histories.diverge(entry, c.streamId());
         state.put(source.ready(source.epoch(), source.slot(), c.systemId(), c.timeline(), c.consistentPoint()));
         return new Reply.Done();
     }
@@ -99,7 +103,7 @@ final class SourceHandler {
     }
 
     /** Compares with the stored position, since the promotion was evaluated by it. Timelines only rise. */
-    Reply timeline(Command.SourceTimeline c) {
+    Reply timeline(ApplyContext entry, Command.SourceTimeline c) {
         SourceState source = state.source(c.streamId());
         if (source == null) {
             return Refusal.unknownSource(c.streamId());
@@ -119,6 +123,8 @@ final class SourceHandler {
         if (!source.last().equals(c.previous())) {
             return new Reply.Mismatch(source.last());
         }
+        // The promoted server may lack changes that a lost cluster had read.
+        histories.diverge(entry, c.streamId());
         state.put(source.onTimeline(c.timeline()));
         return new Reply.Done();
     }
@@ -138,7 +144,7 @@ final class SourceHandler {
      * Resumes in a new epoch. Nothing of the old epoch can follow: a partly stored transaction stays so, as the gap
      * event says.
      */
-    Reply resume(Command.ResumeSource c) {
+    Reply resume(ApplyContext entry, Command.ResumeSource c) {
         SourceState source = state.source(c.streamId());
         if (source == null) {
             return Refusal.unknownSource(c.streamId());
@@ -157,6 +163,7 @@ final class SourceHandler {
         if (c.epoch() != source.epoch() + 1) {
             return conflict(source, "in epoch " + source.epoch() + ", which only the next one can follow");
         }
+        histories.diverge(entry, c.streamId());
         state.put(source.ready(c.epoch(), c.slot(), c.systemId(), c.timeline(), c.consistentPoint()));
         return new Reply.Done();
     }

@@ -12,6 +12,7 @@ import java.util.List;
  * @param maxCommitMicros largest commit time in the stream up to this batch, microseconds since 1970 UTC
  * @param chain the stream's chained digest including this batch
  * @param duplicates places in the batch, rising, of duplicate messages to queues
+ * @param numbering of its stream; for a dead letter that of the stream which its event came from
  */
 public record StoredBatch(
         int streamId,
@@ -23,7 +24,8 @@ public record StoredBatch(
         long wallMillis,
         long maxCommitMicros,
         long chain,
-        List<Integer> duplicates) {
+        List<Integer> duplicates,
+        Numbering numbering) {
 
     public StoredBatch {
         duplicates = List.copyOf(duplicates);

@@ -8,7 +8,9 @@ import dev.penstock.storage.kv.Cursor;
 import dev.penstock.storage.kv.KeyRange;
 import dev.penstock.storage.kv.KeyReader;
 import dev.penstock.storage.kv.Transaction;
+import dev.penstock.storage.model.Numbering;
 import dev.penstock.storage.model.StoredBatch;
+import dev.penstock.storage.model.StreamState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -46,6 +48,17 @@ public record BatchMetadata(
     public static Optional<BatchMetadata> floor(KeyReader reader, int streamId, long offset) {
         KeyReader.Row row = reader.floor(ColumnFamily.STATE, key(streamId, offset), key(streamId, 0));
         return Optional.ofNullable(row).map(found -> decode(RowKey.longAt(found.key(), 5), found.value()));
+    }
+
+    /** Metadata of the batch that has the offset, if that is stored. */
+    public static Optional<BatchMetadata> holding(KeyReader reader, StreamState stream, long offset) {
+        if (offset < stream.earliest() || offset >= stream.end()) {
+            return Optional.empty();
+        }
+        // Most readers go on where the batch before ends, and a look-up costs less than a search.
+        return get(reader, stream.id(), offset)
+                .or(() -> floor(reader, stream.id(), offset))
+                .filter(metadata -> offset < metadata.endOffset());
     }
 
     /** Metadata of the stream's last batch. The question is always the same, so that a reader can remember the answer. */
@@ -86,7 +99,7 @@ public record BatchMetadata(
     }
 
     /** Stored batch with its metadata. */
-    public StoredBatch withBatch(KeyReader reader, int streamId) {
+    public StoredBatch withBatch(KeyReader reader, int streamId, Numbering numbering) {
         byte[] batch = LogTable.get(reader, streamId, baseOffset);
         if (batch == null) {
             throw new BrokenStateException("expected a batch of stream " + streamId + " at offset " + baseOffset);
@@ -101,7 +114,8 @@ public record BatchMetadata(
                 wallMillis,
                 maxCommitMicros,
                 chain,
-                duplicates);
+                duplicates,
+                numbering);
     }
 
     public byte[] encode() {

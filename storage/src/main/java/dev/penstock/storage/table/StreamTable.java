@@ -7,6 +7,7 @@ import dev.penstock.storage.kv.ColumnFamily;
 import dev.penstock.storage.kv.Cursor;
 import dev.penstock.storage.kv.KeyRange;
 import dev.penstock.storage.kv.KeyReader;
+import dev.penstock.storage.model.Numbering;
 import dev.penstock.storage.model.StreamState;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +15,9 @@ import java.util.Optional;
 
 /** Streams. Key {@code 03 | stream id 4B}. */
 public final class StreamTable {
+
+    /** The version of a row that ends with a {@link Numbering}. Only a cluster with a history writes it. */
+    private static final int WITH_NUMBERING = 2;
 
     private StreamTable() {}
 
@@ -37,6 +41,18 @@ public final class StreamTable {
         return streams;
     }
 
+    /** Dead letters keep the offsets and ids that they had in the stream of their source. */
+    public static Numbering numberingOfEvents(KeyReader reader, StreamState stream) {
+        if (!stream.isInternal()) {
+            return stream.numbering();
+        }
+        return all(reader).stream()
+                .filter(source -> StreamState.deadLetterName(source.name()).equals(stream.name()))
+                .map(StreamState::numbering)
+                .findFirst()
+                .orElse(Numbering.PLAIN);
+    }
+
     public static KeyRange range() {
         return KeyRange.prefix(RowKey.of(RowKey.STREAM));
     }
@@ -47,24 +63,53 @@ public final class StreamTable {
     }
 
     public static byte[] encode(StreamState stream) {
-        ByteWriter out = RowValue.write(64)
+        boolean isPlain = stream.numbering().equals(Numbering.PLAIN);
+        ByteWriter out = new ByteWriter(96)
+                .u8(isPlain ? RowValue.VERSION : WITH_NUMBERING)
                 .text(stream.name())
                 .varint(stream.earliest())
                 .varint(stream.end())
                 .varint(stream.bytes())
                 .i64(stream.chain());
         ModelCodec.writeRetention(out, stream.retention());
+        if (!isPlain) {
+            write(out, stream.numbering());
+        }
         return out.toBytes();
     }
 
+    private static void write(ByteWriter out, Numbering numbering) {
+        Numbering.PositionIds ids = numbering.ids();
+        out.varint(ids.fromOffset()).varint(ids.fromMicros()).i64(ids.salt());
+        out.flag(numbering.retraces()).varint(numbering.jumps().size());
+        numbering.jumps().forEach(jump -> out.varint(jump.stored()).varint(jump.shown()));
+    }
+
+    private static Numbering readNumbering(ByteReader in) {
+        return new Numbering(
+                new Numbering.PositionIds(in.varint(), in.varint(), in.i64()),
+                in.flag("retracing"),
+                in.list("jumps", 2, () -> new Numbering.Jump(in.varint(), in.varint())));
+    }
+
     private static StreamState decode(int streamId, byte[] value) {
-        ByteReader in = RowValue.read("stream row", value);
+        boolean isNumbered = value.length > 0 && value[0] == WITH_NUMBERING;
+        ByteReader in =
+                isNumbered ? new ByteReader("stream row", value, 1, value.length) : RowValue.read("stream row", value);
         String name = in.text();
         long earliest = in.varint();
         long end = in.varint();
         long bytes = in.varint();
         long chain = in.i64();
-        StreamState stream = new StreamState(streamId, name, earliest, end, bytes, chain, ModelCodec.readRetention(in));
+        StreamState stream = new StreamState(
+                streamId,
+                name,
+                earliest,
+                end,
+                bytes,
+                chain,
+                ModelCodec.readRetention(in),
+                isNumbered ? readNumbering(in) : Numbering.PLAIN);
         in.finish();
         return stream;
     }

@@ -362,7 +362,9 @@ public final class GoldenCommands {
     public static List<Command> ofHistories() {
         return List.of(
                 new HistoryCommand.BeginHistory(new UUID(1, -2), "shop", ClusterHistory.Kind.UPGRADED, ""),
-                new HistoryCommand.BeginHistory(new UUID(3, 4), "shop-2", ClusterHistory.Kind.RESTORED, "shop"));
+                new HistoryCommand.BeginHistory(new UUID(3, 4), "shop-2", ClusterHistory.Kind.RESTORED, "shop"),
+                new HistoryCommand.Diverge(1),
+                new HistoryCommand.Diverge(-1));
     }
 
     /** Commands of feature level 4. */

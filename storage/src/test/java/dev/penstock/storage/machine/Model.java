@@ -211,7 +211,7 @@ final class Model {
                 DiskShareModel.setDefault(this, (RetentionCommand.SetDefaultDiskShare) command);
             case TRIM_ACKNOWLEDGED -> DiskShareModel.trim(this, (RetentionCommand.TrimAcknowledged) command);
             // A history changes nothing that the model has.
-            case BEGIN_HISTORY -> new Reply.Done();
+            case BEGIN_HISTORY, DIVERGE -> new Reply.Done();
             case MARK -> new Reply.Marked(0);
             case RECORD_BACKUP -> new Reply.Done();
             case RAISE_FEATURE_LEVEL ->

@@ -16,6 +16,7 @@ import dev.penstock.storage.model.KeyOrder;
 import dev.penstock.storage.model.LeaseRef;
 import dev.penstock.storage.model.Losses;
 import dev.penstock.storage.model.Lsn;
+import dev.penstock.storage.model.Numbering;
 import dev.penstock.storage.model.Retention;
 import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.SourceState;
@@ -123,7 +124,7 @@ class GoldenRowsTest {
                         new BatchMetadata(0, 5, 263, 3, 1000, 5000, micros + 100, 0xe47d1ddc07d6411bL, List.of()),
                         new BatchMetadata(5, 20, 492, 4, 1250, 5000, micros + 120, CHAIN_1, List.of()));
         assertThat(second).as("trimmed").isEmpty();
-        byte[] batch = first.get(1).withBatch(store, 1).encoded();
+        byte[] batch = first.get(1).withBatch(store, 1, Numbering.PLAIN).encoded();
         assertThat(batch).hasSize(492);
         assertThat(BatchCodec.decode(batch).header().last()).isEqualTo(new SourcePosition(1, new Lsn(120), 19));
     }
@@ -265,7 +266,7 @@ class GoldenRowsTest {
 
         long chain = StreamChain.EMPTY;
         for (BatchMetadata metadata : walk(BatchMetadata.range(1, 0), BatchMetadata::at)) {
-            byte[] batch = metadata.withBatch(store, 1).encoded();
+            byte[] batch = metadata.withBatch(store, 1, Numbering.PLAIN).encoded();
             chain = StreamChain.next(chain, metadata.baseOffset(), BatchCodec.checksum(batch));
             assertThat(chain).isEqualTo(metadata.chain());
         }

@@ -267,8 +267,9 @@ public final class ApiRoutes {
                                 "/v1/streams/{stream}/events",
                                 Access.stream(),
                                 form,
-                                search.orElse(
-                                        new ReadEvents(ports.pages(), ports.state(), new EventPoll(growth, readers))))
+                                new StreamEnd(ports.state(), growth, ports.caughtUp())
+                                        .refusingOtherBranches(search.orElse(new ReadEvents(
+                                                ports.pages(), ports.state(), new EventPoll(growth, readers)))))
                         .waiting(ReadEvents::waitMillis),
                 route("GET", "/v1/streams/{stream}/events/{event}", Access.stream(), form, search::one),
                 route(

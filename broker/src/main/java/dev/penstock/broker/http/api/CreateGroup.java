@@ -22,6 +22,7 @@ import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.KeyColumns;
+import dev.penstock.storage.model.Numbering;
 import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TablePattern;
@@ -138,25 +139,25 @@ public final class CreateGroup implements RouteHandler {
                 + ") and create the group again; the consumer then receives from the group";
     }
 
-    private static String differs(GroupState known, StartPosition start, GroupConfig config) {
+    private String differs(GroupState known, StartPosition start, GroupConfig config) {
         GroupState wanted = GroupState.created(
                 known.id(), known.name(), known.streamId(), 0, known.startOffset(), config, start, 0);
-        ObjectNode now = configuration(known);
-        ObjectNode asked = configuration(wanted);
+        ObjectNode now = configuration(known, groups.numberingOf(known));
+        ObjectNode asked = configuration(wanted, Numbering.PLAIN);
         Set<String> names = new TreeSet<>();
         now.fieldNames().forEachRemaining(names::add);
         asked.fieldNames().forEachRemaining(names::add);
-        names.removeAll(Set.of("created_at", "sqs_queue"));
+        names.removeAll(Set.of("created_at", "sqs_queue", "start_offset"));
         names.removeIf(name -> Objects.equals(now.get(name), asked.get(name)));
         String hidden = known.config().settings().equals(config.settings()) ? "stream" : "one that is not shown";
         return "group '" + known.name() + "' exists with other settings: "
                 + (names.isEmpty() ? hidden : String.join(", ", names));
     }
 
-    private static ObjectNode configuration(GroupState group) {
+    private static ObjectNode configuration(GroupState group, Numbering numbering) {
         return Json.trustedObject(Json.bytes(out -> {
             out.writeStartObject();
-            GroupResponses.writeConfiguration(out, group, "");
+            GroupResponses.writeConfiguration(out, group, "", numbering);
             out.writeEndObject();
         }));
     }
@@ -166,7 +167,7 @@ public final class CreateGroup implements RouteHandler {
         GroupNeeds missing = backfills.missing(created.group(), stream);
         return GroupResponses.json(created.existed() ? 200 : 201, created.logIndex(), out -> {
             out.writeStartObject();
-            GroupResponses.writeConfiguration(out, created.group(), stream);
+            GroupResponses.writeConfiguration(out, created.group(), stream, groups.numberingOf(created.group()));
             out.writeStringField("delivery", groups.deliveryOf(created.group()).word());
             GroupResponses.writeMissing(out, missing);
             GroupResponses.writeWarnings(out, backfills.filterCheck(), created.group(), stream);

@@ -173,7 +173,7 @@ final class FollowStream {
 
     /** Adds what a client of Durable Streams asks of a stream's description with {@code HEAD}. */
     Response withEnd(Response description, StreamState stream) {
-        return positioned(description, "no-store", positions.before(stream.end()));
+        return positioned(description, "no-store", positions.before(stream.shown(stream.end())));
     }
 
     private static Response positioned(Response response, String cacheControl, String position) {
@@ -218,8 +218,8 @@ final class FollowStream {
         }
         // Nothing is read at the end: it must have no events, even if the stream grows at this moment.
         return after.equals(StreamPositions.END)
-                ? new Page(List.of(), found.end(), true)
-                : read(stream, found.earliest(), selector);
+                ? new Page(List.of(), found.shown(found.end()), true)
+                : read(stream, found.shown(found.earliest()), selector);
     }
 
     private Page read(String stream, long offset, EventSelector selector) {
@@ -310,7 +310,9 @@ final class FollowStream {
         /** Overload does not end the response: browsers would not reconnect. */
         private CompletableFuture<List<byte[]>> afterFailure(Throwable failure) {
             boolean over = failure.getCause() instanceof Refused refused
-                    && (refused.code() == ErrorCode.OFFSET_TRIMMED || refused.code() == ErrorCode.UNKNOWN_STREAM);
+                    && (refused.code() == ErrorCode.OFFSET_TRIMMED
+                            || refused.code() == ErrorCode.OFFSET_ABANDONED
+                            || refused.code() == ErrorCode.UNKNOWN_STREAM);
             return over || state.isFallingBehind()
                     ? CompletableFuture.failedFuture(failure)
                     : new CompletableFuture<List<byte[]>>()

@@ -14,6 +14,7 @@ import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupName;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.KeyColumns;
+import dev.penstock.storage.model.Numbering;
 import dev.penstock.storage.model.QueueConfig;
 import dev.penstock.storage.model.StartPosition;
 import java.io.IOException;
@@ -36,14 +37,14 @@ final class GroupResponses {
             throws IOException {
         GroupState group = described.group();
         out.writeStartObject();
-        writeConfiguration(out, group, described.stream());
+        writeConfiguration(out, group, described.stream(), described.numbering());
         out.writeStringField("delivery", described.delivery().word());
         writeState(out, group);
         if (!described.attributes().isEmpty()) {
             out.writeObjectField("queue_attributes", described.attributes());
         }
-        out.writeStringField("floor", Offsets.format(described.lowWatermark()));
-        out.writeStringField("scan", Offsets.format(group.readPosition()));
+        out.writeStringField("floor", Offsets.format(described.numbering().shown(described.lowWatermark())));
+        out.writeStringField("scan", Offsets.format(described.numbering().shown(group.readPosition())));
         out.writeNumberField("backlog", described.backlog());
         out.writeNumberField("in_flight", group.leased());
         out.writeNumberField("delayed", group.delayed());
@@ -88,14 +89,15 @@ final class GroupResponses {
         out.writeStringField("state", group.paused() ? "paused" : "active");
     }
 
-    static void writeConfiguration(JsonGenerator out, GroupState group, String stream) throws IOException {
+    static void writeConfiguration(JsonGenerator out, GroupState group, String stream, Numbering numbering)
+            throws IOException {
         GroupConfig config = group.config();
         out.writeStringField("name", group.name());
         out.writeStringField("stream", stream);
         out.writeStringField(
                 "sqs_queue", GroupName.queueOf(group.name(), config.ordering() == GroupConfig.Ordering.KEY));
-        writeStart(out, group.requestedStart());
-        out.writeStringField("start_offset", Offsets.format(group.startOffset()));
+        writeStart(out, group.requestedStart(), numbering);
+        out.writeStringField("start_offset", Offsets.format(numbering.shown(group.startOffset())));
         GroupMembers.write(out, config);
         out.writeStringField("ordering", word(config.ordering()));
         if (!config.keyColumns().isEmpty()) {
@@ -131,9 +133,9 @@ final class GroupResponses {
         out.writeEndObject();
     }
 
-    private static void writeStart(JsonGenerator out, StartPosition start) throws IOException {
+    private static void writeStart(JsonGenerator out, StartPosition start, Numbering numbering) throws IOException {
         if (start instanceof StartPosition.AtOffset at) {
-            writeStart(out, "offset", Offsets.format(at.offset()));
+            writeStart(out, "offset", Offsets.format(numbering.shown(at.offset())));
         } else if (start instanceof StartPosition.AtTime at) {
             writeStart(
                     out,

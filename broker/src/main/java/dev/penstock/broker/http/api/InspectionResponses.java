@@ -79,7 +79,7 @@ final class InspectionResponses {
         RenderedEvent event = listed.event();
         out.writeStartObject();
         out.writeStringField("dead_letter", Offsets.format(deadLetter.number()));
-        out.writeStringField("offset", Offsets.format(deadLetter.offset()));
+        out.writeStringField("offset", Offsets.format(event.offset()));
         out.writeStringField("id", event.ulid());
         out.writeStringField("table", table(event).orElse(null));
         out.writeStringField("action", event.action().word());
@@ -129,7 +129,7 @@ final class InspectionResponses {
         UnsettledMessage message = unsettled.message();
         Optional<RenderedEvent> event = unsettled.event();
         boolean redriven = RedrivenOffset.isRedriven(message.offset());
-        long offset = redriven ? event.map(RenderedEvent::offset).orElse(message.offset()) : message.offset();
+        long offset = redriven ? event.map(RenderedEvent::offset).orElse(message.offset()) : unsettled.offset();
         out.writeStringField("offset", Offsets.format(offset));
         out.writeStringField("id", event.map(RenderedEvent::ulid).orElse(null));
         out.writeStringField("table", event.flatMap(InspectionResponses::table).orElse(null));

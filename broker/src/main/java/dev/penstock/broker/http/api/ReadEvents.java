@@ -14,6 +14,7 @@ import dev.penstock.broker.http.route.RouteHandler;
 import dev.penstock.broker.ports.AppliedState;
 import dev.penstock.broker.ports.Streams;
 import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.StreamState;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -95,7 +96,8 @@ final class ReadEvents implements RouteHandler {
 
     private long earliest(String stream) {
         try (MachineView view = state.openView()) {
-            return Streams.named(stream, state, view).earliest();
+            StreamState found = Streams.named(stream, state, view);
+            return found.shown(found.earliest());
         }
     }
 

@@ -15,6 +15,7 @@ import dev.penstock.broker.http.route.RouteHandler;
 import dev.penstock.broker.http.rows.Differences;
 import dev.penstock.broker.http.rows.RowHistory;
 import dev.penstock.broker.plan.filter.JsonSlice;
+import dev.penstock.storage.model.StreamState;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
@@ -55,7 +56,7 @@ final class ReadRowHistory implements RouteHandler {
         return readers.search(timeOver -> {
             try (StreamScan scan = search.scan(stream, timeOver)) {
                 RowHistory history = RowHistory.read(scan, query);
-                return Response.of(200, Response.JSON, Json.pieces(out -> write(out, history, preview)));
+                return Response.of(200, Response.JSON, Json.pieces(out -> write(out, history, scan.stream(), preview)));
             }
         });
     }
@@ -70,7 +71,8 @@ final class ReadRowHistory implements RouteHandler {
         return text;
     }
 
-    private static void write(JsonGenerator out, RowHistory history, EventPreview preview) throws IOException {
+    private static void write(JsonGenerator out, RowHistory history, StreamState stream, EventPreview preview)
+            throws IOException {
         out.writeStartObject();
         out.writeStringField("table", history.table().text());
         GroupResponses.writeTexts(out, "key_columns", history.keyColumns());
@@ -91,7 +93,7 @@ final class ReadRowHistory implements RouteHandler {
         out.writeArrayFieldStart("revised");
         for (Differences.OfUpdate update : history.revised()) {
             out.writeStartObject();
-            out.writeStringField("offset", Offsets.format(update.offset()));
+            out.writeStringField("offset", Offsets.format(stream.shown(update.offset())));
             write(out, update, preview);
             out.writeEndObject();
         }

@@ -145,7 +145,7 @@ final class SearchEvents {
                             out.writeStringField("commit_lsn", found.commitLsn().toString());
                             out.writeStringField("from", Offsets.format(found.from()));
                             out.writeStringField("to", Offsets.format(found.to()));
-                            out.writeNumberField("events", found.to() - found.from());
+                            out.writeNumberField("events", found.events());
                             out.writeBooleanField("whole", found.whole());
                             out.writeEndObject();
                         }));

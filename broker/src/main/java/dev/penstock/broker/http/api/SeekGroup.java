@@ -50,7 +50,10 @@ final class SeekGroup implements RouteHandler {
 
     private SeekPreview preview(String group, long to, BooleanSupplier timeOver) {
         try (StreamScan scan = search.scanForGroup(group, timeOver)) {
-            return SeekPreview.of(scan, GroupCommandExecutor.named(scan.view(), group), to);
+            return SeekPreview.of(
+                    scan,
+                    GroupCommandExecutor.named(scan.view(), group),
+                    scan.stream().stored(to));
         }
     }
 
@@ -59,6 +62,9 @@ final class SeekGroup implements RouteHandler {
             out.writeStartObject();
             out.writeStringField("from", Offsets.format(result.from()));
             out.writeStringField("to", Offsets.format(result.to()));
+            if (result.moved() != result.to() - result.from()) {
+                out.writeNumberField("moved", result.moved());
+            }
             out.writeNumberField("events", result.events());
             if (preview.isPresent()) {
                 out.writeObjectFieldStart("matching");

@@ -143,8 +143,8 @@ public final class StreamApi {
     private static void write(JsonGenerator out, StreamState stream, int diskShare) throws IOException {
         out.writeStartObject();
         out.writeStringField("name", stream.name());
-        out.writeStringField("earliest", Offsets.format(stream.earliest()));
-        out.writeStringField("latest", Offsets.format(stream.end()));
+        out.writeStringField("earliest", Offsets.format(stream.shown(stream.earliest())));
+        out.writeStringField("latest", Offsets.format(stream.shown(stream.end())));
         out.writeNumberField("events", stream.end() - stream.earliest());
         out.writeNumberField("bytes", stream.bytes());
         Retention kept = stream.retention();

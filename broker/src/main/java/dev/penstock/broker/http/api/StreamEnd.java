@@ -1,11 +1,15 @@
 package dev.penstock.broker.http.api;
 
 import dev.penstock.broker.events.Offsets;
+import dev.penstock.broker.http.OffsetInput;
+import dev.penstock.broker.http.route.RouteHandler;
 import dev.penstock.broker.ports.AppliedState;
 import dev.penstock.broker.ports.ErrorCode;
 import dev.penstock.broker.ports.Refused;
 import dev.penstock.broker.ports.Streams;
 import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.ClusterHistory;
+import dev.penstock.storage.model.Numbering;
 import dev.penstock.storage.model.StreamState;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -31,27 +35,45 @@ final class StreamEnd {
         this.caughtUp = caughtUp;
     }
 
+    /**
+     * Guards a route that may wait for an offset beyond the end. In a restored cluster a very high one is of a jump that another
+     * restore has made, and would never be reached.
+     */
+    RouteHandler refusingOtherBranches(RouteHandler reads) {
+        return exchange -> {
+            long offset =
+                    exchange.request().query("offset").map(OffsetInput::parse).orElse(0L);
+            if (offset < Numbering.LOWEST_JUMP
+                    || SearchEvents.isNewestFirst(exchange.request())
+                    || state.history().flatMap(ClusterHistory::parent).isEmpty()) {
+                return reads.handle(exchange);
+            }
+            return reaches(GroupNames.ofStream(exchange), offset, exchange.executor())
+                    .thenCompose(reached -> reads.handle(exchange));
+        };
+    }
+
     /** Completes when the stream reaches up to the offset, or the cluster cannot say whether it does. */
     CompletableFuture<Void> reaches(String stream, long offset, Executor executor) {
         CompletableFuture<Void> begin = CompletableFuture.completedFuture(null);
         return begin.thenCompose(now -> {
-            StreamState found = find(stream);
+            long end = end(stream);
             // This node may be behind the one that sent the position.
-            return offset <= found.end() ? begin : reaches(stream, offset, executor, caughtUp.get());
+            return offset <= end ? begin : reaches(stream, offset, executor, caughtUp.get());
         });
     }
 
     private CompletableFuture<Void> reaches(
             String stream, long offset, Executor executor, CompletableFuture<Boolean> all) {
         boolean complete = all.isDone();
-        StreamState found = find(stream);
-        if (offset <= found.end() || (complete && !all.join())) {
+        long end = end(stream);
+        if (offset <= end || (complete && !all.join())) {
             return CompletableFuture.completedFuture(null);
         }
         if (complete) {
             return CompletableFuture.failedFuture(new Refused(
                     ErrorCode.OFFSET_OUT_OF_RANGE,
-                    "expected an offset below " + Offsets.format(found.end()) + ", the end of stream '" + stream
+                    "expected an offset below " + Offsets.format(end) + ", the end of stream '" + stream
                             + "': the position is of a former stream of this name, or of another cluster"));
         }
         return growth.watch()
@@ -59,9 +81,10 @@ final class StreamEnd {
                 .thenComposeAsync(grown -> reaches(stream, offset, executor, all), executor);
     }
 
-    private StreamState find(String stream) {
+    private long end(String stream) {
         try (MachineView view = state.openView()) {
-            return Streams.named(stream, state, view);
+            StreamState found = Streams.named(stream, state, view);
+            return found.shown(found.end());
         }
     }
 }

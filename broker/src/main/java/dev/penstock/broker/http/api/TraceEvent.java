@@ -110,7 +110,9 @@ final class TraceEvent implements RouteHandler {
                 "appended_at", Instant.ofEpochMilli(trace.batch().wallMillis()).toString());
         out.writeNumberField("log_index", trace.batch().logIndex());
         out.writeObjectFieldStart("batch");
-        out.writeStringField("offset", Offsets.format(trace.batch().baseOffset()));
+        out.writeStringField(
+                "offset",
+                Offsets.format(trace.batch().numbering().shown(trace.batch().baseOffset())));
         out.writeNumberField("events", trace.batch().size());
         out.writeEndObject();
         writeGroups(out, trace, page);

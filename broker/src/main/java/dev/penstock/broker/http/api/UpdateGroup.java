@@ -75,7 +75,8 @@ final class UpdateGroup implements RouteHandler {
     private static Response render(GroupService groups, Updated updated, List<String> warnings) {
         return GroupResponses.json(200, updated.logIndex(), out -> {
             out.writeStartObject();
-            GroupResponses.writeConfiguration(out, updated.group(), updated.stream());
+            GroupResponses.writeConfiguration(
+                    out, updated.group(), updated.stream(), groups.numberingOf(updated.group()));
             out.writeStringField("delivery", groups.deliveryOf(updated.group()).word());
             GroupResponses.writeState(out, updated.group());
             GroupResponses.writeTexts(out, "warnings", warnings);

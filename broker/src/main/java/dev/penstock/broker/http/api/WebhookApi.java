@@ -194,30 +194,26 @@ final class WebhookApi {
     CompletableFuture<Response> attempts(Exchange exchange) {
         exchange.request().onlyQuery("event");
         String name = name(exchange);
-        Optional<Predicate<String>> event = exchange.request().query("event").map(WebhookApi::isEvent);
+        Optional<Predicate<Attempt>> event = exchange.request().query("event").map(WebhookApi::hasEvent);
         return readers.read(() -> webhooks.describe(name)).thenApply(known -> {
             List<Attempt> attempts = sinks.attempts(name);
             return WebhookResponses.attempts(
                     event.isEmpty()
                             ? attempts
-                            : attempts.stream()
-                                    .filter(attempt -> attempt.events().stream().anyMatch(event.get()))
-                                    .toList());
+                            : attempts.stream().filter(event.get()).toList());
         });
     }
 
     /** @param wanted an id, as ULID or UUID, or an offset, as a trace takes them */
-    private static Predicate<String> isEvent(String wanted) {
+    private static Predicate<Attempt> hasEvent(String wanted) {
         Optional<UUID> id = EventId.parse(wanted);
         if (id.isPresent()) {
-            return EventId.text(id.get())::equals;
+            String ulid = EventId.text(id.get());
+            return attempt -> attempt.events().contains(ulid);
         }
         try {
             long offset = Offsets.parse(wanted);
-            // An id ends with the offset.
-            return ulid -> EventId.parse(ulid)
-                    .filter(event -> event.getLeastSignificantBits() == offset)
-                    .isPresent();
+            return attempt -> attempt.offsets().contains(offset);
         } catch (IllegalArgumentException e) {
             throw HttpFailure.invalid(
                     "expected the id or offset of an event for 'event', but got '" + HttpFailure.shown(wanted) + "'");

@@ -1,5 +1,6 @@
 package dev.penstock.broker.http.pulse;
 
+import dev.penstock.broker.events.EventId;
 import dev.penstock.broker.http.peer.Ignored;
 import dev.penstock.broker.http.pulse.Cursors.Cursor;
 import dev.penstock.broker.ports.CommandExecutor;
@@ -7,6 +8,7 @@ import dev.penstock.broker.ports.ErrorCode;
 import dev.penstock.broker.ports.Refused;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -32,12 +34,14 @@ final class CursorTracker {
     /** The client pings every five seconds, and any other answers the node's ping, which comes every fifteen. */
     private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(17);
 
+    record Sent(long offset, UUID id) {}
+
     private final Cursors cursors;
     private final String name;
     private final String holder;
     private volatile long heardNanos = System.nanoTime();
     private final ScheduledExecutorService executor;
-    private final ArrayDeque<Long> unacknowledged = new ArrayDeque<>();
+    private final ArrayDeque<Sent> unacknowledged = new ArrayDeque<>();
     private CompletableFuture<Boolean> awaited = CompletableFuture.completedFuture(true);
     private @Nullable Cursor kept;
     private long next;
@@ -113,20 +117,26 @@ final class CursorTracker {
      * @param behind offset behind all that was read
      * @param generation of the group as applied here, which may be older than the last move
      */
-    synchronized boolean sent(List<Long> offsets, long behind, long generation) {
+    synchronized boolean sent(List<Sent> events, long behind, long generation) {
         lost |= !moving && kept != null && generation > kept.generation();
         if (lost) {
             return false;
         }
-        unacknowledged.addAll(offsets);
+        unacknowledged.addAll(events);
         next = behind;
         plan(PASSED_MILLIS);
         return true;
     }
 
-    synchronized void acknowledge(long offset) {
+    synchronized void acknowledge(UUID id) {
+        long offset = EventId.offset(id)
+                .orElseGet(() -> unacknowledged.stream()
+                        .filter(sent -> sent.id().equals(id))
+                        .mapToLong(Sent::offset)
+                        .findFirst()
+                        .orElse(-1));
         boolean any = false;
-        while (!unacknowledged.isEmpty() && unacknowledged.peek() <= offset) {
+        while (!unacknowledged.isEmpty() && unacknowledged.peek().offset() <= offset) {
             unacknowledged.remove();
             any = true;
         }
@@ -160,7 +170,7 @@ final class CursorTracker {
     }
 
     private long target() {
-        return unacknowledged.isEmpty() ? next : unacknowledged.peek();
+        return unacknowledged.isEmpty() ? next : unacknowledged.peek().offset();
     }
 
     private long position() {

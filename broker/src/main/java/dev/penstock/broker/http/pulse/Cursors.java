@@ -330,7 +330,7 @@ public final class Cursors {
             group = ours(view, name, stream, filter);
             long earliest =
                     view.stream(group.streamId()).map(StreamState::earliest).orElse(0L);
-            offset = Math.max(view.lowWatermark(group), earliest);
+            offset = view.numbering(group.streamId()).shown(Math.max(view.lowWatermark(group), earliest));
         }
         if (state.hasFeatureLevel(MARK_LEVEL) && !holders.hold(name, holder)) {
             throw new Refused(ErrorCode.IN_FLIGHT_LIMIT, "another connection has the name '" + name + "'");

@@ -22,7 +22,6 @@ import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupState;
-import dev.penstock.storage.model.StreamState;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -104,7 +103,9 @@ final class PulseStream implements Response.Feed, Response.Listener {
     boolean begin() {
         if (ports.state().isCaughtUp()) {
             try (MachineView view = ports.state().openView()) {
-                next = view.stream(subscription.stream()).map(StreamState::end).orElse(0L);
+                next = view.stream(subscription.stream())
+                        .map(stream -> stream.shown(stream.end()))
+                        .orElse(0L);
             }
         }
         return next >= 0;
@@ -273,12 +274,12 @@ final class PulseStream implements Response.Feed, Response.Listener {
             return new Taken(List.of(), false);
         }
         List<byte[]> pieces = new ArrayList<>();
-        List<Long> sent = new ArrayList<>();
+        List<CursorTracker.Sent> sent = new ArrayList<>();
         for (RenderedEvent event : page.events()) {
             afterGap |= event.action() == Action.GAP;
             message(event).ifPresent(piece -> {
                 pieces.add(piece);
-                sent.add(event.offset());
+                sent.add(new CursorTracker.Sent(event.offset(), event.id()));
                 afterGap = false;
             });
         }
@@ -335,7 +336,7 @@ final class PulseStream implements Response.Feed, Response.Listener {
                 EventId.parse(Json.object(text.getBytes(StandardCharsets.UTF_8))
                                 .path("id")
                                 .asText())
-                        .ifPresent(id -> kept.acknowledge(id.getLeastSignificantBits()));
+                        .ifPresent(kept::acknowledge);
             } catch (HttpFailure notJson) {
                 // The client sends nothing but acknowledgements: what is none acknowledges nothing.
             }

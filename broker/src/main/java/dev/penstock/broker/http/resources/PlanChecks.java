@@ -236,13 +236,18 @@ final class PlanChecks {
     private void checkStart(Resource group, EventFilter filter) {
         if (ResourceRequests.start(group) instanceof StartPosition.AtOffset at) {
             Optional<StreamState> stream = read(view -> view.stream(group.text("stream")));
-            long earliest = stream.map(StreamState::earliest).orElse(0L);
-            long end = stream.map(StreamState::end).orElse(0L);
+            long earliest = stream.map(of -> of.shown(of.earliest())).orElse(0L);
+            long end = stream.map(of -> of.shown(of.end())).orElse(0L);
             require(
                     at.offset() >= earliest && at.offset() <= end,
                     group,
                     "start",
                     "expected an offset from " + earliest + " to " + end);
+            require(
+                    stream.filter(of -> of.numbering().isAbandoned(at.offset())).isEmpty(),
+                    group,
+                    "start",
+                    "the offset is of a history that a restore has abandoned");
         }
         require(
                 ResourceRequests.backfill(group) == GroupBackfill.Wanted.NONE

@@ -40,7 +40,7 @@ public interface ErrorForm {
         String detail = String.valueOf(refused.getMessage());
         return switch (refused.code()) {
             case OUTCOME_UNKNOWN, KEY_CHANGED -> new HttpFailure(refused.code(), detail + "; repeat the request");
-            case OFFSET_TRIMMED ->
+            case OFFSET_TRIMMED, OFFSET_ABANDONED ->
                 new HttpFailure(
                         refused.code(),
                         detail,

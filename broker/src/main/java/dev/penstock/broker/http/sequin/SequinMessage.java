@@ -8,7 +8,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.function.Function;
 
 /** Writes the messages of one response of Sequin's pull API. One thread. */
@@ -30,14 +29,10 @@ final class SequinMessage {
             body.add(event.body());
             return;
         }
-        MessageContext context = new MessageContext(group, epoch(event.id()));
+        MessageContext context = new MessageContext(group, event.epoch());
         body.add(SequinEnvelope.of(event.json(), context, stream -> hosts.computeIfAbsent(stream, hostOf), ours -> {
             ours.put("delivery_count", delivery.deliveryCount());
             delivery.filterError().ifPresent(error -> ours.put("filter_error", error));
         }));
-    }
-
-    private static int epoch(UUID eventId) {
-        return (int) eventId.getMostSignificantBits() & 0xffff;
     }
 }

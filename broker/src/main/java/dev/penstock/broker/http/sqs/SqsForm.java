@@ -52,7 +52,7 @@ public final class SqsForm implements ErrorForm {
             case REQUEST_TIMEOUT -> new SqsFailure(SqsError.TIMEOUT, detail);
             case MALFORMED_REQUEST, EXPECTATION_FAILED, PRECONDITION_FAILED ->
                 new SqsFailure(SqsError.SERIALIZATION, detail);
-            case INVALID_REQUEST, OFFSET_OUT_OF_RANGE, OFFSET_TRIMMED, GROUP_EXISTS ->
+            case INVALID_REQUEST, OFFSET_OUT_OF_RANGE, OFFSET_TRIMMED, OFFSET_ABANDONED, GROUP_EXISTS ->
                 new SqsFailure(SqsError.INVALID_PARAMETER_VALUE, detail);
             // Errors of the APIs for keys, sources and the cluster, which SQS does not have, and those that a retry
             // does not fix soon.

@@ -336,6 +336,7 @@ paths:
         '403': { $ref: '#/components/responses/Forbidden' }
         '404': { $ref: '#/components/responses/UnknownGroup' }
         '409': { $ref: '#/components/responses/NotRetried' }
+        '410': { $ref: '#/components/responses/Trimmed' }
         '503': { $ref: '#/components/responses/Unavailable' }
 
   /v1/groups/{group}/discard:
@@ -388,6 +389,7 @@ paths:
                   value: { type: 'urn:penstock:problem:not-found', title: Not found, status: 404, code: NOT_FOUND,
                       detail: "group 'orders-worker' has no message at offset 0000000000999999: …", request_id: 9f0c }
         '409': { $ref: '#/components/responses/NotRetried' }
+        '410': { $ref: '#/components/responses/Trimmed' }
         '503': { $ref: '#/components/responses/Unavailable' }
 
   /v1/groups/{group}/seek:
@@ -428,6 +430,7 @@ paths:
                   from: { $ref: '#/components/schemas/Offset' }
                   to: { $ref: '#/components/schemas/Offset' }
                   events: { type: integer, minimum: 0, description: 'Number of events from `to` to the end, before any filter.' }
+                  moved: { type: integer, description: 'Number of events from `from` to `to`, only if a restore has made the offsets jump between them.' }
                   matching:
                     type: object
                     description: Only in a dry run. Counts the events that the group's current filter selects.
@@ -1298,6 +1301,7 @@ paths:
         '403': { $ref: '#/components/responses/Forbidden' }
         '404': { $ref: '#/components/responses/UnknownGroup' }
         '409': { $ref: '#/components/responses/NotRetried' }
+        '410': { $ref: '#/components/responses/Trimmed' }
         '503': { $ref: '#/components/responses/Unavailable' }
 
   /v1/webhooks/{webhook}/test:
@@ -4636,7 +4640,7 @@ components:
       description: The key is revoked or was changed by another request, or the master key is missing. Nothing was applied.
       content: { application/problem+json: { schema: { $ref: '#/components/schemas/Problem' } } }
     Trimmed:
-      description: The events at this position are not stored any more.
+      description: The events at this position are not stored any more, or a restore has abandoned them.
       content: { application/problem+json: { schema: { $ref: '#/components/schemas/Problem' } } }
     TooLarge:
       description: The body is larger than 8 MiB. The connection is closed.
@@ -4795,6 +4799,7 @@ components:
             - UPGRADE_UNFINISHED
             - MEMBER_CHANGE_REFUSED
             - MEMBER_CHANGE_RUNNING
+            - OFFSET_ABANDONED
             - OFFSET_TRIMMED
             - PRECONDITION_FAILED
             - BODY_TOO_LARGE
@@ -4813,8 +4818,8 @@ components:
         detail: { type: string, description: 'Message for people: what was expected, what was found, and what to do.' }
         request_id: { type: string, description: 'Id of the request, as in the log of the node.' }
         allow: { type: string, description: Only with METHOD_NOT_ALLOWED. }
-        earliest: { $ref: '#/components/schemas/Offset', description: Only with OFFSET_TRIMMED. }
-        latest: { $ref: '#/components/schemas/Offset', description: Only with OFFSET_TRIMMED. }
+        earliest: { $ref: '#/components/schemas/Offset', description: Only with OFFSET_TRIMMED and OFFSET_ABANDONED. }
+        latest: { $ref: '#/components/schemas/Offset', description: Only with OFFSET_TRIMMED and OFFSET_ABANDONED. }
 
     Event:
       type: object

@@ -25,6 +25,7 @@ import dev.penstock.storage.model.EventSubject;
 import dev.penstock.storage.model.KeyOrder;
 import dev.penstock.storage.model.LeaseRef;
 import dev.penstock.storage.model.Lsn;
+import dev.penstock.storage.model.Numbering;
 import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.StoredBatch;
 import dev.penstock.storage.model.UnsettledMessage;
@@ -48,7 +49,7 @@ class InspectionResponsesTest {
             long offset, State state, OptionalLong remaining, Optional<RenderedEvent> event) {
         UnsettledMessage message = new UnsettledMessage(
                 offset, state, new LeaseRef(offset, 7, 0), 5_000, 3, 1_790_000_001_500L, KeyOrder.NONE);
-        return new Unsettled(message, remaining, event, Optional.empty());
+        return new Unsettled(message, message.offset(), remaining, event, Optional.empty());
     }
 
     private static RenderedEvent withoutJson(long offset) {
@@ -201,6 +202,7 @@ class InspectionResponsesTest {
                 .keyHash(1)
                 .build());
         byte[] encoded = BatchCodec.encode(batch.build());
-        return new LogBatch(new StoredBatch(1, offset, 1, encoded, 17, 0, 1_790_000_001_000L, 0, 0, List.of()));
+        return new LogBatch(
+                new StoredBatch(1, offset, 1, encoded, 17, 0, 1_790_000_001_000L, 0, 0, List.of(), Numbering.PLAIN));
     }
 }

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.penstock.broker.events.Restores;
 import dev.penstock.broker.http.HttpLimits;
 import dev.penstock.broker.http.OnTestNode;
 import dev.penstock.broker.http.RawClient;
@@ -142,6 +143,15 @@ class PulseStreamTest extends OnTestNode {
         connect(again, "reader", "{\"create\":{}}");
 
         assertThat(again.next().at("/created/id").asInt()).isEqualTo(3);
+    }
+
+    @Test
+    void shouldKeepTheCursorAfterTheOffsetsHaveJumped() throws Exception {
+        Restores.found(node.stored);
+        Restores.diverge(node.stored);
+        insert(0, 0);
+
+        shouldGoOnFromTheFirstUnacknowledgedEvent();
     }
 
     /** The client would keep them all in memory. */

@@ -31,15 +31,20 @@ class SequinMessageTest {
                         + "\"database\":\"shop\",\"schema\":\"public\",\"table\":\"orders\","
                         + "\"key\":{\"tenant\":\"ä\\\"x\\u0001\",\"id\":9223372036854775807},\"commit_lsn\":\"16/B374D848\","
                         + "\"commit_ordinal\":3,\"commit_timestamp\":\"2026-11-21T10:00:00.123456Z\",\"xid\":565}}";
+        byte[] bytes = json.getBytes(StandardCharsets.UTF_8);
         return new RenderedEvent(
                 0,
                 new UUID(0x0191_1111_1111L << 16 | epoch, 0),
-                json.getBytes(StandardCharsets.UTF_8),
+                bytes,
                 action,
                 "public",
                 "orders",
+                epoch,
                 Lsn.parse("16/B374D848"),
-                1_790_000_000_123_456L);
+                1_790_000_000_123_456L,
+                new byte[0],
+                bytes,
+                List.of());
     }
 
     private static String message(RenderedEvent event) {
