@@ -118,7 +118,7 @@ public final class DiskWatch implements AutoCloseable {
     private static double finalBytes(MachineView view, StreamState stream) {
         Retention retention = stream.retention();
         double bytes = retention.bytes() > 0 ? retention.bytes() : Double.POSITIVE_INFINITY;
-        List<BatchExtent> oldest = view.oldestBatches(stream, 1);
+        List<BatchExtent> oldest = view.trims().oldestBatches(stream, 1);
         if (retention.ageMillis() > 0 && !oldest.isEmpty()) {
             long ageMillis = Math.max(1, view.clockMillis() - oldest.get(0).stampMillis());
             bytes = Math.min(bytes, (double) stream.bytes() * retention.ageMillis() / ageMillis);

@@ -66,7 +66,7 @@ public final class AcknowledgedTrims {
             int percent = view.diskShare(stream.id());
             long limit = DiskShare.limitBytes(percent, usableBytes);
             if (percent != DiskShare.NONE && total > limit) {
-                trims.add(new StreamTrim(view, stream, limit, view.oldestBatches(stream, MAX_BATCHES), cache));
+                trims.add(new StreamTrim(view, stream, limit, view.trims().oldestBatches(stream, MAX_BATCHES), cache));
             }
         }
         return trims;

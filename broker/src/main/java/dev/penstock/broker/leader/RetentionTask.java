@@ -50,7 +50,7 @@ final class RetentionTask implements RepeatedProposal.Task {
         losses(view, logTimeMillis).forEach(LOG::warn);
         List<Command> trims = new ArrayList<>();
         view.streams().stream()
-                .filter(stream -> view.trimNeeded(stream.id(), logTimeMillis))
+                .filter(stream -> view.trims().trimNeeded(stream.id(), logTimeMillis))
                 .forEach(stream -> trims.add(new RetentionCommand.Trim(stream.id(), MAX_BATCHES_PER_COMMAND)));
         return trims;
     }
@@ -79,7 +79,7 @@ final class RetentionTask implements RepeatedProposal.Task {
     @Override
     public long nextMillis(MachineView view) {
         return view.streams().stream()
-                .mapToLong(stream -> view.nextTrimMillis(stream.id()))
+                .mapToLong(stream -> view.trims().nextTrimMillis(stream.id()))
                 .min()
                 .orElse(Long.MAX_VALUE);
     }

@@ -8,7 +8,6 @@ import dev.penstock.storage.kv.ReadView;
 import dev.penstock.storage.model.AddedSource;
 import dev.penstock.storage.model.ApiKeyState;
 import dev.penstock.storage.model.BackfillState;
-import dev.penstock.storage.model.BatchExtent;
 import dev.penstock.storage.model.BatchTimes;
 import dev.penstock.storage.model.BlockedKey;
 import dev.penstock.storage.model.ClusterHistory;
@@ -380,17 +379,6 @@ public final class MachineView implements AutoCloseable {
         return MoveTable.running(view);
     }
 
-    /**
-     * Lowest offset of the stream with an exhausted message that is not stored as a dead letter yet: its event must
-     * stay. One read per group.
-     */
-    public OptionalLong lowestExhausted(int streamId) {
-        return groups().stream()
-                .filter(group -> group.streamId() == streamId && group.exhausted() > 0)
-                .flatMapToLong(group -> ExhaustedTable.lowest(view, group.id(), group.generation()).stream())
-                .min();
-    }
-
     /** Exhausted messages of all groups, ended generations included; at most {@code limit}. */
     public List<ExhaustedTable.Exhausted> exhausted(int limit) {
         return first(limit, ExhaustedTable.range(), ExhaustedTable::at);
@@ -411,15 +399,8 @@ public final class MachineView implements AutoCloseable {
         return SweepTable.first(view) != null;
     }
 
-    /** True if batches of the stream exceed its retention at that log time, and no retention pin keeps them. */
-    public boolean trimNeeded(int streamId, long clockMillis) {
-        StreamState stream = stream(streamId).orElse(null);
-        if (stream == null || stream.retention().isUnlimited()) {
-            return false;
-        }
-        long held = GroupTable.lowestHeld(view, streamId);
-        TrimRule.Kept kept = new TrimRule.Kept(held, lowestExhausted(streamId).orElse(Long.MAX_VALUE));
-        return !TrimRule.due(view, stream, kept, clockMillis, 1).isEmpty();
+    public TrimView trims() {
+        return new TrimView(view);
     }
 
     /** Size of the batches of all streams, dead letters included. */
@@ -440,22 +421,6 @@ public final class MachineView implements AutoCloseable {
     /** True if the stream has neither a limit nor a disk share. */
     public boolean keepsEverything(StreamState stream) {
         return stream.retention().isUnlimited() && diskShare(stream.id()) == DiskShare.NONE;
-    }
-
-    /** The first batches of the stream; at most {@code limit}. */
-    public List<BatchExtent> oldestBatches(StreamState stream, int limit) {
-        return TrimRule.below(view, stream, Long.MAX_VALUE, limit).stream()
-                .map(one -> new BatchExtent(one.baseOffset(), one.endOffset(), one.batchBytes(), one.stampMillis()))
-                .toList();
-    }
-
-    /** Log time from which on the oldest batch is over the stream's age, if nothing is applied until then. */
-    public long nextTrimMillis(int streamId) {
-        return stream(streamId)
-                .filter(stream -> stream.retention().ageMillis() > 0)
-                .flatMap(stream -> BatchMetadata.floor(view, streamId, stream.earliest())
-                        .map(oldest -> oldest.stampMillis() + stream.retention().ageMillis()))
-                .orElse(Long.MAX_VALUE);
     }
 
     /**

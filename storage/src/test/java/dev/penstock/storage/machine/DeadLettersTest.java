@@ -203,14 +203,14 @@ class DeadLettersTest {
         f.restart();
 
         try (MachineView view = f.machine.openView()) {
-            assertThat(view.lowestExhausted(1)).hasValue(2);
-            assertThat(view.lowestExhausted(2)).isEmpty();
+            assertThat(view.trims().lowestExhausted(1)).hasValue(2);
+            assertThat(view.trims().lowestExhausted(2)).isEmpty();
             assertThat(view.exhausted(10)).hasSize(2);
             assertThat(view.exhaustedAfter(view.exhausted(1).get(0), 10)).hasSize(1);
         }
         f.moveToDeadLetters("other", 2);
         try (MachineView view = f.machine.openView()) {
-            assertThat(view.lowestExhausted(1)).hasValue(4);
+            assertThat(view.trims().lowestExhausted(1)).hasValue(4);
         }
     }
 

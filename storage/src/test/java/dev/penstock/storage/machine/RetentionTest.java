@@ -68,7 +68,7 @@ class RetentionTest {
 
     private boolean isTrimNeeded() {
         try (MachineView view = f.machine.openView()) {
-            return view.trimNeeded(1, f.stampMillis);
+            return view.trims().trimNeeded(1, f.stampMillis);
         }
     }
 

@@ -1,0 +1,60 @@
+package dev.penstock.storage.machine;
+
+import dev.penstock.storage.kv.KeyReader;
+import dev.penstock.storage.model.BatchExtent;
+import dev.penstock.storage.model.StreamState;
+import dev.penstock.storage.table.BatchMetadata;
+import dev.penstock.storage.table.ExhaustedTable;
+import dev.penstock.storage.table.GroupTable;
+import dev.penstock.storage.table.StreamTable;
+import java.util.List;
+import java.util.OptionalLong;
+
+/** The part of a {@link MachineView} that says what retention may delete. It is valid as long as that view is open. */
+public final class TrimView {
+
+    private final KeyReader view;
+
+    TrimView(KeyReader view) {
+        this.view = view;
+    }
+
+    /**
+     * Lowest offset of the stream with an exhausted message that is not stored as a dead letter yet: its event must
+     * stay. One read per group.
+     */
+    public OptionalLong lowestExhausted(int streamId) {
+        return GroupTable.all(view).stream()
+                .map(GroupTable.Row::state)
+                .filter(group -> group.streamId() == streamId && group.exhausted() > 0)
+                .flatMapToLong(group -> ExhaustedTable.lowest(view, group.id(), group.generation()).stream())
+                .min();
+    }
+
+    /** True if batches of the stream exceed its retention at that log time, and no retention pin keeps them. */
+    public boolean trimNeeded(int streamId, long clockMillis) {
+        StreamState stream = StreamTable.get(view, streamId).orElse(null);
+        if (stream == null || stream.retention().isUnlimited()) {
+            return false;
+        }
+        long held = GroupTable.lowestHeld(view, streamId);
+        TrimRule.Kept kept = new TrimRule.Kept(held, lowestExhausted(streamId).orElse(Long.MAX_VALUE));
+        return !TrimRule.due(view, stream, kept, clockMillis, 1).isEmpty();
+    }
+
+    /** The first batches of the stream; at most {@code limit}. */
+    public List<BatchExtent> oldestBatches(StreamState stream, int limit) {
+        return TrimRule.below(view, stream, Long.MAX_VALUE, limit).stream()
+                .map(one -> new BatchExtent(one.baseOffset(), one.endOffset(), one.batchBytes(), one.stampMillis()))
+                .toList();
+    }
+
+    /** Log time from which on the oldest batch is over the stream's age, if nothing is applied until then. */
+    public long nextTrimMillis(int streamId) {
+        return StreamTable.get(view, streamId)
+                .filter(stream -> stream.retention().ageMillis() > 0)
+                .flatMap(stream -> BatchMetadata.floor(view, streamId, stream.earliest())
+                        .map(oldest -> oldest.stampMillis() + stream.retention().ageMillis()))
+                .orElse(Long.MAX_VALUE);
+    }
+}
