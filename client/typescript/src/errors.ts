@@ -37,10 +37,10 @@ export class PenstockError extends Error {
     /** Names the request in the node's log. */
     readonly requestId: string | undefined;
 
-    /** Of `OFFSET_TRIMMED`: the first event that is left. */
+    /** Of `OFFSET_TRIMMED` and `OFFSET_ABANDONED`: the first event with which a reader can continue. */
     readonly earliest: string | undefined;
 
-    /** Of `OFFSET_TRIMMED`: the end of the stream. */
+    /** Of the same codes: the end of the stream. */
     readonly latest: string | undefined;
 
     /** How long the server asks to wait. */

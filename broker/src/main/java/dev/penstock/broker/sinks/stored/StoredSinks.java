@@ -185,7 +185,7 @@ public final class StoredSinks implements SinkCatalog {
         try (MachineView view = state.openView()) {
             return view.group(groupId)
                     .filter(group -> group.generation() == generation)
-                    .map(view::lowWatermark)
+                    .map(group -> view.numbering(group.streamId()).shown(view.lowWatermark(group)))
                     .orElse(0L);
         }
     }
