@@ -63,6 +63,8 @@ public final class Backups {
     /** A snapshot that the leader holds open. */
     public record Snapshot(String id, String clusterId, String masterKeyFingerprint, String secretFingerprint) {}
 
+    record Resumed(boolean wasPaused) {}
+
     record StartedOver(boolean changed) {}
 
     private final Requests requests;
@@ -84,6 +86,12 @@ public final class Backups {
     public boolean startOver() {
         return requests.call("POST", "/v1/backup/start-over", null, Duration.ZERO, true, StartedOver.class)
                 .changed();
+    }
+
+    /** Resumes a cluster that was restored with {@code --paused}. Returns false if it is not paused. */
+    public boolean resumeCluster() {
+        return requests.call("POST", "/v1/cluster/resume", Json.EMPTY_OBJECT, true, Resumed.class)
+                .wasPaused();
     }
 
     /** Takes a snapshot of everything that is committed. The caller closes it. */

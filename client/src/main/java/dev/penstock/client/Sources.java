@@ -151,6 +151,11 @@ public final class Sources {
         return requests.call("POST", path(source) + "/resume", Json.EMPTY_OBJECT, true, SourceInfo.class);
     }
 
+    /** Lets a new or restored source read a slot that another cluster has used. That cluster loses the changes which this one reads. */
+    public SourceInfo takeSlot(String source) {
+        return requests.call("POST", path(source) + "/take-slot", Json.EMPTY_OBJECT, true, SourceInfo.class);
+    }
+
     /**
      * Confirms that a table was removed from the publication on purpose: it is no longer reported as uncovered.
      *

@@ -15,7 +15,9 @@ public final class AlertRules {
         findings.addAll(NodeRules.evaluate(view));
         findings.addAll(SourceRules.evaluate(view, state));
         findings.addAll(GroupRules.evaluate(view, state));
-        state.backups().ifPresent(backups -> findings.addAll(BackupRules.evaluate(view, backups)));
+        state.backups()
+                .filter(any -> !state.paused())
+                .ifPresent(backups -> findings.addAll(BackupRules.evaluate(view, backups)));
         return findings;
     }
 

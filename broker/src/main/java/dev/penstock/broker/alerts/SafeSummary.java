@@ -28,6 +28,7 @@ public final class SafeSummary {
             case NO_LEADER,
                     NO_MAJORITY,
                     LOGS_DIFFER,
+                    CLUSTER_PAUSED,
                     UPGRADE_UNFINISHED,
                     VERSIONS_DIFFER,
                     NODE_UNREACHABLE,

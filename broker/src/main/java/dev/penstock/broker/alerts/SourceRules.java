@@ -30,6 +30,7 @@ final class SourceRules {
 
     private static final long BACKFILL_SHOWN_MILLIS = TimeUnit.DAYS.toMillis(1);
 
+    private static final String SLOT_CONTESTED = "slot_contested";
     private static final int DISK_SHARE_LEVEL = 5;
     private static final Set<String> LARGE_EVENT_CODES = Set.of("event_too_large", "event_not_convertible");
 
@@ -38,6 +39,10 @@ final class SourceRules {
     static List<Finding> evaluate(ClusterView view, StateSurvey state) {
         List<Finding> findings = new ArrayList<>(failedBackfills(view, state));
         state.unlimitedStreams().forEach(stream -> findings.add(unlimited(view, stream)));
+        if (state.paused()) {
+            findings.add(clusterPaused(view));
+            return findings;
+        }
         view.leaderStatus().ifPresent(leader -> {
             leader.sources().forEach((name, source) -> findings.addAll(of(name, source)));
             leader.log().sources().keySet().stream()
@@ -74,7 +79,9 @@ final class SourceRules {
                     "An operator has paused source " + name + ", so Postgres retains all WAL for its slot.",
                     "Run `penstock sources resume " + name + "` before the disk of Postgres is full."));
         }
-        if (progress.state().equals("stopped") || progress.state().equals(SourceProgress.PAUSED)) {
+        if (progress.state().equals("stopped")
+                || progress.code().equals(SLOT_CONTESTED)
+                || progress.state().equals(SourceProgress.PAUSED)) {
             return Optional.of(new Finding(
                     AlertCode.SOURCE_STOPPED,
                     subject,
@@ -106,6 +113,10 @@ final class SourceRules {
         if (progress.state().equals(SourceProgress.PAUSED)) {
             return "Run `penstock sources resume " + name + "`, which records the gap.";
         }
+        if (progress.code().equals(SLOT_CONTESTED)) {
+            return "Leave the slot alone if another cluster or a restore needs it. Otherwise run `penstock sources take-slot "
+                    + name + " --yes`.";
+        }
         return LARGE_EVENT_CODES.contains(progress.code())
                 ? "Run the SQL that `penstock sources ls` prints, then " + acceptGap + "."
                 : "Fix the cause, then run `penstock sources resync " + name
@@ -116,6 +127,8 @@ final class SourceRules {
     private static String retry(String name, SourceProgress progress) {
         return switch (progress.code()) {
             case "disk_full" -> NodeRules.FREE_SPACE + " The source then continues by itself.";
+            case "slot_watched" ->
+                "Wait, or run `penstock sources take-slot " + name + " --yes` if the old cluster is gone for good.";
             case "backup_foreign", "backup_unchecked" ->
                 "Do not drop the slot, because a restore may need it. `penstock backup status` shows what the leader finds in the target.";
             case "slot_in_use" ->
@@ -222,6 +235,14 @@ final class SourceRules {
             }
         }
         return bySource.values();
+    }
+
+    private static Finding clusterPaused(ClusterView view) {
+        return new Finding(
+                AlertCode.CLUSTER_PAUSED,
+                view.cluster(),
+                "The cluster was restored with --paused, so it reads no source, sends to no webhook or sink, and makes no scheduled backups.",
+                "If this is a drill, delete the cluster when you are done. If it is to replace the old cluster, stop that one and run `penstock cluster resume`.");
     }
 
     private static Finding noSource(ClusterView view) {

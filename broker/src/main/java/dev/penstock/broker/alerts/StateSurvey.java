@@ -13,12 +13,14 @@ import java.util.concurrent.TimeUnit;
  * @param failedBackfills each one is the newest backfill of its table
  * @param groups those with something to report, in order of name
  * @param backups empty unless this node leads and has a schedule of backups
+ * @param paused whether the cluster is paused after a restore
  */
 public record StateSurvey(
         List<String> unlimitedStreams,
         List<FailedBackfill> failedBackfills,
         List<Group> groups,
-        Optional<BackupStatus> backups) {
+        Optional<BackupStatus> backups,
+        boolean paused) {
 
     public static final StateSurvey EMPTY = new StateSurvey(List.of(), List.of(), List.of());
 
@@ -32,11 +34,15 @@ public record StateSurvey(
     }
 
     public StateSurvey(List<String> unlimitedStreams, List<FailedBackfill> failedBackfills, List<Group> groups) {
-        this(unlimitedStreams, failedBackfills, groups, Optional.empty());
+        this(unlimitedStreams, failedBackfills, groups, Optional.empty(), false);
     }
 
     public StateSurvey withBackups(Optional<BackupStatus> status) {
-        return new StateSurvey(unlimitedStreams, failedBackfills, groups, status);
+        return new StateSurvey(unlimitedStreams, failedBackfills, groups, status, paused);
+    }
+
+    public StateSurvey withPause(boolean isPaused) {
+        return new StateSurvey(unlimitedStreams, failedBackfills, groups, backups, isPaused);
     }
 
     public record FailedBackfill(String source, String table, String reason, long failedWallMillis) {}

@@ -261,9 +261,13 @@ public final class BackupSchedule {
                 : Optional.empty();
     }
 
+    public boolean isObstructed() {
+        return current().obstacle().isPresent();
+    }
+
     /** Accepts the target as it is, for an operator. Completes with false if nothing has stopped the backups. */
     public CompletableFuture<Boolean> startOver() {
-        return current().obstacle().isPresent()
+        return isObstructed()
                 ? cluster.record.startOver(clock.millis()).thenApply(done -> true)
                 : CompletableFuture.completedFuture(false);
     }

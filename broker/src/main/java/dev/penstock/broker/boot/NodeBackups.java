@@ -12,6 +12,7 @@ import dev.penstock.broker.http.aws.AwsIdentity;
 import dev.penstock.broker.leader.SlotGuard;
 import dev.penstock.broker.ports.CommandExecutor;
 import dev.penstock.broker.ports.DaemonThreads;
+import dev.penstock.broker.ports.LeaderView;
 import dev.penstock.broker.ports.RepeatedTask;
 import dev.penstock.broker.raft.RaftNode;
 import dev.penstock.broker.raft.disk.StartRefused;
@@ -70,7 +71,7 @@ final class NodeBackups implements AutoCloseable {
                 config.node().id(),
                 new BackupRecord(ports, new CommandExecutor(ports, ports), target.toString()),
                 () -> new PacedSnapshot(snapshots.take(), settings.rateBytes()),
-                ports::leadership,
+                this::leadership,
                 () -> slots(sources.get()));
         this.schedule = Optional.of(new BackupSchedule(settings, cluster, target, Clock.systemUTC()));
     }
@@ -104,6 +105,14 @@ final class NodeBackups implements AutoCloseable {
         return node.snapshotRows().pin(index, scratch.resolve("backup-" + UUID.randomUUID()), origin);
     }
 
+    /** To the schedule, the leader of a paused cluster is not ready, so the target is not touched. */
+    private LeaderView.Leadership leadership() {
+        LeaderView.Leadership now = ports.leadership();
+        return now.leads() && ports.takeover().paused()
+                ? new LeaderView.Leadership(now.role(), now.term(), false, now.leader())
+                : now;
+    }
+
     private List<HeldSlot> slots(List<SourceStatus> sources) {
         try (MachineView view = ports.openView()) {
             return sources.stream()
@@ -120,6 +129,10 @@ final class NodeBackups implements AutoCloseable {
     SlotGuard guard() {
         return schedule.map(present -> new SlotGuard(present::hold, present::slotRefusal))
                 .orElse(SlotGuard.NONE);
+    }
+
+    boolean isObstructed() {
+        return schedule.filter(BackupSchedule::isObstructed).isPresent();
     }
 
     CompletableFuture<Boolean> startOver() {

@@ -193,8 +193,8 @@ final class NodeHttp implements AutoCloseable {
         routes.addAll(ConsoleRoutes.of(readers));
         routes.add(AuditApi.route(services.audit, network.peers()::others, network.client(), network.handlers()));
         routes.addAll(MemberRoutes.of(services.members));
-        routes.addAll(BackupRoutes.of(
-                services.backups.exports, services.backups::status, services.backups::startOver, readers));
+        routes.addAll(
+                BackupRoutes.of(services.backups.exports, services.backups::status, services::startOver, readers));
         routes.add(StatsApi.route(services.sampler.history(), groups, services.ports, readers, Clock.systemUTC()));
         ClusterKeyUses uses = new ClusterKeyUses(
                 services.keyRing.uses(), services.ports, network.peers()::others, network.client(), network.handlers());

@@ -53,7 +53,7 @@ public final class NodeRestore {
     }
 
     /** For a node without {@link #obstacles}. */
-    public static void restore(NodeConfig config, StoredBackup backup) throws IOException {
+    public static void restore(NodeConfig config, StoredBackup backup, boolean paused) throws IOException {
         try (DataDirectory directory = DataDirectory.open(config.node().dataDir())) {
             Path root = directory.root();
             if (DataDirectory.hasData(root)) {
@@ -61,7 +61,7 @@ public final class NodeRestore {
             }
             ScratchDirectory.empty(root);
             ScratchDirectory.loadLibraries(root);
-            RestoredState.write(directory, backup, NodeSettings.rocks(config));
+            RestoredState.write(directory, backup, paused, NodeSettings.rocks(config));
         } catch (StartRefused e) {
             throw new IOException(e.getMessage(), e);
         }

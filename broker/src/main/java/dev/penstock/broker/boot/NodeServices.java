@@ -48,6 +48,7 @@ import dev.penstock.replicator.flow.SourceStatus;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
@@ -226,6 +227,13 @@ final class NodeServices {
                 ports,
                 new LogArrivals(ports, batches, watch),
                 new RepeatedMessages(ports, batches, watch));
+    }
+
+    /** One decision ends both waits of a cluster that was founded in the place of another: for its backups, and for its slots. */
+    CompletableFuture<Boolean> startOver() {
+        return backups.isObstructed()
+                ? sourceAdministration.takeSlotsOfNewSources().thenCompose(taken -> backups.startOver())
+                : CompletableFuture.completedFuture(false);
     }
 
     int formedAtLevel() {

@@ -25,6 +25,7 @@ import picocli.CommandLine.Mixin;
             MemberCommands.TransferLeader.class,
             MemberCommands.Peers.class,
             ClusterCommand.FinalizeUpgrade.class,
+            ClusterCommand.Resume.class,
             SkipEntryCommand.class,
             RecoverCommand.class
         })
@@ -167,6 +168,29 @@ final class ClusterCommand extends ClientCommand implements Callable<Integer> {
                             "upgrade it; ./penstock status names all nodes with an older version");
                 }
                 throw e;
+            }
+        }
+    }
+
+    @Command(
+            name = "resume",
+            description = {
+                "Resumes a cluster that was restored with --paused.",
+                "It then reads its sources, sends to its webhooks and sinks, and makes its scheduled backups. Stop the old cluster first."
+            })
+    static final class Resume extends ClientCommand implements Runnable {
+
+        @Mixin
+        private final ConfirmOption consent = new ConfirmOption();
+
+        @Override
+        public void run() {
+            consent.ask("this cluster will use the sources, webhooks and sinks of the one that made the backup");
+            boolean wasPaused = session.client().backups().resumeCluster();
+            if (session.isJson()) {
+                session.out().println("{\"was_paused\":" + wasPaused + "}");
+            } else {
+                session.out().println(wasPaused ? "the cluster is resumed" : "the cluster is not paused");
             }
         }
     }

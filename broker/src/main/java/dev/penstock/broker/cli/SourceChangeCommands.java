@@ -131,6 +131,33 @@ final class SourceChangeCommands {
     }
 
     @Command(
+            name = "take-slot",
+            description = {
+                "Lets a source read a slot that another cluster has used.",
+                "A new or restored source waits for this. Stop the other cluster first, because a slot that it is reading is never taken."
+            },
+            footer = {"", "Example: penstock sources take-slot main --yes"})
+    static final class TakeSlot extends ClientCommand.OfSource implements Runnable {
+
+        @Mixin
+        private final ConfirmOption consent = new ConfirmOption();
+
+        @Override
+        public void run() {
+            consent.require(
+                    source, "the cluster that used the slot, and its backups, could only continue with a gap", "");
+            SourceInfo info = session.client().sources().takeSlot(source);
+            if (session.isJson()) {
+                show(session, info);
+            } else {
+                session.out()
+                        .println("source " + source
+                                + " takes its slot unless another cluster is reading it; see penstock status");
+            }
+        }
+    }
+
+    @Command(
             name = "forget",
             description = {
                 "Confirms that a table was removed from the publication on purpose, so that status and /health/sources no"

@@ -19,6 +19,7 @@ import picocli.CommandLine.Mixin;
             SourceTableCommands.AddTable.class,
             SourceChangeCommands.Pause.class,
             SourceChangeCommands.Resume.class,
+            SourceChangeCommands.TakeSlot.class,
             SourceChangeCommands.Forget.class,
             SourceChangeCommands.Remove.class,
             SourcesCommand.AcceptGap.class,

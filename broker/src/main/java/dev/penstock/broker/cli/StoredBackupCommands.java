@@ -271,6 +271,18 @@ final class StoredBackupCommands {
                   ./penstock sources resync SOURCE --yes
                 Sinks and saved offsets may be ahead of the backup: see docs/production/backup.md.""";
 
+        private static final String NEXT_STEPS_IF_PAUSED = """
+                Restore the same backup with --paused on the other nodes, if any, and start them
+                all. The cluster connects to no source, webhook, sink or target of backups.
+                If it is to replace the old cluster, stop that one and run:
+                  penstock cluster resume""";
+
+        @Option(
+                names = "--paused",
+                description =
+                        "Connect to no source, webhook, sink or target of backups until 'penstock cluster resume'. Use it for a drill, on all nodes.")
+        private boolean paused;
+
         @Option(names = "--backup", paramLabel = "NAME", description = "The backup to restore. Default: the newest.")
         private @Nullable String name;
 
@@ -312,7 +324,7 @@ final class StoredBackupCommands {
                     ExitCode.FAILURE,
                     "backup " + id + " is damaged; nothing was changed",
                     "find a whole one with ./penstock backup verify, and name it with --backup");
-            NodeRestore.restore(config, backup);
+            NodeRestore.restore(config, backup, paused);
             out().println("restored " + id + " of " + time(backup.summary()) + " for node "
                     + config.node().id());
             backup.summary()
@@ -320,7 +332,7 @@ final class StoredBackupCommands {
                     .forEach(source ->
                             out().println("source " + source.name() + " has the changes up to LSN " + source.bound()));
             out().flush();
-            err().println(NEXT_STEPS);
+            err().println(paused ? NEXT_STEPS_IF_PAUSED : NEXT_STEPS);
         }
     }
 }

@@ -80,7 +80,8 @@ public final class StateSurveyor {
         StateSurvey survey = last;
         if (survey == null || began >= dueMillis) {
             try (MachineView view = state.openView()) {
-                survey = new StateSurvey(unlimited(view), failedBackfills(view), groups(view, began));
+                survey = new StateSurvey(unlimited(view), failedBackfills(view), groups(view, began))
+                        .withPause(view.takeover().paused());
             }
             last = survey;
             dueMillis = began + Math.min(LONGEST_REST_MILLIS, REST_TIMES_WORK * (nowMillis.getAsLong() - began));

@@ -12,8 +12,10 @@ import dev.penstock.storage.command.HistoryCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.BackfillState;
+import dev.penstock.storage.model.ClusterHistory;
 import dev.penstock.storage.model.EventBatch;
 import dev.penstock.storage.model.Lsn;
+import dev.penstock.storage.model.SlotClaim;
 import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.SourceState;
 import java.util.List;
@@ -72,6 +74,21 @@ final class RaftReplicatedLog implements ReplicatedLog {
     @Override
     public CompletableFuture<Outcome> recordIntent(String database, String slot, String publication) {
         return submit(new Command.SourceIntent(source, database, slot, publication));
+    }
+
+    @Override
+    public Optional<ClusterHistory> history() {
+        return state.history();
+    }
+
+    @Override
+    public SlotClaim slotClaim() {
+        return state.takeover().claim(source);
+    }
+
+    @Override
+    public CompletableFuture<Outcome> recordClaim(SlotClaim claim) {
+        return submit(new HistoryCommand.ClaimSlot(source, claim));
     }
 
     @Override

@@ -15,6 +15,7 @@ import dev.penstock.replicator.flow.SourceStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,6 +27,8 @@ import org.slf4j.LoggerFactory;
 public final class SourceReaders implements SourceView {
 
     private static final Logger LOG = LoggerFactory.getLogger(SourceReaders.class);
+    private static final Set<String> OF_ANOTHER_CLUSTER =
+            Set.of(SourceStatus.SLOT_CONTESTED, SourceStatus.SLOT_WATCHED);
 
     private final CommandSubmitter submitter;
     private final AppliedState state;
@@ -116,7 +119,15 @@ public final class SourceReaders implements SourceView {
         if (readings.isEmpty()) {
             throw new Refused(ErrorCode.NO_LEADER, "the leader tasks of this node do not run at the moment");
         }
-        return reading(source).map(Reading::emitter);
+        Optional<Reading> found = reading(source);
+        if (found.filter(one -> OF_ANOTHER_CLUSTER.contains(one.status().code()))
+                .isPresent()) {
+            throw new Refused(
+                    ErrorCode.SOURCE_UNAVAILABLE,
+                    "the slot of source '" + source
+                            + "' may belong to another cluster, which would get the messages; nothing was sent");
+        }
+        return found.map(Reading::emitter);
     }
 
     /** The address of the source's database, also while the source is paused. */
@@ -158,7 +169,7 @@ public final class SourceReaders implements SourceView {
         Optional<Replicator> replicator = Optional.empty();
         Optional<PausedSlot> paused = Optional.empty();
         if (source.paused()) {
-            paused = Optional.of(new PausedSlot(source.config(), source.bound(), term));
+            paused = Optional.of(new PausedSlot(source.config(), source.bound(), term, state.history()));
         } else {
             RaftReplicatedLog log = new RaftReplicatedLog(source.name(), submitter, state, term, guard);
             replicator = Optional.of(new Replicator(source.config(), log, term));

@@ -3,6 +3,7 @@ package dev.penstock.broker.ports;
 import dev.penstock.storage.machine.ApplyResult;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.ClusterHistory;
+import dev.penstock.storage.model.Takeover;
 import java.util.Optional;
 
 /** The applied state of this node. Thread-safe. */
@@ -58,6 +59,13 @@ public interface AppliedState {
     /** True in a cluster that was formed empty by a version that knows histories, until it has its identity. */
     default boolean awaitsHistory() {
         return false;
+    }
+
+    /** Reads the store. */
+    default Takeover takeover() {
+        try (MachineView view = openView()) {
+            return view.takeover();
+        }
     }
 
     /** Called after each applied entry, on the apply thread: be short, never block. */

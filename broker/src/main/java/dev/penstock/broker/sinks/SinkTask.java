@@ -113,8 +113,9 @@ public final class SinkTask implements AutoCloseable {
         try {
             LeaderView.Leadership leadership = leader.leadership();
             Map<Key, SinkSpec> active = new LinkedHashMap<>();
+            boolean sends = leadership.leads() && !parts.state().takeover().paused();
             for (SinkCatalog catalog : catalogs) {
-                catalog.active(leadership.leads())
+                catalog.active(sends)
                         .forEach(spec -> active.put(
                                 new Key(catalog, spec.group(), spec.limits().blocks()), spec));
             }

@@ -4,11 +4,13 @@ import dev.penstock.broker.ports.AppliedState;
 import dev.penstock.broker.ports.ErrorCode;
 import dev.penstock.broker.ports.Refused;
 import dev.penstock.replicator.SourceConfig;
+import dev.penstock.replicator.postgres.ClusterPaused;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.AddedSource;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourceState;
+import dev.penstock.storage.model.Takeover;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -36,6 +38,9 @@ public final class ClusterSources {
             return revision == other.revision && paused == other.paused;
         }
     }
+
+    /** A revision that no source has otherwise, so that each gets new connections when the cluster is resumed. */
+    private static final long IN_PAUSED_CLUSTER = -1;
 
     private final List<SourceConfig> configured;
     private final AppliedState state;
@@ -79,6 +84,12 @@ public final class ClusterSources {
 
     private static ConfiguredSource wanted(SourceConfig source, long revision, Set<String> paused, MachineView view) {
         Lsn bound = view.source(source.name()).map(SourceState::bound).orElse(Lsn.ZERO);
+        if (view.takeover().paused()) {
+            SourceConfig offline = source.withAccount(source.jdbcUrl(), source.user(), () -> {
+                throw new ClusterPaused();
+            });
+            return new ConfiguredSource(offline, IN_PAUSED_CLUSTER, true, bound);
+        }
         return new ConfiguredSource(source, revision, paused.contains(source.name()), bound);
     }
 
@@ -122,6 +133,10 @@ public final class ClusterSources {
     /** True if the source is in the nodes' configuration. */
     boolean isConfigured(String name) {
         return configured.stream().anyMatch(source -> source.name().equals(name));
+    }
+
+    Takeover takeover() {
+        return state.takeover();
     }
 
     boolean hasFeatureLevel(int level) {

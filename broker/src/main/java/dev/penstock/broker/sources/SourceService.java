@@ -7,12 +7,17 @@ import dev.penstock.broker.ports.Refused;
 import dev.penstock.broker.settings.AddedSourceSettings;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.flow.NotAccepted;
+import dev.penstock.replicator.postgres.ClusterPaused;
 import dev.penstock.replicator.postgres.Removal.Kept;
 import dev.penstock.replicator.setup.SetupProblem;
 import dev.penstock.replicator.setup.SourcePreflight;
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.HistoryCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.model.AddedSource;
+import dev.penstock.storage.model.ClusterHistory;
+import dev.penstock.storage.model.Lsn;
+import dev.penstock.storage.model.SlotClaim;
 import dev.penstock.storage.model.SourceSetup;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TaggedFields;
@@ -20,8 +25,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -175,16 +182,75 @@ public final class SourceService implements AutoCloseable {
             return stored;
         }
         Command intent = new Command.SourceIntent(wanted.name(), setup.database(), setup.slot(), setup.publication());
-        return stored.thenCompose(added -> commands.execute(intent, (index, reply) -> {
-            CommandExecutor.expect(Reply.SourceOpened.class, reply);
-            return new Added(index, added.existed(), added.warnings());
-        }));
+        // With the intent alone, the source would take a reader with a similar name for its predecessor.
+        BooleanSupplier isUnclaimed = () -> sources.hasFeatureLevel(ClusterHistory.FEATURE_LEVEL)
+                && sources.takeover().claim(wanted.name()) == SlotClaim.NONE;
+        return stored.thenCompose(added ->
+                        claimIf(wanted.name(), SlotClaim.GRANTED, isUnclaimed).thenApply(claimed -> added))
+                .thenCompose(added -> commands.execute(intent, (index, reply) -> {
+                    CommandExecutor.expect(Reply.SourceOpened.class, reply);
+                    return new Added(index, added.existed(), added.warnings());
+                }));
     }
 
     /** Completes with the command's Raft index, once the source is no longer read, or is read again. */
     public CompletableFuture<Long> pause(String name, boolean paused) {
-        return threads.run(() -> sources.named(name))
+        return threads.run(() -> {
+                    if (!paused && sources.takeover().paused()) {
+                        throw conflict(ClusterPaused.MESSAGE);
+                    }
+                    return sources.named(name);
+                })
                 .thenCompose(source -> execute(new Command.PauseSource(name, paused)));
+    }
+
+    /** Ends the pause of a restored cluster. Completes with false if there was none. */
+    public CompletableFuture<Boolean> resumeCluster() {
+        return threads.run(() -> sources.takeover().paused())
+                .thenCompose(paused -> paused
+                        ? execute(new HistoryCommand.PauseCluster(false)).thenApply(index -> true)
+                        : CompletableFuture.completedFuture(false));
+    }
+
+    /** Gives the source a slot that another cluster has used. Changes nothing if the slot is its own already. */
+    public CompletableFuture<?> takeSlot(String name) {
+        return claimIf(
+                name,
+                SlotClaim.GRANTED,
+                () -> !sources.ownsSlot(sources.named(name).name())
+                        || sources.takeover().claim(name) != SlotClaim.NONE);
+    }
+
+    /** Does the same for each source that has read nothing yet, unless it has seen another cluster at its slot. */
+    public CompletableFuture<?> takeSlotsOfNewSources() {
+        return threads.run(() -> sources.all().stream()
+                        .filter(source -> source.bound().equals(Lsn.ZERO))
+                        .map(ClusterSources.ConfiguredSource::name)
+                        .filter(name -> sources.takeover().claim(name) != SlotClaim.CONTESTED)
+                        .map(this::takeSlot)
+                        .toArray(CompletableFuture<?>[]::new))
+                .thenCompose(CompletableFuture::allOf);
+    }
+
+    /**
+     * Adds a source for a node that starts. That is no operator's decision to adopt a used slot, because a cluster that has lost its data
+     * starts with the same file.
+     */
+    public CompletableFuture<Added> addUnattended(NewSource source) {
+        return claimIf(
+                        source.name(),
+                        SlotClaim.UNCHECKED,
+                        () -> !sources.ownsSlot(source.name()) && sources.hasFeatureLevel(ClusterHistory.FEATURE_LEVEL))
+                .thenCompose(claimed -> add(source));
+    }
+
+    private CompletableFuture<?> claimIf(String name, SlotClaim claim, BooleanSupplier needed) {
+        return threads.run(needed::getAsBoolean)
+                .thenCompose(isNeeded -> isNeeded
+                        ? commands.execute(
+                                new HistoryCommand.ClaimSlot(name, claim),
+                                (index, reply) -> CommandExecutor.expect(Reply.Done.class, reply))
+                        : CompletableFuture.completedFuture(new Reply.Done()));
     }
 
     /**
@@ -228,6 +294,12 @@ public final class SourceService implements AutoCloseable {
     }
 
     private Optional<String> whyNotOwnSlot(SourceConfig source, OtherSources others) {
+        if (Set.of(SlotClaim.UNCHECKED, SlotClaim.CONTESTED)
+                .contains(sources.takeover().claim(source.name()))) {
+            return Optional.of(
+                    "it may belong to another cluster. If nobody needs it, run SELECT pg_drop_replication_slot('"
+                            + source.slot() + "')");
+        }
         return others.usingSlot()
                 .or(() -> sources.ownsSlot(source.name())
                         ? Optional.empty()

@@ -64,6 +64,7 @@ public final class Scenes {
             case SOURCE_STOPPED -> well.with("n1", leader().source("shop", "stopped", "slot_missing"));
             case SOURCE_RETRYING -> well.with("n1", leader().source("shop", "retrying", "unreachable"));
             case SOURCE_STALLED -> well.with("n1", leader().source("shop", "streaming", "stalled"));
+            case CLUSTER_PAUSED -> well.state(StateSurvey.EMPTY.withPause(true));
             case SOURCE_PAUSED -> well.with("n1", leader().source("shop", "paused", "paused"));
             case SOURCE_LAGGING -> measured(GIB, new SourceMeasures(180_000, 0, -1, 0, 0));
             case SOURCE_UNOBSERVED -> measured(0, new SourceMeasures(0, 0, -1, 61_000, 0));

@@ -40,6 +40,8 @@ public interface SourceSession extends AutoCloseable {
     /** Current reader of the slot. */
     Optional<SlotHolder> slotHolder() throws SourceFault;
 
+    SlotUse slotUse() throws SourceFault;
+
     void terminate(SlotHolder holder) throws SourceFault;
 
     /** Streams from {@code from} or the slot's position, whichever is later. Once per session. */
@@ -95,6 +97,15 @@ public interface SourceSession extends AutoCloseable {
     record TimelineSwitch(int timeline, Lsn end) {}
 
     record SlotHolder(int pid, String applicationName) {}
+
+    /**
+     * Signs that a slot is somebody's, although nobody reads it at the moment.
+     *
+     * @param wasRead true if a transaction was decoded from it. Postgres forgets this in a crash, and a standby never knows.
+     * @param idleSeconds time since its last reader left; empty before Postgres 17, and while it has a reader
+     * @param sessions application_name of each session in the database that has just run a statement
+     */
+    record SlotUse(boolean wasRead, OptionalLong idleSeconds, List<String> sessions) {}
 
     /**
      * @param seen transactions whose alterations are included

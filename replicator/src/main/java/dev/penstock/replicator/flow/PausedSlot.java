@@ -4,9 +4,11 @@ import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.feed.SourceProbe;
 import dev.penstock.replicator.postgres.PgServer;
+import dev.penstock.storage.model.ClusterHistory;
 import dev.penstock.storage.model.ForeignText;
 import dev.penstock.storage.model.Lsn;
 import java.time.Clock;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -31,11 +33,11 @@ public final class PausedSlot implements AutoCloseable {
     private volatile SourceStatus status;
 
     /** @param durable end of the log's changes; 0/0 if the slot was never created */
-    public PausedSlot(SourceConfig config, Lsn durable, long term) {
+    public PausedSlot(SourceConfig config, Lsn durable, long term, Optional<ClusterHistory> history) {
         this.config = config;
         this.durable = durable;
         this.status = SourceStatus.paused(config, durable);
-        this.server = new PgServer(Replicator.settings(config, term));
+        this.server = new PgServer(Replicator.settings(config, term, history));
         this.probe = server.probe();
         this.thread = Executors.newSingleThreadScheduledExecutor(task -> {
             Thread made = new Thread(task, "penstock-health-" + config.name());

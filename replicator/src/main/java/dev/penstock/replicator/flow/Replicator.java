@@ -4,8 +4,10 @@ import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.log.ReplicatedLog;
 import dev.penstock.replicator.postgres.PgServer;
 import dev.penstock.replicator.postgres.PgSettings;
+import dev.penstock.storage.model.ClusterHistory;
 import java.time.Clock;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -34,7 +36,7 @@ public final class Replicator implements AutoCloseable {
 
     /** @param term Raft term of this leader: a higher one takes over the slot from a lower one */
     public Replicator(SourceConfig config, ReplicatedLog log, long term) {
-        this.server = new PgServer(settings(config, term));
+        this.server = new PgServer(settings(config, term, log.history()));
         this.log = log;
         this.thread = new Thread(this::run, "penstock-source-" + config.name());
         this.thread.setDaemon(true);
@@ -61,11 +63,16 @@ public final class Replicator implements AutoCloseable {
     }
 
     public static PgSettings settings(SourceConfig config, long term) {
+        return settings(config, term, Optional.empty());
+    }
+
+    static PgSettings settings(SourceConfig config, long term, Optional<ClusterHistory> history) {
         return new PgSettings(
                 config.jdbcUrl(),
                 config.user(),
                 config.password(),
-                ReaderName.of(config.clusterId(), config.nodeId(), term).toString(),
+                ReaderName.of(config.clusterId(), config.nodeId(), term, history)
+                        .toString(),
                 config.slot(),
                 config.publication(),
                 config.limits().walSenderTimeoutMillis());

@@ -51,7 +51,7 @@ final class SourceLoop {
     private final SourceServer server;
     private final StreamingRun.RowReading rows;
     private final StreamingRun.Watches watches;
-    private final ReaderName name;
+    private final TakeoverCheck takeoverCheck;
     private final Clock clock;
     private final Runnable wake;
     private final StatusBoard board;
@@ -109,7 +109,8 @@ final class SourceLoop {
                 new HealthWatch(probe, asking, wake),
                 new CoverageWatch(probe, asking, config, log, wake),
                 new SilenceLimit());
-        this.name = ReaderName.of(config.clusterId(), config.nodeId(), term);
+        this.takeoverCheck =
+                new TakeoverCheck(config, log, ReaderName.of(config.clusterId(), config.nodeId(), term, log.history()));
         this.clock = clock;
         this.wake = wake;
         this.board = new StatusBoard(config.name());
@@ -221,13 +222,13 @@ final class SourceLoop {
         }
         SourceSession connected = server.connect();
         session = connected;
-        opener = new SourceOpener(config, log, connected, name, wake);
+        opener = new SourceOpener(config, log, connected, takeoverCheck, wake);
         phase = Phase.OPENING;
         return 0;
     }
 
     private long open(long nowNanos) throws SourceFault {
-        SourceOpener.Opened opened = required(opener).step();
+        SourceOpener.Opened opened = required(opener).step(nowNanos);
         if (opened == null) {
             return AWAIT_NANOS;
         }
@@ -379,7 +380,9 @@ final class SourceLoop {
             return retry(fault, takeovers, nowNanos);
         }
         refuse("no gap can be accepted now: " + fault.getMessage());
-        return retry(fault, retries, nowNanos);
+        return fault.code().equals(SourceStatus.SLOT_WATCHED)
+                ? retry(fault, CHECK_NANOS, nowNanos)
+                : retry(fault, retries, nowNanos);
     }
 
     private Optional<SourceFault> doubt(SourceFault.Gap gap) {

@@ -10,6 +10,7 @@ import dev.penstock.replicator.feed.SourceSession.SlotHolder;
 import dev.penstock.replicator.log.Outcomes;
 import dev.penstock.replicator.log.ReplicatedLog;
 import dev.penstock.storage.model.Lsn;
+import dev.penstock.storage.model.SlotClaim;
 import dev.penstock.storage.model.SourceState;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -25,18 +26,19 @@ final class SourceOpener {
     private final SourceConfig config;
     private final ReplicatedLog log;
     private final SourceSession session;
-    private final ReaderName name;
+    private final TakeoverCheck takeoverCheck;
     private final Runnable wake;
     private @Nullable CompletableFuture<ReplicatedLog.Outcome> awaited;
     private String awaitedFor = "";
     private @Nullable ServerFacts server;
     private boolean leadershipConfirmed;
 
-    SourceOpener(SourceConfig config, ReplicatedLog log, SourceSession session, ReaderName name, Runnable wake) {
+    SourceOpener(
+            SourceConfig config, ReplicatedLog log, SourceSession session, TakeoverCheck takeoverCheck, Runnable wake) {
         this.config = config;
         this.log = log;
         this.session = session;
-        this.name = name;
+        this.takeoverCheck = takeoverCheck;
         this.wake = wake;
     }
 
@@ -51,7 +53,7 @@ final class SourceOpener {
 
     /** Takes the next step; null while the log has not replied. */
     @Nullable
-    Opened step() throws SourceFault {
+    Opened step(long nowNanos) throws SourceFault {
         if (awaited != null) {
             if (!awaited.isDone()) {
                 return null;
@@ -73,11 +75,15 @@ final class SourceOpener {
         }
         SourceState state = known.get();
         fits(state, connected);
+        if (log.slotClaim() != SlotClaim.NONE && isFreeToClaim(state, connected)) {
+            claim();
+            return null;
+        }
         if (state.phase() == SourceState.Phase.INTENT) {
             create(connected);
             return null;
         }
-        return stream(state, connected);
+        return stream(state, connected, nowNanos);
     }
 
     /** Connected server; null before it was identified. */
@@ -90,6 +96,23 @@ final class SourceOpener {
         awaited = reply;
         awaitedFor = what;
         Outcomes.wake(reply, wake);
+    }
+
+    /** Throws if the slot is another cluster's. A restored source claims a slot that exists later, when it has found no gap. */
+    private boolean isFreeToClaim(SourceState state, ServerFacts server) throws SourceFault {
+        if (session.slot().isEmpty()) {
+            return !server.standby();
+        }
+        if (state.phase() == SourceState.Phase.INTENT) {
+            takeoverCheck.checkAdoption(session);
+            return true;
+        }
+        takeoverCheck.checkRestored(session);
+        return false;
+    }
+
+    private void claim() {
+        await(log.recordClaim(SlotClaim.NONE), "recording that slot '" + config.slot() + "' is this cluster's");
     }
 
     private void intend(ServerFacts server) throws SourceFault {
@@ -105,15 +128,17 @@ final class SourceOpener {
 
     /** After the intent the slot counts as the source's own, so its checks come first. */
     private void requireAdoptable(SlotFacts slot, ServerFacts server) throws SourceFault {
-        if (!config.adoptsSlot()) {
+        if (!config.adoptsSlot() && log.slotClaim() != SlotClaim.GRANTED) {
             throw new SourceFault.Retry(
                     "slot_exists",
                     "replication slot '" + config.slot() + "' exists already, and this source did not create it: use"
-                            + " another name. If nobody else needs the slot, adopt it (source.adopt_slot, or penstock"
-                            + " sources add with --slot), or run SELECT pg_drop_replication_slot('" + config.slot()
+                            + " another name. If this cluster has lost its data, stop it, empty its data directories and run"
+                            + " 'penstock backup restore'. If nobody else needs the slot, start over with 'penstock sources take-slot "
+                            + config.name() + " --yes', or run SELECT pg_drop_replication_slot('" + config.slot()
                             + "')");
         }
         requireUsable(slot, server);
+        takeoverCheck.checkAdoption(session);
         if (!slot.isAtRest()) {
             throw new SourceFault.Retry(
                     "slot_in_use",
@@ -211,7 +236,7 @@ final class SourceOpener {
         }
     }
 
-    private @Nullable Opened stream(SourceState state, ServerFacts server) throws SourceFault {
+    private @Nullable Opened stream(SourceState state, ServerFacts server, long nowNanos) throws SourceFault {
         GapCheck check = new GapCheck(state, server, config.readsStandbys());
         check.server();
         check.publication(config.publication(), session.publicationOid());
@@ -223,6 +248,11 @@ final class SourceOpener {
             await(
                     log.recordTimeline(state.last(), server.timeline()),
                     "recording that the server streams from timeline " + server.timeline());
+            return null;
+        }
+        if (log.slotClaim() != SlotClaim.NONE) {
+            takeoverCheck.requireQuiet(session, nowNanos);
+            claim();
             return null;
         }
         if (!leadershipConfirmed) {
@@ -254,7 +284,7 @@ final class SourceOpener {
             return;
         }
         String reader = holder.get().applicationName();
-        switch (name.evaluate(reader)) {
+        switch (takeoverCheck.evaluate(reader)) {
             case PREDECESSOR -> session.terminate(holder.get());
             case SUCCESSOR ->
                 throw new SourceFault.Retry(

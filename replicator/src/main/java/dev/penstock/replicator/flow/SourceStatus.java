@@ -50,6 +50,12 @@ public record SourceStatus(
     /** Code of a source that gets no changes although Postgres writes WAL. */
     public static final String STALLED = "stalled";
 
+    /** Code of a source that leaves its slot to another cluster until an operator decides. */
+    public static final String SLOT_CONTESTED = "slot_contested";
+
+    /** Code of a restored source that waits to see whether another cluster comes back to its slot. */
+    public static final String SLOT_WATCHED = "slot_watched";
+
     public enum State {
         IDLE,
         CONNECTING,

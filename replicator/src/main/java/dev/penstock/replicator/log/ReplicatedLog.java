@@ -1,8 +1,10 @@
 package dev.penstock.replicator.log;
 
 import dev.penstock.storage.model.BackfillState;
+import dev.penstock.storage.model.ClusterHistory;
 import dev.penstock.storage.model.EventBatch;
 import dev.penstock.storage.model.Lsn;
+import dev.penstock.storage.model.SlotClaim;
 import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.SourceState;
 import java.util.List;
@@ -28,6 +30,14 @@ public interface ReplicatedLog {
 
     /** Records that publication and slot are about to be created. */
     CompletableFuture<Outcome> recordIntent(String database, String slot, String publication);
+
+    /** Empty until the cluster has its identity. */
+    Optional<ClusterHistory> history();
+
+    /** Whether the source may read its slot, as applied on this node. */
+    SlotClaim slotClaim();
+
+    CompletableFuture<Outcome> recordClaim(SlotClaim claim);
 
     /** Records that both exist, and where the slot begins. */
     CompletableFuture<Outcome> recordReady(String systemId, int timeline, Lsn consistentPoint);

@@ -210,6 +210,8 @@ final class PgConnections {
     private static String password(PgSettings settings) throws SourceFault {
         try {
             return settings.password().get();
+        } catch (ClusterPaused e) {
+            throw new SourceFault.Retry("cluster_paused", ClusterPaused.MESSAGE, e);
         } catch (RuntimeException e) {
             throw new SourceFault.Retry(
                     "password_unreadable",

@@ -125,6 +125,11 @@ final class PgSession implements SourceSession {
     }
 
     @Override
+    public SlotUse slotUse() throws SourceFault {
+        return slots.use();
+    }
+
+    @Override
     public void terminate(SlotHolder holder) throws SourceFault {
         slots.terminate(holder);
     }

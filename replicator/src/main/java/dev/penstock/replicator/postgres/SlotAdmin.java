@@ -3,6 +3,7 @@ package dev.penstock.replicator.postgres;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.feed.SourceSession.SlotFacts;
 import dev.penstock.replicator.feed.SourceSession.SlotHolder;
+import dev.penstock.replicator.feed.SourceSession.SlotUse;
 import dev.penstock.replicator.feed.SourceSession.TimelineSwitch;
 import dev.penstock.storage.model.Lsn;
 import java.sql.Connection;
@@ -13,6 +14,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** Facts, creation, removal and reader of the slot. One thread. */
 final class SlotAdmin {
@@ -25,6 +27,17 @@ final class SlotAdmin {
           coalesce(active_pid, 0)
         from pg_catalog.pg_replication_slots s where slot_name = ?
         """;
+
+    /** A leader asks about its slot every five seconds, also for a paused source. Sessions of a lost machine stay, but are silent. */
+    private static final String USE = """
+            select exists (select from pg_catalog.pg_stat_replication_slots where slot_name = ? and total_txns > 0),
+              (select cast(extract(epoch from pg_catalog.now()
+                        - cast(pg_catalog.to_jsonb(s) ->> 'inactive_since' as timestamptz)) as bigint)
+               from pg_catalog.pg_replication_slots s where slot_name = ?),
+              array(select distinct application_name from pg_catalog.pg_stat_activity
+                    where datname = pg_catalog.current_database() and application_name is not null
+                      and state_change > pg_catalog.now() - interval '10 seconds')
+            """;
 
     private static final String NO_FILE = "58P01";
 
@@ -182,6 +195,22 @@ final class SlotAdmin {
             }
         } catch (SQLException e) {
             throw SqlFaults.of(e, settings, "looking up who reads slot '" + settings.slot() + "'");
+        }
+    }
+
+    SlotUse use() throws SourceFault {
+        try (PreparedStatement statement = admin.prepareStatement(USE)) {
+            statement.setString(1, settings.slot());
+            statement.setString(2, settings.slot());
+            try (ResultSet row = statement.executeQuery()) {
+                row.next();
+                OptionalLong idleSeconds =
+                        row.getObject(2) == null ? OptionalLong.empty() : OptionalLong.of(row.getLong(2));
+                return new SlotUse(row.getBoolean(1), idleSeconds, List.of((String[])
+                        row.getArray(3).getArray()));
+            }
+        } catch (SQLException e) {
+            throw SqlFaults.of(e, settings, "looking up who has used slot '" + settings.slot() + "'");
         }
     }
 

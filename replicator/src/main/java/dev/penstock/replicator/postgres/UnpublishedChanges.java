@@ -19,17 +19,22 @@ public final class UnpublishedChanges {
             where p.pubname = ? and s.slot_name = ? and pg_catalog.age(p.xmin) > pg_catalog.age(s.catalog_xmin)
             """;
 
-    /** The first change of a row decides. The limit is higher because version 14 also sends empty transactions. */
+    /**
+     * The first change of a row decides. The limit is higher because version 14 also sends empty transactions. It reads a temporary
+     * copy, because a slot that was read counts as somebody's.
+     */
     private static final String PEEK = """
-            select count(*) from pg_catalog.pg_logical_slot_peek_binary_changes(cast(? as name), null, 1000,
-              'proto_version', '1', 'publication_names', ?)
+            select count(*) from pg_catalog.pg_logical_slot_peek_binary_changes(
+              (select slot_name from pg_catalog.pg_copy_logical_replication_slot(
+                cast(? as name), cast('penstock_peek_' || pg_catalog.pg_backend_pid() as name), true)),
+              null, 1000, 'proto_version', '1', 'publication_names', ?)
             """;
 
     private static final String UNDEFINED_OBJECT = "42704";
 
     private UnpublishedChanges() {}
 
-    /** Also false if the slot is busy or too far behind to tell. Its reader then records a gap at such a change. */
+    /** Also false if no slot is free for the copy, or it is too far behind to tell. Its reader then records a gap at such a change. */
     public static boolean exist(PgSettings settings) throws SourceFault {
         Connection admin = PgConnections.admin(settings);
         try {

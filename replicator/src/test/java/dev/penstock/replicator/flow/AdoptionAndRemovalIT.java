@@ -137,7 +137,7 @@ class AdoptionAndRemovalIT extends PostgresTestBase {
         FakeReplicatedLog log = new FakeReplicatedLog("main", FakeReplicatedLog.DIRECT);
 
         assertThat(refusal(stranger)).contains("is read by another consumer");
-        SourceHarness.awaitCode(source.launch(stranger, log, 1), "slot_in_use");
+        SourceHarness.awaitCode(source.launch(stranger, log, 1), "slot_contested");
         assertThat(log.state()).isEmpty();
     }
 

@@ -74,6 +74,11 @@ final class CapturedSession implements SourceSession {
     }
 
     @Override
+    public SlotUse slotUse() {
+        return new SlotUse(false, OptionalLong.empty(), List.of());
+    }
+
+    @Override
     public void terminate(SlotHolder holder) {
         throw unwanted();
     }

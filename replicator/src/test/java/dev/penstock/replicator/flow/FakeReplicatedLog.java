@@ -4,8 +4,10 @@ import dev.penstock.replicator.log.ReplicatedLog;
 import dev.penstock.storage.model.BackfillState;
 import dev.penstock.storage.model.BackfillState.Phase;
 import dev.penstock.storage.model.ChangeEvent;
+import dev.penstock.storage.model.ClusterHistory;
 import dev.penstock.storage.model.EventBatch;
 import dev.penstock.storage.model.Lsn;
+import dev.penstock.storage.model.SlotClaim;
 import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.SourceState;
 import java.util.ArrayList;
@@ -26,6 +28,9 @@ class FakeReplicatedLog implements ReplicatedLog {
     volatile Optional<RetryLater> refusal = Optional.empty();
 
     volatile Optional<BackupHold> hold = Optional.empty();
+
+    volatile Optional<ClusterHistory> history = Optional.empty();
+    volatile SlotClaim claim = SlotClaim.NONE;
 
     /** Carries commands to the log, and replies back. */
     interface Transport {
@@ -389,5 +394,23 @@ class FakeReplicatedLog implements ReplicatedLog {
         bounds++;
         state = was.movedTo(was.last(), true, was.bound().max(bound));
         return new Outcome.Accepted();
+    }
+
+    @Override
+    public Optional<ClusterHistory> history() {
+        return history;
+    }
+
+    @Override
+    public SlotClaim slotClaim() {
+        return claim;
+    }
+
+    @Override
+    public CompletableFuture<Outcome> recordClaim(SlotClaim next) {
+        return transport.carry(() -> {
+            claim = next;
+            return new Outcome.Accepted();
+        });
     }
 }

@@ -269,6 +269,11 @@ final class FakeWalsender {
         }
 
         @Override
+        public SlotUse slotUse() {
+            return new SlotUse(false, OptionalLong.empty(), List.of());
+        }
+
+        @Override
         public void terminate(SlotHolder holder) {
             cut();
         }

@@ -145,21 +145,21 @@ class FlowPartsTest {
     void shouldEndPredecessorsOnly() {
         ReaderName ours = ReaderName.of("0a1b2c3d-4e5f", "n2", 7);
         assertThat(ours.toString()).isEqualTo("penstock:0a1b2c3d:n2:7");
-        assertThat(ours.evaluate("penstock:0a1b2c3d:n1:6")).isEqualTo(ReaderName.Verdict.PREDECESSOR);
-        assertThat(ours.evaluate("penstock:0a1b2c3d:n2:7")).isEqualTo(ReaderName.Verdict.PREDECESSOR);
-        assertThat(ours.evaluate("penstock:0a1b2c3d:n1:7")).isEqualTo(ReaderName.Verdict.SUCCESSOR);
-        assertThat(ours.evaluate("penstock:0a1b2c3d:n1:8")).isEqualTo(ReaderName.Verdict.SUCCESSOR);
+        assertThat(ours.evaluate("penstock:0a1b2c3d:n1:6", Optional.empty())).isEqualTo(ReaderName.Verdict.PREDECESSOR);
+        assertThat(ours.evaluate("penstock:0a1b2c3d:n2:7", Optional.empty())).isEqualTo(ReaderName.Verdict.PREDECESSOR);
+        assertThat(ours.evaluate("penstock:0a1b2c3d:n1:7", Optional.empty())).isEqualTo(ReaderName.Verdict.SUCCESSOR);
+        assertThat(ours.evaluate("penstock:0a1b2c3d:n1:8", Optional.empty())).isEqualTo(ReaderName.Verdict.SUCCESSOR);
         for (String foreign :
                 List.of("", "psql", "penstock:99999999:n1:1", "penstock:0a1b2c3d:n1:x", "penstock:0a1b2c3d:n1")) {
-            assertThat(ours.evaluate(foreign)).as(foreign).isEqualTo(ReaderName.Verdict.FOREIGN);
+            assertThat(ours.evaluate(foreign, Optional.empty())).as(foreign).isEqualTo(ReaderName.Verdict.FOREIGN);
         }
     }
 
     @Test
     void shouldFitItsNameIntoWhatPostgresKeeps() {
-        ReaderName name = ReaderName.of("clüster:id", "node-".repeat(30), Long.MAX_VALUE);
+        ReaderName name = ReaderName.of("clüster:id", "node-".repeat(30), Long.MAX_VALUE - 1);
         assertThat(name.toString().getBytes(StandardCharsets.UTF_8)).hasSizeLessThanOrEqualTo(63);
-        assertThat(name.evaluate(name.toString())).isEqualTo(ReaderName.Verdict.PREDECESSOR);
+        assertThat(name.evaluate(name.toString(), Optional.empty())).isEqualTo(ReaderName.Verdict.PREDECESSOR);
     }
 
     private static BackfillState backfill(long id, int rowsPerSecond) {

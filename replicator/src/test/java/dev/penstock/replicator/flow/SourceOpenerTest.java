@@ -17,11 +17,11 @@ class SourceOpenerTest {
                 SourceLoopFixture.config(),
                 log,
                 walsender.serverFor("penstock:cluster:n1:1").connect(),
-                ReaderName.of("cluster", "n1", 1),
+                new TakeoverCheck(SourceLoopFixture.config(), log, ReaderName.of("cluster", "n1", 1)),
                 () -> {});
         SourceOpener.Opened opened = null;
         while (opened == null) {
-            opened = opener.step();
+            opened = opener.step(0);
         }
         return opened;
     }

@@ -346,6 +346,8 @@ public enum CommandType {
             RetentionCommand.Trim.class,
             (out, c) -> out.zigzag(c.streamId()).zigzag(c.max()),
             in -> new RetentionCommand.Trim(in.integer(), in.integer())),
+    PAUSE_CLUSTER(77, 6, HistoryCommand.PauseCluster.class, HistoryCodec::writePause, HistoryCodec::readPause),
+    CLAIM_SLOT(78, 6, HistoryCommand.ClaimSlot.class, HistoryCodec::writeClaim, HistoryCodec::readClaim),
     BEGIN_HISTORY(75, 6, HistoryCommand.BeginHistory.class, HistoryCodec::writeBegin, HistoryCodec::readBegin),
     DIVERGE(76, 6, HistoryCommand.Diverge.class, HistoryCodec::writeDiverge, HistoryCodec::readDiverge),
     MARK(51, Command.Mark.class, (out, c) -> {}, in -> new Command.Mark()),

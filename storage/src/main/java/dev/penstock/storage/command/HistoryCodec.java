@@ -3,6 +3,7 @@ package dev.penstock.storage.command;
 import dev.penstock.storage.codec.ByteReader;
 import dev.penstock.storage.codec.ByteWriter;
 import dev.penstock.storage.model.ClusterHistory;
+import dev.penstock.storage.model.SlotClaim;
 
 /** Bodies of the {@link HistoryCommand}s. Stateless. */
 final class HistoryCodec {
@@ -24,5 +25,21 @@ final class HistoryCodec {
 
     static HistoryCommand.Diverge readDiverge(ByteReader in) {
         return new HistoryCommand.Diverge(in.integer());
+    }
+
+    static void writePause(ByteWriter out, HistoryCommand.PauseCluster c) {
+        out.flag(c.paused());
+    }
+
+    static HistoryCommand.PauseCluster readPause(ByteReader in) {
+        return new HistoryCommand.PauseCluster(in.flag("pause of the cluster"));
+    }
+
+    static void writeClaim(ByteWriter out, HistoryCommand.ClaimSlot c) {
+        out.text(c.source()).u8(c.claim().code());
+    }
+
+    static HistoryCommand.ClaimSlot readClaim(ByteReader in) {
+        return new HistoryCommand.ClaimSlot(in.text(), in.coded("claim to a slot", SlotClaim.values()));
     }
 }

@@ -1,6 +1,7 @@
 package dev.penstock.storage.command;
 
 import dev.penstock.storage.model.ClusterHistory;
+import dev.penstock.storage.model.SlotClaim;
 import java.util.UUID;
 
 /** Commands for the {@link ClusterHistory}. */
@@ -21,4 +22,10 @@ public sealed interface HistoryCommand extends Command {
      * Repeated: changes nothing.
      */
     record Diverge(int streamId) implements HistoryCommand, Command.InStreamOrder {}
+
+    /** Pauses or resumes all connections to sources, webhooks, sinks and the target of backups. Repeated: changes nothing. */
+    record PauseCluster(boolean paused) implements HistoryCommand {}
+
+    /** Records whether a source may read its slot. The source need not be known yet. Repeated: changes nothing. */
+    record ClaimSlot(String source, SlotClaim claim) implements HistoryCommand {}
 }

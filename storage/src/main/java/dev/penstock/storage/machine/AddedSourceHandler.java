@@ -1,22 +1,25 @@
 package dev.penstock.storage.machine;
 
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.HistoryCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.command.Reply.Rejected;
 import dev.penstock.storage.command.Reply.Rejection;
 import dev.penstock.storage.model.AddedSource;
+import dev.penstock.storage.model.SlotClaim;
 import dev.penstock.storage.model.SourceSetup;
 import dev.penstock.storage.model.SourceState;
 import dev.penstock.storage.model.TaggedFields;
 import dev.penstock.storage.table.AddedSourceTable;
 import dev.penstock.storage.table.PausedSourceTable;
+import dev.penstock.storage.table.TakeoverTable;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Adds, pauses, resumes and removes sources for operators; leaders follow the result. Reads the whole table for an
- * added source, which {@link #MAX_SOURCES} bounds; touches at most three rows.
+ * added source, which {@link #MAX_SOURCES} bounds; touches at most four rows.
  */
 final class AddedSourceHandler {
 
@@ -83,6 +86,19 @@ final class AddedSourceHandler {
         return new Reply.SourcesChanged(true);
     }
 
+    Reply pause(ApplyContext entry, HistoryCommand.PauseCluster c) {
+        TakeoverTable.setPaused(entry.tx, c.paused());
+        return new Reply.SourcesChanged(true);
+    }
+
+    Reply claim(ApplyContext entry, HistoryCommand.ClaimSlot c) {
+        if (!NameRules.isValid(c.source())) {
+            return unknown(c.source());
+        }
+        TakeoverTable.setClaim(entry.tx, c.source(), c.claim());
+        return new Reply.Done();
+    }
+
     /** Keeps the stream and the source's position in it: a source added again continues from there. */
     Reply remove(ApplyContext entry, Command.RemoveSource c) {
         if (!NameRules.isValid(c.source())
@@ -91,6 +107,9 @@ final class AddedSourceHandler {
         }
         AddedSourceTable.delete(entry.tx, c.source());
         PausedSourceTable.set(entry.tx, c.source(), false);
+        if (state.source(c.source()).isEmpty()) {
+            TakeoverTable.setClaim(entry.tx, c.source(), SlotClaim.NONE);
+        }
         return new Reply.SourcesChanged(true);
     }
 

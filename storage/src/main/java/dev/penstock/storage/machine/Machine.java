@@ -223,6 +223,8 @@ public final class Machine {
             case BACKFILL_CHUNK -> backfills.chunk(entry, (BackfillCommand.BackfillChunk) command);
             case PUT_SOURCE -> addedSources.put(entry, (Command.PutSource) command);
             case PUT_SOURCE_WITH_SETTINGS -> addedSources.put(entry, (Command.PutSourceWithSettings) command);
+            case PAUSE_CLUSTER -> addedSources.pause(entry, (HistoryCommand.PauseCluster) command);
+            case CLAIM_SLOT -> addedSources.claim(entry, (HistoryCommand.ClaimSlot) command);
             case PAUSE_SOURCE -> addedSources.pause(entry, (Command.PauseSource) command);
             case REMOVE_SOURCE -> addedSources.remove(entry, (Command.RemoveSource) command);
             case DELETE_STREAM -> streams.delete(entry, (Command.DeleteStream) command);

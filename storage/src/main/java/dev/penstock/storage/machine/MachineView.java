@@ -26,6 +26,7 @@ import dev.penstock.storage.model.SkippedEntry;
 import dev.penstock.storage.model.SourceState;
 import dev.penstock.storage.model.StoredBatch;
 import dev.penstock.storage.model.StreamState;
+import dev.penstock.storage.model.Takeover;
 import dev.penstock.storage.model.UnsettledMessage;
 import dev.penstock.storage.model.WebhookState;
 import dev.penstock.storage.table.AddedSourceTable;
@@ -55,6 +56,7 @@ import dev.penstock.storage.table.SourceTable;
 import dev.penstock.storage.table.StreamTable;
 import dev.penstock.storage.table.SweepTable;
 import dev.penstock.storage.table.TagTable;
+import dev.penstock.storage.table.TakeoverTable;
 import dev.penstock.storage.table.UnsettledKeyTable;
 import dev.penstock.storage.table.WebhookTable;
 import java.util.ArrayList;
@@ -188,6 +190,10 @@ public final class MachineView implements AutoCloseable {
 
     public Optional<KnownBackup> knownBackup() {
         return KnownBackupTable.get(view);
+    }
+
+    public Takeover takeover() {
+        return TakeoverTable.get(view);
     }
 
     /** Entries that operators had skipped, by index. */

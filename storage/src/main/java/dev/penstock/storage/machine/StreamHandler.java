@@ -6,6 +6,7 @@ import dev.penstock.storage.command.Reply.Rejected;
 import dev.penstock.storage.command.Reply.Rejection;
 import dev.penstock.storage.model.DiskShare;
 import dev.penstock.storage.model.Retention;
+import dev.penstock.storage.model.SlotClaim;
 import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.table.AddedSourceTable;
 import dev.penstock.storage.table.BackfillTable;
@@ -14,6 +15,7 @@ import dev.penstock.storage.table.DiskShareTable;
 import dev.penstock.storage.table.LogTable;
 import dev.penstock.storage.table.PausedSourceTable;
 import dev.penstock.storage.table.PublishedTable;
+import dev.penstock.storage.table.TakeoverTable;
 import java.util.List;
 
 /**
@@ -60,6 +62,7 @@ final class StreamHandler {
             BackfillTable.all(entry.tx, stream.id()).forEach(backfill -> BackfillTable.delete(entry.tx, backfill));
             PublishedTable.put(entry.tx, stream.id(), List.of());
             PausedSourceTable.set(entry.tx, stream.name(), false);
+            TakeoverTable.setClaim(entry.tx, stream.name(), SlotClaim.NONE);
             DiskShareTable.set(entry.tx, stream.id(), DiskShare.NONE);
             state.remove(entry.tx, stream);
         }

@@ -46,6 +46,7 @@ final class RowKey {
     static final int PASSED_GROUPS = 0x25;
     static final int LEASED_RANGES = 0x26;
     static final int HISTORY = 0x27;
+    static final int TAKEOVER = 0x29;
     static final int KNOWN_BACKUP = 0x2f;
 
     /** Value of a row whose key says everything. */

@@ -35,6 +35,7 @@ class CommandCodecTest {
                     GoldenCommands.ofHistories(),
                     GoldenCommands.ofQueues(),
                     GoldenCommands.ofSettings(),
+                    GoldenCommands.ofTakeovers(),
                     GoldenCommands.ofBackups(),
                     GoldenCommands.ofWebhooks())
             .flatMap(List::stream)

@@ -16,6 +16,7 @@ import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.QueueConfig;
 import dev.penstock.storage.model.ReceiveAttempt;
 import dev.penstock.storage.model.Retention;
+import dev.penstock.storage.model.SlotClaim;
 import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.SourceSetup;
 import dev.penstock.storage.model.StartPosition;
@@ -365,6 +366,11 @@ public final class GoldenCommands {
                 new HistoryCommand.BeginHistory(new UUID(3, 4), "shop-2", ClusterHistory.Kind.RESTORED, "shop"),
                 new HistoryCommand.Diverge(1),
                 new HistoryCommand.Diverge(-1));
+    }
+
+    /** Commands of feature level 6 for what a cluster takes over from another. */
+    public static List<Command> ofTakeovers() {
+        return List.of(new HistoryCommand.PauseCluster(true), new HistoryCommand.ClaimSlot("crm", SlotClaim.CONTESTED));
     }
 
     /** Commands of feature level 4. */

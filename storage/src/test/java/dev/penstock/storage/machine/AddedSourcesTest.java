@@ -3,12 +3,16 @@ package dev.penstock.storage.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.HistoryCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.command.Reply.Rejected;
 import dev.penstock.storage.command.Reply.Rejection;
 import dev.penstock.storage.model.AddedSource;
+import dev.penstock.storage.model.SlotClaim;
 import dev.penstock.storage.model.SourceSetup;
+import dev.penstock.storage.model.Takeover;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -37,6 +41,27 @@ class AddedSourcesTest {
     private Set<String> paused() {
         try (MachineView view = f.machine.openView()) {
             return view.pausedSources();
+        }
+    }
+
+    @Test
+    void shouldKeepWhatIsNotTakenOverUntilEachPartIs() {
+        f.apply(new Command.RaiseFeatureLevel(6));
+        f.apply(new HistoryCommand.PauseCluster(true));
+        f.apply(new HistoryCommand.ClaimSlot("main", SlotClaim.CONTESTED));
+        assertRejected(f.apply(new HistoryCommand.ClaimSlot("", SlotClaim.GRANTED)), Rejection.UNKNOWN_SOURCE);
+        assertThat(takeover()).isEqualTo(new Takeover(true, Map.of("main", SlotClaim.CONTESTED)));
+
+        f.apply(new HistoryCommand.ClaimSlot("main", SlotClaim.NONE));
+        f.apply(new HistoryCommand.PauseCluster(false));
+        f.apply(new HistoryCommand.PauseCluster(false));
+
+        assertThat(takeover()).isEqualTo(Takeover.COMPLETE);
+    }
+
+    private Takeover takeover() {
+        try (MachineView view = f.machine.openView()) {
+            return view.takeover();
         }
     }
 

@@ -159,6 +159,8 @@ final class Model {
                 sources.backfillForGroup((BackfillCommand.BackfillForGroup) command, groups, envelope.wallMillis());
             case PUT_SOURCE -> sources.put((Command.PutSource) command, index);
             case PUT_SOURCE_WITH_SETTINGS -> sources.put((Command.PutSourceWithSettings) command, index);
+            case PAUSE_CLUSTER -> new Reply.SourcesChanged(true);
+            case CLAIM_SLOT -> new Reply.Done();
             case PAUSE_SOURCE -> sources.pause((Command.PauseSource) command);
             case REMOVE_SOURCE -> sources.remove((Command.RemoveSource) command);
             case DELETE_STREAM -> {

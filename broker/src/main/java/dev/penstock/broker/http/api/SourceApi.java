@@ -11,6 +11,7 @@ import dev.penstock.broker.ports.ErrorCode;
 import dev.penstock.broker.sources.BackfillService;
 import dev.penstock.replicator.flow.AcceptedGap;
 import dev.penstock.replicator.flow.NotAccepted;
+import dev.penstock.replicator.postgres.ClusterPaused;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.AddedSource;
 import dev.penstock.storage.model.SourceSetup;
@@ -137,6 +138,9 @@ final class SourceApi {
         try (MachineView view = state.openView()) {
             if (known(view).stream().noneMatch(known -> known.name().equals(source))) {
                 throw unknown(source);
+            }
+            if (view.takeover().paused()) {
+                throw new HttpFailure(ErrorCode.SOURCE_CONFLICT, ClusterPaused.MESSAGE);
             }
             if (view.pausedSources().contains(source)) {
                 throw new HttpFailure(

@@ -59,6 +59,24 @@ public final class SourceChanges {
                         sources.show(name, 200, List.of()).thenApply(response -> response.withLogIndex(index)));
     }
 
+    /** {@code POST /v1/sources/{source}/take-slot}. */
+    CompletableFuture<Response> takeSlot(Exchange exchange) {
+        exchange.request().onlyQuery();
+        String name = BackfillApi.source(exchange);
+        return service.takeSlot(name).thenCompose(granted -> sources.show(name, 200, List.of()));
+    }
+
+    /** {@code POST /v1/cluster/resume}. */
+    CompletableFuture<Response> resumeCluster(Exchange exchange) {
+        exchange.request().onlyQuery();
+        return service.resumeCluster()
+                .thenApply(wasPaused -> Response.of(200, Response.JSON, Json.bytes(out -> {
+                    out.writeStartObject();
+                    out.writeBooleanField("was_paused", wasPaused);
+                    out.writeEndObject();
+                })));
+    }
+
     /** {@code POST /v1/sources/{source}/forget}: a table that is not in the publication any more, on purpose. */
     CompletableFuture<Response> forget(Exchange exchange) {
         exchange.request().onlyQuery();

@@ -50,6 +50,9 @@ public final class SourceRoutes {
                         .onLeader(Repeat.SAFE),
                 admin("POST", "/v1/sources/{source}/resume", exchange -> changes.pause(exchange, false))
                         .onLeader(Repeat.SAFE),
+                admin("POST", "/v1/sources/{source}/take-slot", changes::takeSlot)
+                        .onLeader(Repeat.SAFE),
+                admin("POST", "/v1/cluster/resume", changes::resumeCluster).onLeader(Repeat.SAFE),
                 admin("POST", "/v1/sources/{source}/forget", changes::forget).onLeader(Repeat.SAFE),
                 // A repetition after it was applied would respond that the source does not exist.
                 admin("DELETE", "/v1/sources/{source}", changes::remove)

@@ -16,6 +16,7 @@ import dev.penstock.broker.settings.GroupSettings;
 import dev.penstock.broker.settings.SettingValues;
 import dev.penstock.broker.sinks.stored.SinkService;
 import dev.penstock.broker.sources.NewSource;
+import dev.penstock.broker.sources.SourceService;
 import dev.penstock.broker.transform.Transform;
 import dev.penstock.broker.webhooks.WebhookChange;
 import dev.penstock.storage.model.GroupChange;
@@ -26,14 +27,16 @@ import dev.penstock.storage.model.TaggedFields;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Turns resources into the arguments of the services, with the parsers of the other routes. The checks and the writer both
  * use it, so what is written has been checked. Thread-safe.
  *
  * @param namedSlots the sources that may adopt a slot
+ * @param unattended true if a node applies the file at its start
  */
-record ResourceRequests(ResourcePorts ports, Set<String> namedSlots) {
+record ResourceRequests(ResourcePorts ports, Set<String> namedSlots, boolean unattended) {
 
     NewSource source(Resource source) {
         ObjectNode members = source.members().deepCopy();
@@ -41,6 +44,12 @@ record ResourceRequests(ResourcePorts ports, Set<String> namedSlots) {
             members.remove("slot");
         }
         return SourceChanges.described(source.name(), Member.body(members));
+    }
+
+    CompletableFuture<SourceService.Added> add(Resource source) {
+        return unattended && namedSlots.contains(source.name())
+                ? ports.sources().addUnattended(source(source))
+                : ports.sources().add(source(source));
     }
 
     GroupConfig config(Resource group) {

@@ -11,6 +11,7 @@ import dev.penstock.broker.http.audit.AuditTrail;
 import dev.penstock.broker.http.audit.AuditedValues;
 import dev.penstock.broker.http.route.Access;
 import dev.penstock.broker.http.route.Exchange;
+import dev.penstock.broker.http.route.OwnRequests;
 import dev.penstock.broker.http.route.ProblemForm;
 import dev.penstock.broker.http.route.Route;
 import dev.penstock.broker.ports.DaemonThreads;
@@ -21,6 +22,7 @@ import dev.penstock.broker.resources.Plan;
 import dev.penstock.broker.resources.Planner;
 import dev.penstock.broker.resources.Problem;
 import dev.penstock.broker.resources.Resource;
+import dev.penstock.replicator.postgres.ClusterPaused;
 import dev.penstock.storage.machine.MachineView;
 import java.net.InetAddress;
 import java.util.List;
@@ -116,11 +118,16 @@ public final class ResourceRoutes {
         }
         body.end();
         requireReady();
+        boolean unattended = OwnRequests.isOwn(exchange);
+        if (unattended && ports.state().takeover().paused()) {
+            // The checks of a file connect to its databases.
+            throw new HttpFailure(ErrorCode.NOT_READY, ClusterPaused.MESSAGE);
+        }
         ResourceReader reader = new ResourceReader(ports.definitions(), ports.defaultStream());
         List<Resource> present = new StoredResources(ports).all();
         Plan plan = Planner.plan(reader.read(document), present, prune);
         return new PlanChecks(
-                        new ResourceRequests(ports, reader.namedSlots()),
+                        new ResourceRequests(ports, reader.namedSlots(), unattended),
                         exchange.identity().keyId(),
                         reader.problems())
                 .check(plan, present);

@@ -50,7 +50,7 @@ final class ResourceWriter {
             return;
         }
         switch (resource.kind()) {
-            case SOURCE -> ports.sources().add(requests.source(resource)).join();
+            case SOURCE -> requests.add(resource).join();
             case STREAM -> {
                 awaitSource(resource.name(), false);
                 StreamApi.Wanted wanted = Definitions.limits(resource.members().path("retention"));
@@ -204,6 +204,7 @@ final class ResourceWriter {
     private boolean isOpen(String name, boolean needsTables) {
         try (MachineView view = ports.state().openView()) {
             boolean isRead = ports.sources().configOf(name).isPresent()
+                    && !view.takeover().paused()
                     && !view.pausedSources().contains(name);
             return !isRead
                     || (view.source(name)

@@ -21,6 +21,11 @@ public record OwnRequests(Router router, EventLoops loops) {
     /** No key can have this id. */
     private static final Identity NODE = new Identity("(node)", Set.of(Permission.all(Scope.ADMIN)));
 
+    /** True for such a request, also on the leader to which it was forwarded. */
+    public static boolean isOwn(Exchange exchange) {
+        return exchange.identity().keyId().equals(NODE.keyId());
+    }
+
     /** Waits for the response. */
     public Response post(String path, byte[] body) {
         CompletableFuture<Response> response = new CompletableFuture<>();

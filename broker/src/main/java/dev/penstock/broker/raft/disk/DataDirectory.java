@@ -240,7 +240,7 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /** The name of a backup, the cluster that made it, and the last Raft entry in it. */
-    public record Restored(String backup, String cluster, long term, long index) {}
+    public record Restored(String backup, String cluster, long term, long index, boolean paused) {}
 
     /** Refuses a directory whose restore was interrupted, which would otherwise start as an empty one. */
     public Optional<Restored> restored() throws StartRefused {
@@ -250,7 +250,8 @@ public final class DataDirectory implements AutoCloseable {
                         required(p, "backup"),
                         p.getProperty("cluster", ""),
                         Long.parseLong(required(p, "term")),
-                        Long.parseLong(required(p, "index"))));
+                        Long.parseLong(required(p, "index")),
+                        Boolean.parseBoolean(p.getProperty("paused"))));
         if (restored.isEmpty() && hasRestoredState(root)) {
             throw new StartRefused(
                     Reason.DAMAGED,
@@ -265,7 +266,7 @@ public final class DataDirectory implements AutoCloseable {
         write(
                 RESTORED,
                 "backup=" + restored.backup() + "\ncluster=" + restored.cluster() + "\nterm=" + restored.term()
-                        + "\nindex=" + restored.index() + "\n");
+                        + "\nindex=" + restored.index() + "\npaused=" + restored.paused() + "\n");
     }
 
     /** True until the cluster has added this directory, which was started to join it. */

@@ -19,13 +19,18 @@ import dev.penstock.storage.kv.rocks.RocksStore;
 import dev.penstock.storage.kv.rocks.RocksTuning;
 import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.model.ClusterHistory;
+import dev.penstock.storage.model.SlotClaim;
+import dev.penstock.storage.model.SourceState;
+import dev.penstock.storage.table.SourceTable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Function;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 
 /**
@@ -37,7 +42,8 @@ public final class RestoredState {
     private RestoredState() {}
 
     /** Fills a directory that has no data. After a failure it can be called again. */
-    public static void write(DataDirectory directory, StoredBackup backup, RocksTuning tuning) throws IOException {
+    public static void write(DataDirectory directory, StoredBackup backup, boolean paused, RocksTuning tuning)
+            throws IOException {
         Path state = directory.restoredState();
         DurableFiles.deleteTree(state);
         directory.files().createDirectories(state);
@@ -56,10 +62,11 @@ public final class RestoredState {
         // Founders compare this text. The level keeps out a version that would not begin the history.
         directory.markRestored(new Restored(
                 summary.id() + " (digest " + Long.toHexString(summary.digest()) + ", restored at feature level "
-                        + ClusterHistory.FEATURE_LEVEL + ")",
+                        + ClusterHistory.FEATURE_LEVEL + (paused ? " with --paused)" : ")"),
                 summary.origin().cluster(),
                 summary.term(),
-                summary.id().index()));
+                summary.id().index(),
+                paused));
     }
 
     /**
@@ -80,7 +87,7 @@ public final class RestoredState {
         DurableFiles files = directory.files();
         Position first = new Position(restored.term(), restored.index() + 1);
         try {
-            apply(directory, tuning, first, firstEntry(restored, identity));
+            apply(directory, tuning, first, sources -> firstEntry(restored, identity, sources));
             files.createDirectories(current);
             files.createDirectories(group.resolve("sm"));
             String vote = ChecksumLine.addTo("term=" + restored.term() + "\nvotedFor=\n");
@@ -101,21 +108,29 @@ public final class RestoredState {
      * Every founder applies these commands before Raft starts, so that the cluster never acts under the identity of its parent. They
      * are the same on all founders, and the id is random because the founders' UUIDs are.
      */
-    private static List<Command> firstEntry(Restored restored, NodeIdentity identity) {
+    private static List<Command> firstEntry(Restored restored, NodeIdentity identity, List<SourceState> sources) {
         UUID id = UUID.nameUUIDFromBytes(identity.foundersInOrder().toString().getBytes(StandardCharsets.UTF_8));
-        return List.of(
+        List<Command> commands = new ArrayList<>(List.of(
                 new Command.RaiseFeatureLevel(ClusterHistory.FEATURE_LEVEL),
                 new HistoryCommand.BeginHistory(
-                        id, identity.clusterId(), ClusterHistory.Kind.RESTORED, restored.cluster()));
+                        id, identity.clusterId(), ClusterHistory.Kind.RESTORED, restored.cluster()),
+                new HistoryCommand.PauseCluster(restored.paused())));
+        sources.forEach(source -> commands.add(new HistoryCommand.ClaimSlot(source.name(), SlotClaim.UNCHECKED)));
+        return commands;
     }
 
-    private static void apply(DataDirectory directory, RocksTuning tuning, Position at, List<Command> commands)
+    private static void apply(
+            DataDirectory directory,
+            RocksTuning tuning,
+            Position at,
+            Function<List<SourceState>, List<Command>> commands)
             throws IOException {
         try (RocksStore store = RocksStore.open(directory.restoredState(), tuning, failure -> {})) {
             Machine machine = new Machine(store);
             if (machine.appliedIndex() < at.index()) {
-                List<byte[]> encoded =
-                        commands.stream().map(CommandCodec::encodeCommand).toList();
+                List<byte[]> encoded = commands.apply(SourceTable.all(store)).stream()
+                        .map(CommandCodec::encodeCommand)
+                        .toList();
                 machine.apply(at.term(), at.index(), CommandCodec.envelope(at.term(), 0, 0, encoded));
                 store.flush();
             }

@@ -2942,6 +2942,33 @@ paths:
         '401': { $ref: '#/components/responses/Unauthenticated' }
         '403': { $ref: '#/components/responses/Forbidden' }
         '404': { $ref: '#/components/responses/UnknownSource' }
+        '409':
+          description: The cluster is paused.
+          content: { application/problem+json: { schema: { $ref: '#/components/schemas/Problem' } } }
+        '503': { $ref: '#/components/responses/Unavailable' }
+
+  /v1/sources/{source}/take-slot:
+    parameters: [{ $ref: '#/components/parameters/Source' }]
+    post:
+      operationId: takeSlot
+      tags: [sources]
+      summary: Let a new or restored source read a slot that another cluster has used.
+      security: [{ bearer: [admin] }]
+      requestBody: { $ref: '#/components/requestBodies/Nothing' }
+      responses:
+        '200':
+          description: The source takes the slot within seconds, unless another cluster is reading it.
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/Source' }
+              examples:
+                nothing:
+                  value: { name: main, stream: main, database: shop, slot: penstock_main, publication: penstock, phase: ready, state: connecting, code: ok,
+                      detail: null, stop_reason: null, epoch: 1, timeline: 1, last_commit_lsn: 0/16B3748, confirmed_lsn: 0/16B3748, durable_lsn: 0/16B3748, lag_bytes: 0 }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '404': { $ref: '#/components/responses/UnknownSource' }
+        '409': { $ref: '#/components/responses/UpgradeUnfinished' }
         '503': { $ref: '#/components/responses/Unavailable' }
 
   /v1/sources/{source}/forget:
@@ -3953,6 +3980,29 @@ paths:
       responses:
         '204':
           description: The snapshot is closed. Repeating the request is no error.
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+
+  /v1/cluster/resume:
+    post:
+      operationId: resumeCluster
+      tags: [node]
+      summary: Resume a cluster that was restored with `--paused`.
+      security: [{ bearer: [admin] }]
+      requestBody: { $ref: '#/components/requestBodies/Nothing' }
+      responses:
+        '200':
+          description: The cluster reads its sources, sends to its webhooks and sinks, and makes its scheduled backups.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [was_paused]
+                properties:
+                  was_paused: { type: boolean }
+              examples:
+                nothing: { value: { was_paused: false } }
         '401': { $ref: '#/components/responses/Unauthenticated' }
         '403': { $ref: '#/components/responses/Forbidden' }
         '503': { $ref: '#/components/responses/Unavailable' }

@@ -205,7 +205,7 @@ class StartupTest {
             Files.createDirectory(directory.restoredState());
             assertRefused(() -> startup.establish(nobody(), false, PATIENCE), Reason.DAMAGED, "did not finish");
 
-            directory.markRestored(new DataDirectory.Restored("b1", "old", 2, 9));
+            directory.markRestored(new DataDirectory.Restored("b1", "old", 2, 9, false));
             assertRefused(() -> startup.establish(nobody(), true, PATIENCE), Reason.FOREIGN_CLUSTER, "--join");
 
             assertThat(startup.establish(nobody(), false, PATIENCE).joined()).isFalse();
