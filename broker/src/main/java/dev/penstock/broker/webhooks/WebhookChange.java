@@ -84,7 +84,8 @@ public record WebhookChange(
                 Optional.empty(),
                 transport,
                 Format.NATIVE,
-                EventRoutes.NONE);
+                EventRoutes.NONE,
+                /* isAlwaysInData= */ false);
     }
 
     /** Without the values of the headers, the proxy and the certificate. */
