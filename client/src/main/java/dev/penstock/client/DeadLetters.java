@@ -221,8 +221,13 @@ public final class DeadLetters {
         return list(offset, limit, events, "&order=desc");
     }
 
-    private Page list(@Nullable String offset, int limit, boolean events, String order) {
-        String path = groupPath + "/dead-letters?limit=" + limit + order
+    /** Lists those whose last error, table or row contains the text, with their events. An empty page need not be the last. */
+    public Page search(String text, @Nullable String offset, int limit, boolean newestFirst) {
+        return list(offset, limit, true, "&search=" + Requests.encoded(text) + (newestFirst ? "&order=desc" : ""));
+    }
+
+    private Page list(@Nullable String offset, int limit, boolean events, String more) {
+        String path = groupPath + "/dead-letters?limit=" + limit + more
                 + (offset == null ? "" : "&offset=" + Requests.encoded(offset)) + (events ? "&events=true" : "");
         return requests.call("GET", path, null, true, Page.class);
     }

@@ -109,6 +109,11 @@ public final class GroupSpec {
         return with("transform", transform);
     }
 
+    /** Makes it the group of the stream of this name in Prisma Pulse's client. It must select exactly one table. */
+    public GroupSpec forPulse() {
+        return with("delivery", "pulse");
+    }
+
     /** Adds the settings of a change. */
     public GroupSpec with(GroupUpdate settings) {
         Map<String, Object> all = new LinkedHashMap<>(members);

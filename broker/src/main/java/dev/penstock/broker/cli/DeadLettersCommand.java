@@ -61,6 +61,12 @@ final class DeadLettersCommand extends ParentCommand {
         @Option(names = "--newest-first", description = "List from new to old.")
         private boolean newestFirst;
 
+        @Option(
+                names = "--search",
+                paramLabel = "TEXT",
+                description = "List only those whose last error, table or row contains this text, in any case.")
+        private @Nullable String search;
+
         @Override
         public void run() {
             checkPositive("--limit", limit);
@@ -69,9 +75,7 @@ final class DeadLettersCommand extends ParentCommand {
             String from = offset;
             do {
                 int wanted = Math.min(PAGE_LETTERS, limit - letters.size());
-                DeadLetters.Page page = newestFirst
-                        ? deadLetters.listNewestFirst(from, wanted, events)
-                        : deadLetters.list(from, wanted, events);
+                DeadLetters.Page page = page(deadLetters, from, wanted);
                 letters.addAll(page.letters());
                 from = page.next().orElse(null);
             } while (from != null && letters.size() < limit);
@@ -83,6 +87,15 @@ final class DeadLettersCommand extends ParentCommand {
             if (from != null) {
                 session.err().println("there is more: --offset " + from);
             }
+        }
+
+        private DeadLetters.Page page(DeadLetters deadLetters, @Nullable String from, int wanted) {
+            if (search != null) {
+                return deadLetters.search(search, from, wanted, newestFirst);
+            }
+            return newestFirst
+                    ? deadLetters.listNewestFirst(from, wanted, events)
+                    : deadLetters.list(from, wanted, events);
         }
 
         private void print(List<DeadLetters.Letter> letters) {

@@ -128,6 +128,11 @@ final class GroupsCommand extends ParentCommand {
                         + " public.orders=customer_id. The table may be a pattern. May be repeated.")
         private Map<String, String> keyColumns = Map.of();
 
+        @Option(
+                names = "--pulse",
+                description = "Create it for the stream of this name in Prisma Pulse's client. It needs one --table.")
+        private boolean pulse;
+
         @Mixin
         private final SettingOptions settings = SettingOptions.ofGroup(GroupSettings.ALL);
 
@@ -157,12 +162,15 @@ final class GroupsCommand extends ParentCommand {
                                 + String.join(", ", created.unpublishedTables())
                                 + ": check the spelling, or add it to the publication");
             }
-            session.err().println("next: ./penstock receive " + group + " --wait 5s --ack");
+            if (!pulse) {
+                session.err().println("next: ./penstock receive " + group + " --wait 5s --ack");
+            }
         }
 
         private GroupSpec spec() {
             GroupSpec spec = newGroup.of(group).with(transform.with(settings, Transform::none));
             spec = ordering == Ordering.key ? spec.inOrder() : spec;
+            spec = pulse ? spec.forPulse() : spec;
             for (Map.Entry<String, String> column : keyColumns.entrySet()) {
                 spec = spec.inOrderOf(column.getKey(), List.of(column.getValue().split(",")));
             }

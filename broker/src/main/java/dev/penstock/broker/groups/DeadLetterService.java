@@ -30,6 +30,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /**
  * Lists, redrives and drops the dead letters of a group, on a ready leader only. Each call does a bounded piece of work
@@ -47,7 +48,7 @@ public final class DeadLetterService {
     /** Bounds the work of one command. */
     static final int MAX_PER_COMMAND = 1_000;
 
-    /** Dead letters read for one command, of which few may match. */
+    /** Dead letters read for one command or search, of which few may match. */
     static final int MAX_LOOKED = 10_000;
 
     /** Time on a reader thread, about. */
@@ -124,28 +125,43 @@ public final class DeadLetterService {
 
     /** Blocks on the store. */
     public Page list(Query query) {
+        return list(query, query.limit(), listed -> true);
+    }
+
+    /** Lists those that are wanted, among a bounded number. So a page can be empty without being the last. Blocks on the store. */
+    public Page search(Query query, Predicate<Listed> wanted) {
+        return list(query, MAX_LOOKED, wanted);
+    }
+
+    private Page list(Query query, int maxLooked, Predicate<Listed> wanted) {
         long until = nanoTime.getAsLong() + MAX_NANOS;
         try (MachineView view = openView()) {
             GroupState group = GroupCommandExecutor.named(view, query.group());
             EventRenderer renderer = EventRenderer.forGroup(view, group);
             List<Listed> listed = new ArrayList<>();
             long bytes = 0;
+            int looked = 0;
             List<DeadLetter> found = query.newestFirst()
-                    ? NewestDeadLetters.read(view, group, query.from(), query.limit() + 1)
-                    : view.deadLetters(group, query.from(), query.limit() + 1);
+                    ? NewestDeadLetters.read(view, group, query.from(), maxLooked + 1)
+                    : view.deadLetters(group, query.from(), maxLooked + 1);
             for (DeadLetter deadLetter : found) {
-                boolean full = listed.size() == query.limit();
-                if (full || (!listed.isEmpty() && (bytes > ResponseMemory.MAX_EVENT_BYTES || isOver(until)))) {
+                boolean full = listed.size() == query.limit() || looked == maxLooked;
+                if (full || (looked > 0 && (bytes > ResponseMemory.MAX_EVENT_BYTES || isOver(until)))) {
                     return new Page(view.appliedIndex(), listed, OptionalLong.of(deadLetter.number()));
                 }
                 GroupEvent event = event(view, deadLetter);
                 RenderedEvent rendered =
                         query.events() ? renderer.renderOrMetadata(event) : EventRenderer.metadata(event);
+                Listed one = new Listed(deadLetter, rendered, view.lastError(deadLetter));
+                looked++;
+                if (!wanted.test(one)) {
+                    continue;
+                }
                 bytes += rendered.bytes();
                 if (!listed.isEmpty() && bytes > ResponseMemory.MAX_EVENT_BYTES) {
                     return new Page(view.appliedIndex(), listed, OptionalLong.of(deadLetter.number()));
                 }
-                listed.add(new Listed(deadLetter, rendered, view.lastError(deadLetter)));
+                listed.add(one);
             }
             return new Page(view.appliedIndex(), listed, OptionalLong.empty());
         }

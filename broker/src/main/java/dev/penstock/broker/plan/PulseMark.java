@@ -5,8 +5,8 @@ import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
 
 /**
- * The tag of the groups that named streams of Prisma Pulse have created. A group gets it in the command that creates it,
- * and no request can set or remove it. Stateless.
+ * The tag of the groups that belong to named streams of Prisma Pulse. A group gets it in the command that creates it,
+ * and no later request can set or remove it. Stateless.
  */
 public final class PulseMark {
 

@@ -83,7 +83,7 @@ public final class ApiRoutes {
                         FollowStream.HEARTBEAT));
         SearchEvents search = new SearchEvents(ports.search(), growth, readers);
         WebhookGuard guard = new WebhookGuard(groups);
-        DeadLetterApi deadLetters = new DeadLetterApi(groups, readers);
+        DeadLetterApi deadLetters = new DeadLetterApi(groups, readers, guard);
         HealthApi health = new HealthApi(ports.health());
         FilterCheck check = ports.backfills().filterCheck();
         FreshPublication fresh = new FreshPublication(check, ports.defaultStream());

@@ -12,6 +12,7 @@ import dev.penstock.broker.http.groups.ReaderPool;
 import dev.penstock.broker.http.groups.RedriveAllowPolicy;
 import dev.penstock.broker.http.route.Exchange;
 import dev.penstock.broker.http.route.RouteHandler;
+import dev.penstock.broker.plan.PulseMark;
 import dev.penstock.broker.ports.ErrorCode;
 import dev.penstock.broker.ports.Refused;
 import dev.penstock.broker.settings.SettingCodec;
@@ -20,6 +21,7 @@ import dev.penstock.broker.sources.BackfillService;
 import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.GroupParts;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.KeyColumns;
 import dev.penstock.storage.model.Numbering;
@@ -27,6 +29,7 @@ import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TablePattern;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -71,14 +74,18 @@ public final class CreateGroup implements RouteHandler {
         StartPosition start = members.any("start")
                 .map(node -> StartPositions.parse(node, "start"))
                 .orElseGet(StartPosition.Latest::new);
-        GroupConfig config = inOrderOf(groups.state(name), config(name, members));
+        Optional<String> delivery = members.word("delivery", "pull", "pulse");
+        boolean isPulse = delivery.equals(Optional.of("pulse"));
+        GroupConfig given = config(name, members);
+        GroupConfig config = inOrderOf(groups.state(name), isPulse ? PulseGroup.config(given, members) : given);
         GroupBackfill.Wanted wanted = GroupBackfill.Wanted.read(members);
         members.end();
+        delivery.ifPresent(word -> requireDelivery(name, word));
         if (groups.state(name).isEmpty()) {
             checkDeadLetterGroup(groups, name, config.deadLetterGroup());
         }
         if (wanted == GroupBackfill.Wanted.NONE) {
-            return create(name, stream, start, config)
+            return create(name, stream, start, config, isPulse)
                     .thenApply(created -> respond(created, stream, null, BackfillRecipients.NONE));
         }
         List<String> tables = GroupBackfill.tables(backfills, stream, config.filter(), "group");
@@ -86,15 +93,24 @@ public final class CreateGroup implements RouteHandler {
                 new GroupBackfill(backfills, name, stream, tables, wanted == GroupBackfill.Wanted.EXCLUSIVE);
         // Asked again, it begins what an earlier request did not come to, and nothing twice.
         return backfill.others(readers)
-                .thenCompose(others -> create(name, stream, start, config)
+                .thenCompose(others -> create(name, stream, start, config, isPulse)
                         .thenCompose(created -> backfill.start(
                                         created.existed() ? created.group().createdWallMillis() : Long.MAX_VALUE)
                                 .thenApply(ids -> respond(created, stream, ids, others))));
     }
 
+    private void requireDelivery(String name, String wanted) {
+        String present =
+                groups.state(name).map(group -> groups.deliveryOf(group).word()).orElse(wanted);
+        if (!present.equals(wanted)) {
+            throw new Refused(ErrorCode.GROUP_EXISTS, "group '" + name + "' exists with another delivery: " + present);
+        }
+    }
+
     private CompletableFuture<GroupWriter.Created> create(
-            String name, String stream, StartPosition start, GroupConfig config) {
-        return groups.create(name, stream, start, config)
+            String name, String stream, StartPosition start, GroupConfig config, boolean isPulse) {
+        SortedMap<String, String> tags = new TreeMap<>(isPulse ? Map.of(PulseMark.TAG, PulseMark.VALUE) : Map.of());
+        return groups.create(name, stream, start, config, tags, GroupParts.NONE)
                 .exceptionallyCompose(
                         failure -> CompletableFuture.failedFuture(explained(name, start, config, failure)));
     }

@@ -13,13 +13,17 @@ import dev.penstock.broker.http.JsonMembers;
 import dev.penstock.broker.http.OffsetInput;
 import dev.penstock.broker.http.Request;
 import dev.penstock.broker.http.Response;
+import dev.penstock.broker.http.auth.Identity;
+import dev.penstock.broker.http.auth.Scope;
 import dev.penstock.broker.http.groups.ReaderPool;
+import dev.penstock.broker.http.groups.WebhookGuard;
 import dev.penstock.broker.http.route.Exchange;
 import dev.penstock.broker.http.route.RouteHandler;
 import dev.penstock.broker.ports.ErrorCode;
 import dev.penstock.broker.ports.Refused;
 import dev.penstock.storage.model.EventFilter;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
@@ -37,27 +41,48 @@ final class DeadLetterApi {
 
     private final GroupService groups;
     private final ReaderPool readers;
+    private final WebhookGuard guard;
 
-    DeadLetterApi(GroupService groups, ReaderPool readers) {
+    DeadLetterApi(GroupService groups, ReaderPool readers, WebhookGuard guard) {
         this.groups = groups;
         this.readers = readers;
+        this.guard = guard;
     }
 
     RouteHandler list() {
         return exchange -> {
             Request request = exchange.request();
-            request.onlyQuery("offset", "limit", "events", "order", "preview");
+            request.onlyQuery("offset", "limit", "events", "order", "preview", "search");
+            Optional<DeadLetterSearch> search = request.query("search").map(text -> search(exchange, text));
             boolean newestFirst = SearchEvents.isNewestFirst(request);
             EventPreview preview = EventPreview.of(request);
             Query query = new Query(
                     GroupNames.ofGroup(exchange),
                     request.query("offset").map(OffsetInput::parse).orElse(newestFirst ? Long.MAX_VALUE : 0),
                     request.query("limit").map(ReadEvents::limit).orElse(DEFAULT_LISTED),
-                    request.query("events").map(InspectMessages::flag).orElse(false),
+                    request.query("events").map(InspectMessages::flag).orElse(false) || search.isPresent(),
                     newestFirst);
-            return readers.readEvents(
-                    () -> InspectionResponses.deadLetters(groups.deadLetters().list(query), "dead_letters", preview));
+            return readers.readEvents(() -> InspectionResponses.deadLetters(
+                    search.isPresent()
+                            ? groups.deadLetters().search(query, search.get()::matches)
+                            : groups.deadLetters().list(query),
+                    "dead_letters",
+                    preview));
         };
+    }
+
+    /** The scope view lists dead letters without their contents, which the results of searches would reveal. */
+    private DeadLetterSearch search(Exchange exchange, String text) {
+        String group = GroupNames.ofGroup(exchange);
+        Identity identity = exchange.identity();
+        guard.check(identity, group);
+        if (!identity.may(Scope.CONSUME, group)) {
+            throw new HttpFailure(
+                    ErrorCode.FORBIDDEN,
+                    "the key '" + identity.keyId() + "' lacks the scope consume:" + group
+                            + ", which is needed because a search reads the contents of rows");
+        }
+        return new DeadLetterSearch(text);
     }
 
     RouteHandler show() {

@@ -809,6 +809,12 @@ paths:
           in: query
           schema: { type: boolean, default: false }
           examples: { with_events: { value: true } }
+        - name: search
+          in: query
+          description: >-
+            Lists only those whose last error, table or row contains this text in any case, with their events. One request reads at most
+            10,000 dead letters. The scope `view` cannot search.
+          schema: { type: string, minLength: 1, maxLength: 200 }
         - $ref: '#/components/parameters/Order'
         - $ref: '#/components/parameters/Preview'
       responses:
@@ -5277,6 +5283,8 @@ components:
         backfill: { type: boolean, default: false,
             description: 'Also copy the existing rows of its tables into the stream, as events with the action `read`. Every group that wants these receives them.' }
         exclusive_backfill: { type: boolean, default: false, description: 'Like `backfill`, but no other group, webhook or live stream gets the rows.' }
+        delivery: { enum: [pull, pulse],
+            description: '`pulse`: the group is for the stream of this name in the client of Prisma Pulse. It takes a `filter` with exactly one table, `start` and `retention`, which is `hold` by default.' }
 
     Group:
       type: object

@@ -7,6 +7,7 @@ import dev.penstock.broker.http.RawClient;
 import dev.penstock.broker.http.TestNode;
 import dev.penstock.broker.leader.LeaderSteps;
 import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -66,6 +67,30 @@ class DeadLettersApiTest extends OnTestNode {
         assertThat(response.text())
                 .startsWith("{\"messages\":[" + FACTS + "},{\"dead_letter\":\"0000000000000002\"")
                 .endsWith("}],\"next\":null}");
+    }
+
+    @Test
+    void shouldSearchRowsAndTablesButNotTheMetadata() throws IOException {
+        assertThat(call("GET", LETTERS + "?search=%22ID%22:2", "").text())
+                .startsWith("{\"dead_letters\":[" + FACTS)
+                .containsOnlyOnce("\"died_at\"");
+        assertThat(call("GET", LETTERS + "?search=c.Orders&order=desc&limit=2", "")
+                        .text())
+                .endsWith("\"next\":\"0000000000000000\"}");
+        assertThat(call("GET", LETTERS + "?search=01HF7", "").text()).isEqualTo("{\"dead_letters\":[],\"next\":null}");
+        assertThat(call("GET", LETTERS + "?search=" + "x".repeat(201), "").status())
+                .isEqualTo(400);
+    }
+
+    @Test
+    void shouldNotFindWhatTheTransformHidesOrFailsOn() throws IOException {
+        for (String body : List.of("action", "1 / (record.id - record.id)")) {
+            assertThat(call("PATCH", "/v1/groups/orders", "{\"transform\":{\"body\":\"" + body + "\"}}")
+                            .status())
+                    .isEqualTo(200);
+
+            assertThat(call("GET", LETTERS + "?search=2", "").text()).isEqualTo("{\"dead_letters\":[],\"next\":null}");
+        }
     }
 
     @Test
