@@ -4,6 +4,7 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -38,6 +39,9 @@ public final class PenstockCommand extends ParentCommand {
     }
 
     public static void main(String[] arguments) {
+        // Picocli would load the classes of JDBC and Groovy, which no option needs.
+        System.setProperty("picocli.converters.excludes", "java.sql.*");
+        System.setProperty("picocli.disable.closures", "true");
         PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
         PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
         int exitCode = execute(CliEnvironment.ofThisProcess(), out, err, arguments);
@@ -49,25 +53,13 @@ public final class PenstockCommand extends ParentCommand {
     }
 
     static int execute(CliEnvironment cli, PrintWriter out, PrintWriter err, String... arguments) {
-        String first = arguments.length == 0 || arguments[0].equals("help") ? "" : arguments[0];
-        return commandLine(cli, out, err, first).execute(arguments);
+        return commandLine(cli, out, err, arguments).execute(arguments);
     }
 
-    /** Program with all commands. Slow: most commands take less time than picocli takes to examine all of them. */
-    static CommandLine commandLine(CliEnvironment cli, PrintWriter out, PrintWriter err) {
-        return commandLine(cli, out, err, "");
-    }
-
-    /** @param first first argument; if it names a command, only that one is added */
-    static CommandLine commandLine(CliEnvironment cli, PrintWriter out, PrintWriter err, String first) {
+    /** Returns the program with the commands that these arguments need, or without arguments with all. */
+    static CommandLine commandLine(CliEnvironment cli, PrintWriter out, PrintWriter err, String... arguments) {
         CommandLine line = new CommandLine(new PenstockCommand(cli));
-        Map<String, Supplier<Object>> commands = commands(cli);
-        Supplier<Object> named = commands.get(first);
-        if (named != null) {
-            line.addSubcommand(named.get());
-        } else {
-            commands.values().forEach(command -> line.addSubcommand(command.get()));
-        }
+        NeededCommands.add(line, commands(cli), List.of(arguments));
         line.setOut(out);
         line.setErr(err);
         line.setCaseInsensitiveEnumValuesAllowed(true);

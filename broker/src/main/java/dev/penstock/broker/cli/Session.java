@@ -169,7 +169,18 @@ final class Session {
 
     private static PenstockClient client(Target target, ClientOptions options) {
         try {
-            return new PenstockClient(urls(target.url()), target.token(), options);
+            List<URI> urls = urls(target.url());
+            boolean plain = urls.stream().allMatch(url -> "http".equals(url.getScheme()));
+            return new PenstockClient(
+                    urls,
+                    target.token(),
+                    plain
+                            ? new ClientOptions(
+                                    options.connectTimeout(),
+                                    options.answerTimeout(),
+                                    options.retryFor(),
+                                    NoTls.context())
+                            : options);
         } catch (IllegalArgumentException e) {
             throw new CommandFailed(ExitCode.USAGE, String.valueOf(e.getMessage()), "");
         }
