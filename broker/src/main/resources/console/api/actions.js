@@ -90,7 +90,7 @@ export const controlSource = (source, verb) => post(['sources', source, verb], w
 
 /** @type {(source: string, drop: boolean) => Api.Action<{detail: string | null}>} */
 export const deleteSource = (source, drop) =>
-    ({method: 'DELETE', path: path(['v1', 'sources', source], {drop}), command: words('sources rm', [source], {drop})});
+    ({method: 'DELETE', path: path(['v1', 'sources', source], {drop}), command: words('sources delete', [source], {drop})});
 
 /** @type {(stream: string, retention: Api.Retention | null) => Api.Action<unknown>} */
 export const retain = (stream, retention) => request('PATCH', ['streams', stream], words('streams retention', [stream], {

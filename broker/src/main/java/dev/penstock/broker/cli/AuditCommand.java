@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
             "Lists administrative changes and denied requests, newest first.",
             "Each node keeps its own entries. The list has those of all nodes that answer."
         },
-        footer = {"", "Example: ./penstock audit --denied --key orders-app"})
+        footer = {"", "Example: penstock audit --denied --key orders-app"})
 final class AuditCommand extends ClientCommand implements Runnable {
 
     @Option(

@@ -89,7 +89,7 @@ final class BackfillCommand extends ParentCommand {
                 "",
                 "Exit code 8 with --wait: a backfill failed, or was canceled.",
                 "",
-                "Example: ./penstock backfill start public.orders --where \"status = 'open'\" --wait"
+                "Example: penstock backfill start public.orders --where \"status = 'open'\" --wait"
             })
     static final class Start extends OfSource implements Callable<Integer> {
 
@@ -130,7 +130,7 @@ final class BackfillCommand extends ParentCommand {
             List<Backfill> started = start(name);
             if (!waits) {
                 print(session, started);
-                session.err().println("next: ./penstock backfill ls");
+                session.err().println("next: penstock backfill ls");
                 return ExitCode.OK;
             }
             List<Backfill> ended = started.stream().map(one -> await(name, one)).toList();
@@ -168,7 +168,7 @@ final class BackfillCommand extends ParentCommand {
             String of = now.estimatedRows() > 0 ? " of about " + now.estimatedRows() : "";
             return "backfill " + now.id() + " of " + now.table() + ": " + now.rows() + of + " rows, "
                     + (now.state().equals("paused")
-                            ? "paused: it waits for ./penstock backfill resume " + now.id()
+                            ? "paused: it waits for penstock backfill resume " + now.id()
                             : now.averageRowsPerSecond() + " rows/s");
         }
     }

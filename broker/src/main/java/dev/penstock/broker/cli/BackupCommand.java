@@ -34,7 +34,7 @@ final class BackupCommand extends ParentCommand {
                 "Makes a backup of the running cluster.",
                 "It copies only the events that the previous backup in the target lacks."
             },
-            footer = {"", "Example: ./penstock backup create /mnt/backups"})
+            footer = {"", "Example: penstock backup create /mnt/backups"})
     static final class Create extends ClientCommand implements Runnable {
 
         private static final long MIN_RATE_BYTES = 1 << 20;
@@ -98,7 +98,7 @@ final class BackupCommand extends ParentCommand {
     @Command(
             name = "status",
             description = "Shows the scheduled backups, and the WAL that waits for one.",
-            footer = {"", "Example: ./penstock backup status"})
+            footer = {"", "Example: penstock backup status"})
     static final class Status extends ClientCommand implements Runnable {
 
         @Override
@@ -151,7 +151,7 @@ final class BackupCommand extends ParentCommand {
                 "Lets scheduled backups go on without the earlier ones.",
                 "Use it if the cluster started empty on purpose, or if its backups are gone for good. It deletes no backup of another history."
             },
-            footer = {"", "Example: ./penstock backup start-over --yes"})
+            footer = {"", "Example: penstock backup start-over --yes"})
     static final class StartOver extends ClientCommand implements Runnable {
 
         @Mixin

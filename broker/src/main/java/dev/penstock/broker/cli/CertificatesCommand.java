@@ -31,7 +31,7 @@ import picocli.CommandLine.Spec;
         },
         footer = {
             "",
-            "Example: ./penstock certificates --nodes n1,n2,n3 --dir certificates",
+            "Example: penstock certificates --nodes n1,n2,n3 --dir certificates",
             "See docs/production/security.md for how to install them."
         })
 final class CertificatesCommand implements Callable<Integer> {

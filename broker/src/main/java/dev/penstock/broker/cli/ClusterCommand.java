@@ -122,7 +122,7 @@ final class ClusterCommand extends ClientCommand implements Callable<Integer> {
         }
         return Optional.of("upgrade  not finished, feature level " + cluster.featureLevel() + " of " + newest + ": "
                 + (inTheWay.isEmpty()
-                        ? "all nodes run the new version; finish it with ./penstock cluster finalize-upgrade"
+                        ? "all nodes run the new version; finish it with penstock cluster finalize-upgrade"
                         : String.join(", ", inTheWay)));
     }
 
@@ -165,7 +165,7 @@ final class ClusterCommand extends ClientCommand implements Callable<Integer> {
                     throw new CommandFailed(
                             ExitCode.CONFLICT,
                             "the leader runs an older version",
-                            "upgrade it; ./penstock status names all nodes with an older version");
+                            "upgrade it; penstock status names all nodes with an older version");
                 }
                 throw e;
             }

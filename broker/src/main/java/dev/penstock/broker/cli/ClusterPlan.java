@@ -205,7 +205,7 @@ record ClusterPlan(
         List<String> steps = new ArrayList<>();
         steps.add("Streams keep all events until they take " + DiskShare.RECOMMENDED_PERCENT
                 + " % of the smallest disk. From then on the oldest events that every group has acknowledged are deleted,"
-                + " in a stream without groups simply the oldest ('./penstock streams retention' changes this).");
+                + " in a stream without groups simply the oldest ('penstock streams retention' changes this).");
         steps.add("These files contain the cluster's secrets (mode 0600). Next:");
         if (source.filter(planned -> planned.password().isEmpty()).isPresent()) {
             steps.add("  export " + PASSWORD_VARIABLE + "=…      # on each node, or remove 'password' from the files");
@@ -213,22 +213,22 @@ record ClusterPlan(
         for (int node = 0; node < http.size(); node++) {
             String own = shown(directory.resolve(directory(node)));
             if (isLocal()) {
-                steps.add("  ./penstock start --config " + own + "/" + CONFIG_FILE + (http.size() > 1 ? " &" : ""));
+                steps.add("  penstock start --config " + own + "/" + CONFIG_FILE + (http.size() > 1 ? " &" : ""));
             } else {
                 steps.add("  scp -r " + own + " " + http.get(node).host() + ":penstock-node");
             }
         }
         if (!isLocal()) {
-            steps.add("  ./penstock start --config penstock-node/" + CONFIG_FILE
+            steps.add("  penstock start --config penstock-node/" + CONFIG_FILE
                     + "      # on each machine; deploy/ has a systemd unit");
         }
-        steps.add("  set -a; . " + shown(directory.resolve(CLIENT_FILE)) + "; set +a; ./penstock status");
+        steps.add("  set -a; . " + shown(directory.resolve(CLIENT_FILE)) + "; set +a; penstock status");
         if (source.isEmpty()) {
             steps.add(
-                    "Then connect a database in the console, whose link 'start' prints, or with './penstock sources add'.");
+                    "Then connect a database in the console, whose link 'start' prints, or with 'penstock sources add'.");
         }
         steps.add("Keep " + shown(directory.resolve(CertificateFiles.AUTHORITY_KEY))
-                + " offline, not on a node: it issues certificates for nodes ('./penstock certificates').");
+                + " offline, not on a node: it issues certificates for nodes ('penstock certificates').");
         return steps;
     }
 

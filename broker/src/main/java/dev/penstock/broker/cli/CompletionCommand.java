@@ -18,7 +18,7 @@ import picocli.CommandLine.Spec;
             "Prints the script with which bash or zsh completes commands.",
             "To have it in each shell, add the line of the example to ~/.bashrc or ~/.zshrc."
         },
-        footer = {"", "Example: eval \"$(./penstock completion bash)\""})
+        footer = {"", "Example: eval \"$(penstock completion bash)\""})
 final class CompletionCommand implements Runnable {
 
     /** Names of the programs. */

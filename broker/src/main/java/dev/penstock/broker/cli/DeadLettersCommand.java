@@ -39,7 +39,7 @@ final class DeadLettersCommand extends ParentCommand {
             name = "list",
             aliases = "ls",
             description = "Lists the dead letters of a group, oldest first.",
-            footer = {"", "Example: ./penstock dead-letters list orders-worker --events"})
+            footer = {"", "Example: penstock dead-letters list orders-worker --events"})
     static final class ListLetters extends ClientCommand.OfGroup implements Runnable {
 
         @Option(
@@ -116,7 +116,7 @@ final class DeadLettersCommand extends ParentCommand {
     @Command(
             name = "show",
             description = "Shows one dead letter with its event.",
-            footer = {"", "Example: ./penstock dead-letters show orders-worker 7"})
+            footer = {"", "Example: penstock dead-letters show orders-worker 7"})
     static final class Show extends ClientCommand.OfGroup implements Runnable {
 
         @Parameters(
@@ -156,7 +156,7 @@ final class DeadLettersCommand extends ParentCommand {
                 "",
                 "In an ordered group, later events of the same row may have been delivered already.",
                 "",
-                "Example: ./penstock dead-letters redrive orders-worker --where 'record.amount > 100' --rate 50"
+                "Example: penstock dead-letters redrive orders-worker --where 'record.amount > 100' --rate 50"
             })
     static final class Redrive extends ClientCommand.OfGroup implements Runnable {
 
@@ -220,7 +220,7 @@ final class DeadLettersCommand extends ParentCommand {
     @Command(
             name = "purge",
             description = "Deletes dead letters with their events. This cannot be undone.",
-            footer = {"", "Example: ./penstock dead-letters purge orders-worker --all"})
+            footer = {"", "Example: penstock dead-letters purge orders-worker --all"})
     static final class Purge extends ClientCommand.OfGroup implements Runnable {
 
         @Parameters(index = "1..*", paramLabel = "NUMBER", description = "Dead letters to delete.")
@@ -238,7 +238,7 @@ final class DeadLettersCommand extends ParentCommand {
                 throw new CommandFailed(
                         ExitCode.USAGE,
                         "expected either numbers or --all, but got " + (all ? "both" : "neither"),
-                        "see them with ./penstock dead-letters list " + group);
+                        "see them with penstock dead-letters list " + group);
             }
             PenstockClient client = session.client();
             if (consent.willAsk()) {

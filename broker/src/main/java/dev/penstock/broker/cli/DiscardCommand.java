@@ -8,7 +8,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "discard",
         description = "Removes one unacknowledged message from a group or webhook. Its event stays in the stream.",
-        footer = {"", "Example: ./penstock groups discard workers 4711"})
+        footer = {"", "Example: penstock groups discard workers 4711"})
 final class DiscardCommand extends ClientCommand.OfGroup implements Runnable {
 
     @Parameters(index = "1", paramLabel = "OFFSET", description = "Offset of the message, from groups messages.")

@@ -29,8 +29,8 @@ import picocli.CommandLine.Spec;
         },
         footer = {
             "",
-            "Examples: ./penstock doctor postgresql://penstock@db.example:5432/shop --table public.orders",
-            "          ./penstock doctor --config penstock.yaml",
+            "Examples: penstock doctor postgresql://penstock@db.example:5432/shop --table public.orders",
+            "          penstock doctor --config penstock.yaml",
             "The password is taken from --password-file, the URL or PGPASSWORD.",
             "Exit codes: 0 no check failed, 1 a check failed, 2 usage, 6 the server cannot be reached.",
             "See docs/get-started/postgres.md for what Penstock needs, and for hosted Postgres."
@@ -105,7 +105,7 @@ final class DoctorCommand implements Callable<Integer> {
         if (json || form == Session.Form.json) {
             out.println(result.toPrettyString());
         } else {
-            DoctorOutput.table(out, result);
+            DoctorOutput.table(CommandName.of(cli).in(out), result);
         }
         return DoctorOutput.exitCode(result);
     }

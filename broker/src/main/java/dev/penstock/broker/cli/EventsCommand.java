@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "events",
         description = "Lists and searches the stored events, newest first.",
-        footer = {"", "Example: ./penstock events --table public.orders --where 'record.amount > 100' --limit 10"})
+        footer = {"", "Example: penstock events --table public.orders --where 'record.amount > 100' --limit 10"})
 final class EventsCommand extends ClientCommand implements Runnable {
 
     private static final int PAGE_EVENTS = 1_000;

@@ -14,8 +14,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
 final class Failures {
 
     /** Names that other programs have for our commands. */
-    private static final Map<String, String> OTHER_WORDS = Map.of(
-            "version", "--version", "list", "ls", "delete", "rm", "remove", "rm", "describe", "show", "get", "show");
+    private static final Map<String, String> OTHER_WORDS =
+            Map.of("version", "--version", "list", "ls", "describe", "show", "get", "show");
 
     private Failures() {}
 
@@ -117,7 +117,7 @@ final class Failures {
     private static String remedyOf(PenstockException e) {
         return switch (e.code()) {
             case PenstockException.UNREACHABLE ->
-                "is a node running there? Check --url, PENSTOCK_URL, or ./penstock demo";
+                "is a node running there? Check --url, PENSTOCK_URL, or penstock demo";
             case PenstockException.NO_ANSWER -> "it may have been applied; look, then repeat it";
             case PenstockException.TLS ->
                 "name the certificate of the nodes' authority with --ca-file or PENSTOCK_CA_FILE, and the nodes as the"

@@ -18,7 +18,7 @@ final class FiltersCommand extends ParentCommand {
     @Command(
             name = "test",
             description = "Shows which of the newest events of a stream match a filter.",
-            footer = {"", "Example: ./penstock filters test 'record.amount > 100' --table public.orders --last 500"})
+            footer = {"", "Example: penstock filters test 'record.amount > 100' --table public.orders --last 500"})
     static final class Test extends ClientCommand implements Runnable {
 
         @Parameters(

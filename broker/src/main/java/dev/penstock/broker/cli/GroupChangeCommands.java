@@ -61,7 +61,7 @@ final class GroupChangeCommands {
     @Command(
             name = "retry-now",
             description = "Ends the delays of the messages that wait after a failed delivery.",
-            footer = {"", "Example: ./penstock groups retry-now workers --offset 4711"})
+            footer = {"", "Example: penstock groups retry-now workers --offset 4711"})
     static final class RetryNow extends ClientCommand.OfGroup implements Runnable {
 
         @Mixin
@@ -78,7 +78,7 @@ final class GroupChangeCommands {
             description =
                     "Changes the given settings of a group. A new filter applies to events that the group has not read yet."
                             + " --transform replaces the transform, and options such as --exclude add to it.",
-            footer = {"", "Example: ./penstock groups update workers --visibility-timeout 1m"})
+            footer = {"", "Example: penstock groups update workers --visibility-timeout 1m"})
     static final class Update extends ClientCommand.OfGroup implements Runnable {
 
         @Mixin

@@ -90,7 +90,7 @@ final class GroupInspectCommands {
     @Command(
             name = "messages",
             description = "Lists the unacknowledged messages of a group, or its blocked keys, without leasing them.",
-            footer = {"", "Example: ./penstock groups messages workers --state parked"})
+            footer = {"", "Example: penstock groups messages workers --state blocked"})
     static final class Messages extends ClientCommand.OfGroup implements Runnable {
 
         private static final int PAGE_ITEMS = 1_000;
@@ -100,7 +100,7 @@ final class GroupInspectCommands {
                 paramLabel = "STATE",
                 description =
                         "List only messages that are in_flight, delayed, ready or dying; with dead the dead letters, with"
-                                + " parked the blocked keys of an ordered group. Default: all unacknowledged messages.")
+                                + " blocked the keys that wait in an ordered group. Default: all unacknowledged messages.")
         private @Nullable String state;
 
         @Option(names = "--offset", paramLabel = "OFFSET", description = "First offset to list. Default: the lowest.")
@@ -122,6 +122,7 @@ final class GroupInspectCommands {
                 throw new CommandFailed(ExitCode.USAGE, "expected --limit 1 or more, but got " + limit, "");
             }
             PenstockClient client = session.client();
+            state = state == null ? null : TraceCommand.inApi(state);
             List<GroupMessages.Unsettled> messages = new ArrayList<>();
             List<GroupMessages.Parked> parked = new ArrayList<>();
             String from = offset;

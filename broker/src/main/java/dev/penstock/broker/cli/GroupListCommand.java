@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
         name = "ls",
         aliases = "list",
         description = "Lists all groups, or with one of the options a page of them.",
-        footer = {"", "Example: ./penstock groups ls --sort backlog --limit 5"})
+        footer = {"", "Example: penstock groups ls --sort backlog --limit 5"})
 final class GroupListCommand extends ClientCommand implements Runnable {
 
     private static final int DEFAULT_LIMIT = 50;

@@ -98,7 +98,7 @@ final class GroupsCommand extends ParentCommand {
     @Command(
             name = "create",
             description = "Creates a group. Does nothing if it exists with the same settings.",
-            footer = {"", "Example: ./penstock groups create big --table public.orders --where 'record.amount > 100'"})
+            footer = {"", "Example: penstock groups create big --table public.orders --where 'record.amount > 100'"})
     static final class Create extends ClientCommand implements Runnable {
 
         @Parameters(paramLabel = "GROUP", description = "Name of the group: letters, digits, hyphens, underscores.")
@@ -163,7 +163,7 @@ final class GroupsCommand extends ParentCommand {
                                 + ": check the spelling, or add it to the publication");
             }
             if (!pulse) {
-                session.err().println("next: ./penstock receive " + group + " --wait 5s --ack");
+                session.err().println("next: penstock receive " + group + " --wait 5s --ack");
             }
         }
 
@@ -183,7 +183,7 @@ final class GroupsCommand extends ParentCommand {
             description =
                     "Moves a group to a position. It delivers all events from there on, and none before. Receipts become"
                             + " invalid.",
-            footer = {"", "Example: ./penstock groups seek workers --to earliest --dry-run"})
+            footer = {"", "Example: penstock groups seek workers --to earliest --dry-run"})
     static final class Seek extends ClientCommand.OfGroup implements Runnable {
 
         @Option(names = "--to", paramLabel = "POSITION", required = true, description = StartPositionOption.FORMS + ".")
@@ -202,7 +202,8 @@ final class GroupsCommand extends ParentCommand {
     }
 
     @Command(
-            name = "rm",
+            name = "delete",
+            aliases = {"rm", "remove"},
             description = "Deletes a group with its position, leases and dead letters. The stream keeps its events.")
     static final class Remove extends ClientCommand.OfGroup implements Runnable {
 

@@ -2,6 +2,8 @@ package dev.penstock.broker.cli;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.UnaryOperator;
 import picocli.CommandLine;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.Model.CommandSpec;
@@ -39,10 +41,16 @@ final class HelpPages {
 
     private HelpPages() {}
 
-    static void arrange(CommandLine program) {
+    static void arrange(CommandLine program, UnaryOperator<String> naming) {
         program.getCommandSpec().usageMessage().commandListHeading("");
         program.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, HelpPages::commands);
         program.getSubcommands().values().forEach(HelpPages::shorten);
+        name(program, naming);
+    }
+
+    private static void name(CommandLine command, UnaryOperator<String> naming) {
+        command.getHelpSectionMap().replaceAll((key, section) -> help -> naming.apply(section.render(help)));
+        Set.copyOf(command.getSubcommands().values()).forEach(inner -> name(inner, naming));
     }
 
     private static void shorten(CommandLine command) {
@@ -80,7 +88,7 @@ final class HelpPages {
         UsageMessageSpec usage = help.commandSpec().usageMessage();
         StringBuilder text = new StringBuilder();
         for (String line : usage.footer()) {
-            if (line.contains("./penstock ")) {
+            if (line.contains("penstock ")) {
                 text.append(line).append(System.lineSeparator());
             } else {
                 Help.join(

@@ -16,9 +16,9 @@ import picocli.CommandLine.Parameters;
         },
         footer = {
             "",
-            "To see what became of one of the events in each group: ./penstock trace OFFSET",
+            "To see what became of one of the events in each group: penstock trace OFFSET",
             "",
-            "Example: ./penstock history orders 42"
+            "Example: penstock history orders 42"
         })
 final class HistoryCommand extends ClientCommand implements Runnable {
 

@@ -21,7 +21,7 @@ import picocli.CommandLine.Spec;
             "Converts a sequin.yaml into a resource file.",
             "Standard error lists what could not be converted."
         },
-        footer = {"", "Example: ./penstock import sequin.yaml > resources.yaml"})
+        footer = {"", "Example: penstock import sequin.yaml > resources.yaml"})
 final class ImportCommand implements Runnable {
 
     @Parameters(index = "0", paramLabel = "FILE", description = "Sequin's configuration.")

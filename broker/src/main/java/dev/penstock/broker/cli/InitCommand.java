@@ -25,9 +25,9 @@ import picocli.CommandLine.Spec;
         },
         footer = {
             "",
-            "Example: ./penstock init --nodes a.example,b.example,c.example --database-url postgresql://penstock@db/shop",
-            "One node on this machine, to be set up in the browser: ./penstock init",
-            "Three nodes on this machine: ./penstock init --nodes localhost,localhost,localhost"
+            "Example: penstock init --nodes a.example,b.example,c.example --database-url postgresql://penstock@db/shop",
+            "One node on this machine, to be set up in the browser: penstock init",
+            "Three nodes on this machine: penstock init --nodes localhost,localhost,localhost"
         })
 final class InitCommand implements Callable<Integer> {
 

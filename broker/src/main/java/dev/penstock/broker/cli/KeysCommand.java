@@ -97,7 +97,7 @@ final class KeysCommand extends ParentCommand {
     @Command(
             name = "create",
             description = "Creates a key, and shows its secret once.",
-            footer = {"", "Example: ./penstock keys create orders-app --scope 'consume:orders-*' --scope read:main"})
+            footer = {"", "Example: penstock keys create orders-app --scope 'consume:orders-*' --scope read:main"})
     static final class Create extends ClientCommand implements Runnable {
 
         @Parameters(
@@ -129,7 +129,7 @@ final class KeysCommand extends ParentCommand {
             name = "rotate",
             description =
                     "Creates a new secret for a key, and shows it once. The old secret stays valid for --overlap.",
-            footer = {"", "Example: ./penstock keys rotate orders-app --overlap 1h"})
+            footer = {"", "Example: penstock keys rotate orders-app --overlap 1h"})
     static final class Rotate extends ClientCommand implements Runnable {
 
         @Parameters(paramLabel = "ID", description = "Of the key.")

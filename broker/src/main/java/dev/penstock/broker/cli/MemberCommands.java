@@ -36,7 +36,7 @@ final class MemberCommands {
                     throw new CommandFailed(
                             ExitCode.CONFLICT,
                             "the leader or the node that was asked runs an older version",
-                            "upgrade it; ./penstock status names all nodes with an older version");
+                            "upgrade it; penstock status names all nodes with an older version");
                 }
                 throw e;
             }
@@ -57,7 +57,7 @@ final class MemberCommands {
                         + ", so add or remove one more.");
             }
             err.println("After the last change, give the clients the new addresses, and update each");
-            err.println("node's configuration with the output of: ./penstock cluster peers");
+            err.println("node's configuration with the output of: penstock cluster peers");
         }
     }
 
@@ -68,7 +68,7 @@ final class MemberCommands {
                 "The node must run with an empty data directory and 'node.join: true'; 'prepare-node' writes its files."
                         + " The command waits until the node has copied the state and votes."
             },
-            footer = {"", "Example: ./penstock cluster add-node n4 --address d.example", MANUAL})
+            footer = {"", "Example: penstock cluster add-node n4 --address d.example", MANUAL})
     static final class Add extends OfMembers implements Runnable {
 
         @Parameters(index = "0", paramLabel = "ID", description = "The 'node.id' of the new node.")
@@ -94,7 +94,7 @@ final class MemberCommands {
                 "Removes a member from the running cluster. The node stops, if it runs.",
                 "This is refused if the other members would have no working majority."
             },
-            footer = {"", "Example: ./penstock cluster remove-node n4", MANUAL})
+            footer = {"", "Example: penstock cluster remove-node n4", MANUAL})
     static final class Remove extends OfMembers implements Runnable {
 
         @Parameters(arity = "1..*", paramLabel = "ID", hideParamSyntax = true, description = "The member to remove.")
@@ -126,8 +126,8 @@ final class MemberCommands {
             },
             footer = {
                 "",
-                "Example: ./penstock cluster replace-node n1 --with n4 --address d.example",
-                "After a lost disk: ./penstock cluster replace-node n1",
+                "Example: penstock cluster replace-node n1 --with n4 --address d.example",
+                "After a lost disk: penstock cluster replace-node n1",
                 MANUAL
             })
     static final class Replace extends OfMembers implements Runnable {
@@ -161,7 +161,7 @@ final class MemberCommands {
     @Command(
             name = "transfer-leader",
             description = "Makes another member the leader, for example before work on the leader's machine.",
-            footer = {"", "Example: ./penstock cluster transfer-leader n2"})
+            footer = {"", "Example: penstock cluster transfer-leader n2"})
     static final class TransferLeader extends OfMembers implements Runnable {
 
         @Parameters(
@@ -184,7 +184,7 @@ final class MemberCommands {
                     .orElseThrow(() -> new CommandFailed(
                             ExitCode.CONFLICT,
                             "no follower answers, so no other node can lead",
-                            "./penstock status shows which nodes are down"))
+                            "penstock status shows which nodes are down"))
                     .id();
         }
     }

@@ -61,14 +61,14 @@ public final class PenstockCommand extends ParentCommand {
         CommandLine line = new CommandLine(new PenstockCommand(cli));
         NeededCommands.add(line, commands(cli), List.of(arguments));
         line.setOut(out);
-        line.setErr(err);
+        line.setErr(CommandName.of(cli).in(err));
         line.setCaseInsensitiveEnumValuesAllowed(true);
         line.registerConverter(Duration.class, DurationOption::parse);
         line.registerConverter(int.class, text -> number(text, Integer::valueOf));
         line.registerConverter(Integer.class, text -> number(text, Integer::valueOf));
         line.registerConverter(long.class, text -> number(text, Long::valueOf));
         Failures.handledBy(line);
-        HelpPages.arrange(line);
+        HelpPages.arrange(line, CommandName.of(cli)::in);
         return line;
     }
 

@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
         },
         footer = {
             "",
-            "Example: ./penstock cluster prepare-node n4 --address d.example --dir shop",
+            "Example: penstock cluster prepare-node n4 --address d.example --dir shop",
             "See docs/production/members.md for all steps."
         })
 final class PrepareNodeCommand extends MemberCommands.OfMembers implements Runnable {
@@ -107,7 +107,7 @@ final class PrepareNodeCommand extends MemberCommands.OfMembers implements Runna
     private List<Member> others(ClusterMembers members, Address http) {
         if (replaces != null && members.find(replaces).isEmpty()) {
             throw new CommandFailed(
-                    ExitCode.NOT_FOUND, "'" + replaces + "' is not a member", "./penstock cluster shows the members");
+                    ExitCode.NOT_FOUND, "'" + replaces + "' is not a member", "penstock cluster shows the members");
         }
         List<Member> others = members.members().stream()
                 .filter(member -> !member.id().equals(replaces))
@@ -151,13 +151,13 @@ final class PrepareNodeCommand extends MemberCommands.OfMembers implements Runna
             err.println("  # put the new node's certificate and key where 'http.tls' in its configuration names them");
         }
         if (http.isLoopback()) {
-            err.println("  ./penstock start --config " + own + "/" + ClusterPlan.CONFIG_FILE + " &");
+            err.println("  penstock start --config " + own + "/" + ClusterPlan.CONFIG_FILE + " &");
         } else {
             err.println("  scp -r " + own + " " + http.host() + ":penstock-node");
-            err.println("  ./penstock start --config penstock-node/" + ClusterPlan.CONFIG_FILE + "      # on "
-                    + http.host());
+            err.println(
+                    "  penstock start --config penstock-node/" + ClusterPlan.CONFIG_FILE + "      # on " + http.host());
         }
-        err.println("  ./penstock cluster "
+        err.println("  penstock cluster "
                 + (replaces == null ? "add-node " + id : "replace-node " + replaces + " --with " + id) + " --address "
                 + http);
     }

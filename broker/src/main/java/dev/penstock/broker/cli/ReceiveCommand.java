@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
             "Receives messages of a group once, and prints them.",
             "Without --ack they are delivered again after their visibility timeout."
         },
-        footer = {"", "Example: ./penstock receive workers --max 10 --wait 5s --ack"})
+        footer = {"", "Example: penstock receive workers --max 10 --wait 5s --ack"})
 final class ReceiveCommand extends ClientCommand.OfGroup implements Runnable {
 
     @Option(

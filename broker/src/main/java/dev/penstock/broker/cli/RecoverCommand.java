@@ -20,7 +20,7 @@ import picocli.CommandLine.Spec;
         },
         footer = {
             "",
-            "Example: ./penstock cluster recover --config n1.yaml --yes",
+            "Example: penstock cluster recover --config n1.yaml --yes",
             "See docs/production/upgrade.md for how to choose the node, and what to do afterwards."
         })
 final class RecoverCommand implements Runnable {
@@ -41,7 +41,7 @@ final class RecoverCommand implements Runnable {
                 throw new CommandFailed(
                         ExitCode.CONFLICT,
                         evidence + "; a recovery would make two clusters, so nothing was changed",
-                        "start this node again, and replace lost nodes with ./penstock cluster replace-node; to give up"
+                        "start this node again, and replace lost nodes with penstock cluster replace-node; to give up"
                                 + " the nodes that answer, stop them first");
             });
             consent.require(

@@ -8,14 +8,14 @@ import picocli.CommandLine.Option;
 @Command(
         name = "replay",
         description = {
-            "Delivers events of a group again, by moving it back.",
-            "Same as groups seek. Receipts from before become invalid."
+            "Another name for groups seek, which delivers events again.",
+            "Receipts from before become invalid."
         },
         footer = {
             "",
-            "To replay events without moving a group, create another one: ./penstock groups create again --start earliest",
+            "To replay events without moving a group, create another one: penstock groups create again --start earliest",
             "",
-            "Example: ./penstock replay orders-worker --from -15m --dry-run"
+            "Example: penstock replay orders-worker --from -15m --dry-run"
         })
 final class ReplayCommand extends ClientCommand.OfGroup implements Runnable {
 

@@ -25,7 +25,7 @@ final class ResourceCommands {
                 "Prints the resources of the cluster as a file for apply.",
                 "Each secret is a reference to an environment variable."
             },
-            footer = {"", "Example: ./penstock export > resources.yaml"})
+            footer = {"", "Example: penstock export > resources.yaml"})
     static final class Export extends ClientCommand implements Runnable {
         @Override
         public void run() {
@@ -71,7 +71,7 @@ final class ResourceCommands {
     @Command(
             name = "plan",
             description = "Shows what apply would change, and changes nothing.",
-            footer = {"", "Example: ./penstock plan -f resources.yaml"})
+            footer = {"", "Example: penstock plan -f resources.yaml"})
     static final class ShowPlan extends OfFile implements Callable<Integer> {
         @Option(names = "--detailed-exitcode", description = "Exit with 7 if there are changes.")
         private boolean detailed;
@@ -88,7 +88,7 @@ final class ResourceCommands {
     @Command(
             name = "apply",
             description = "Gives the cluster the resources of a file.",
-            footer = {"", "Example: ./penstock apply -f resources.yaml"})
+            footer = {"", "Example: penstock apply -f resources.yaml"})
     static final class Apply extends OfFile implements Runnable {
         @Option(
                 names = "--allow-replace",
@@ -119,7 +119,7 @@ final class ResourceCommands {
             name = "schema",
             mixinStandardHelpOptions = true,
             description = "Prints the JSON Schema of a resource file, for editors.",
-            footer = {"", "Example: ./penstock schema > resources.schema.json"})
+            footer = {"", "Example: penstock schema > resources.schema.json"})
     static final class Schema implements Callable<Integer> {
         @Spec
         private @Nullable CommandSpec spec;

@@ -22,7 +22,7 @@ final class RetryOptions {
         if (retried == 0) {
             session.err()
                     .println("no message" + (offset == null ? "" : " with this offset")
-                            + " waits after a failed delivery: see ./penstock groups messages " + group);
+                            + " waits after a failed delivery: see penstock groups messages " + group);
         }
     }
 }

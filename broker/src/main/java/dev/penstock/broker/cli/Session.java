@@ -94,6 +94,11 @@ final class Session {
     @Spec(Spec.Target.MIXEE)
     private @Nullable CommandSpec command;
 
+    /** Returns the standard output for a report that suggests commands. */
+    PrintWriter report() {
+        return CommandName.of(cli()).in(out());
+    }
+
     CliEnvironment cli() {
         return PenstockCommand.cli(Objects.requireNonNull(command));
     }
@@ -205,7 +210,7 @@ final class Session {
             throw new CommandFailed(
                     ExitCode.USAGE,
                     "no node to talk to",
-                    "give --url http://host:7800, or set PENSTOCK_URL, or run ./penstock demo in another terminal");
+                    "give --url http://host:7800, or set PENSTOCK_URL, or run penstock demo in another terminal");
         }
         if (chosenToken.isEmpty()) {
             throw new CommandFailed(

@@ -51,7 +51,7 @@ final class SinksCommand extends ParentCommand {
         String name = sink.name();
         if (sink.state().equals("disabled")) {
             say(session, name + " is disabled: " + sink.reason());
-            say(session, "  when ./penstock sinks test " + name + " succeeds: ./penstock sinks resume " + name);
+            say(session, "  when penstock sinks test " + name + " succeeds: penstock sinks resume " + name);
         } else if (!sink.reason().isEmpty()) {
             say(session, name + " gets no events: " + sink.reason());
         } else if (!sink.failure().isEmpty()) {
@@ -59,7 +59,7 @@ final class SinksCommand extends ParentCommand {
         }
         if (!sink.gapOffset().isEmpty()) {
             say(session, name + " may lack changes, because a gap in the source has reached it");
-            say(session, "  after a backfill: ./penstock sinks accept-gap " + name);
+            say(session, "  after a backfill: penstock sinks accept-gap " + name);
         }
     }
 
@@ -134,7 +134,7 @@ final class SinksCommand extends ParentCommand {
                 "Changes the given settings of a sink. For its filter, transform and retries, use penstock groups update.",
                 "penstock sinks add TYPE --help describes the settings of each type."
             },
-            footer = {"", "Example: ./penstock sinks update orders --timeout 1m"})
+            footer = {"", "Example: penstock sinks update orders --timeout 1m"})
     static final class Update extends ChangeOfSink implements Runnable {
 
         @Override
@@ -152,7 +152,7 @@ final class SinksCommand extends ParentCommand {
             name = "test",
             description =
                     "Tests the connection and the settings of a sink. Settings that are given are tried, not saved.",
-            footer = {"", "Example: ./penstock sinks test orders"})
+            footer = {"", "Example: penstock sinks test orders"})
     static final class Test extends ChangeOfSink implements Callable<Integer> {
 
         @Override

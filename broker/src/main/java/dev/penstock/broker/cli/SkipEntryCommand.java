@@ -26,7 +26,7 @@ import picocli.CommandLine.Spec;
         },
         footer = {
             "",
-            "Example: ./penstock cluster skip-entry --config n1.yaml --term 7 --index 4711 --yes",
+            "Example: penstock cluster skip-entry --config n1.yaml --term 7 --index 4711 --yes",
             "See docs/production/runbook.md for what is lost, and what to do afterwards."
         })
 final class SkipEntryCommand implements Runnable {

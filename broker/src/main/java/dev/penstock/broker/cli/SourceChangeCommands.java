@@ -37,7 +37,7 @@ final class SourceChangeCommands {
                 "The password is taken from --password-file, the URL or PGPASSWORD. The cluster stores it encrypted with its"
                         + " master key, and never shows it.",
                 "",
-                "Example: ./penstock sources add crm postgresql://penstock@db.example/crm --table public.leads"
+                "Example: penstock sources add crm postgresql://penstock@db.example/crm --table public.leads"
             })
     static final class Add extends ClientCommand implements Runnable {
 
@@ -109,7 +109,7 @@ final class SourceChangeCommands {
             description =
                     "Stops reading a source until it is resumed. Nothing is lost, but Postgres retains all WAL on its disk"
                             + " meanwhile.",
-            footer = {"", "Example: ./penstock sources pause crm"})
+            footer = {"", "Example: penstock sources pause crm"})
     static final class Pause extends ClientCommand.OfSource implements Runnable {
 
         @Override
@@ -121,7 +121,7 @@ final class SourceChangeCommands {
     @Command(
             name = "resume",
             description = "Resumes a paused source where it stopped.",
-            footer = {"", "Example: ./penstock sources resume crm"})
+            footer = {"", "Example: penstock sources resume crm"})
     static final class Resume extends ClientCommand.OfSource implements Runnable {
 
         @Override
@@ -164,7 +164,7 @@ final class SourceChangeCommands {
                         + " longer report it.",
                 "Its events stay in the stream. If the table is added to the publication again, it is watched again."
             },
-            footer = {"", "Example: ./penstock sources forget main public.old_orders"})
+            footer = {"", "Example: penstock sources forget main public.old_orders"})
     static final class Forget extends ClientCommand.OfSource implements Runnable {
 
         @Parameters(index = "1", paramLabel = "SCHEMA.TABLE", description = "Name of the table, from /health/sources.")
@@ -183,13 +183,13 @@ final class SourceChangeCommands {
     }
 
     @Command(
-            name = "rm",
-            aliases = "remove",
+            name = "delete",
+            aliases = {"rm", "remove"},
             description = {
                 "Removes a source that was added. Its stream and groups stay.",
                 "Without --drop its slot stays too, and retains WAL: if you add the source again, it continues there."
             },
-            footer = {"", "Example: ./penstock sources rm crm --drop"})
+            footer = {"", "Example: penstock sources delete crm --drop"})
     static final class Remove extends ClientCommand.OfSource implements Runnable {
 
         @Option(

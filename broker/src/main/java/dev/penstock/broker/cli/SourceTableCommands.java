@@ -43,7 +43,7 @@ final class SourceTableCommands {
             description = "Runs the doctor's checks on the database of a source.",
             footer = {
                 "",
-                "Example: ./penstock sources check main --table public.invoices",
+                "Example: penstock sources check main --table public.invoices",
                 "The exit codes are those of the doctor."
             })
     static final class Check extends ClientCommand.OfSource implements Callable<Integer> {
@@ -76,7 +76,7 @@ final class SourceTableCommands {
             if (session.isJson()) {
                 session.out().println(result);
             } else {
-                DoctorOutput.table(session.out(), result);
+                DoctorOutput.table(session.report(), result);
             }
             return DoctorOutput.exitCode(result);
         }
@@ -88,8 +88,8 @@ final class SourceTableCommands {
                     "Lists the tables of a database, and says which are published. With --json it has their columns too.",
             footer = {
                 "",
-                "Examples: ./penstock sources tables main",
-                "          ./penstock sources tables postgresql://penstock@db.example/crm"
+                "Examples: penstock sources tables main",
+                "          penstock sources tables postgresql://penstock@db.example/crm"
             })
     static final class Tables extends ClientCommand implements Runnable {
 
@@ -139,7 +139,7 @@ final class SourceTableCommands {
             name = "add-table",
             description =
                     "Adds tables to the publication of a source. All readers of the publication get their changes from then on.",
-            footer = {"", "Example: ./penstock sources add-table main public.invoices --as shop_owner"})
+            footer = {"", "Example: penstock sources add-table main public.invoices --as shop_owner"})
     static final class AddTable extends ClientCommand.OfSource implements Runnable {
 
         @Parameters(index = "1..*", arity = "1..*", paramLabel = "SCHEMA.TABLE", description = "Tables to publish.")
@@ -158,7 +158,7 @@ final class SourceTableCommands {
                 session.out().println("these tables are published already");
             } else {
                 applied.forEach(sql -> session.out().println(DoctorOutput.shown(sql)));
-                session.err().println("./penstock backfill start copies the rows that exist already.");
+                session.err().println("penstock backfill start copies the rows that exist already.");
             }
         }
     }

@@ -59,7 +59,7 @@ final class SourcesCommand extends ParentCommand {
             if (one.stopReason() != null) {
                 session.err().println(one.name() + " is stopped: " + one.stopReason());
                 session.err()
-                        .println("  fix: ./penstock sources resync " + one.name() + " --yes (reads all rows of its"
+                        .println("  fix: penstock sources resync " + one.name() + " --yes (reads all rows of its"
                                 + " tables again), or accept-gap (continues without them)");
             } else if (one.detail() != null) {
                 session.err().println(one.name() + ": " + one.detail());
@@ -73,7 +73,7 @@ final class SourcesCommand extends ParentCommand {
                     "Resumes a source that was stopped by a gap, without the missing changes. The gap event in the stream"
                             + " has their range. A missing or unusable slot is replaced; a missing publication is created only"
                             + " if the nodes' configuration has its tables.",
-            footer = {"", "Example: ./penstock sources accept-gap main --yes"})
+            footer = {"", "Example: penstock sources accept-gap main --yes"})
     static final class AcceptGap extends ClientCommand.OfSource implements Runnable {
 
         @Mixin
@@ -94,7 +94,7 @@ final class SourcesCommand extends ParentCommand {
             description =
                     "Resumes a source that was stopped by a gap, and reads all rows of its tables. Then the last event of"
                             + " each row has its latest state. Rows that were deleted within the gap are not reported.",
-            footer = {"", "Example: ./penstock sources resync main --yes"})
+            footer = {"", "Example: penstock sources resync main --yes"})
     static final class Resync extends ClientCommand.OfSource implements Runnable {
 
         @Mixin
@@ -122,7 +122,7 @@ final class SourcesCommand extends ParentCommand {
             session.out()
                     .println("backfills: "
                             + backfills.stream().map(String::valueOf).collect(Collectors.joining(", "))
-                            + "; ./penstock backfill ls shows their progress");
+                            + "; penstock backfill ls shows their progress");
         }
     }
 }

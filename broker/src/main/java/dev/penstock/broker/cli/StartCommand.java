@@ -23,7 +23,7 @@ import picocli.CommandLine.Spec;
         name = "start",
         mixinStandardHelpOptions = true,
         description = "Runs a node in the foreground until SIGINT or SIGTERM.",
-        footer = {"", "Example: ./penstock start --config n1.yaml"})
+        footer = {"", "Example: penstock start --config n1.yaml"})
 final class StartCommand implements Callable<Integer> {
 
     private static final long CONTAINER_PID = 1;

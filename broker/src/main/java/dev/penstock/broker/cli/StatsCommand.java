@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
             "Shows rates, backlogs and latencies of up to an hour.",
             "Each figure has its present value, its mean and its peak. Latencies are from commit to acknowledgement."
         },
-        footer = {"", "Example: ./penstock stats --group orders --range 1h"})
+        footer = {"", "Example: penstock stats --group orders --range 1h"})
 final class StatsCommand extends ClientCommand implements Runnable {
 
     private static final Set<String> RATES = Set.of("events", "delivered", "acknowledged", "redelivered", "dead");

@@ -52,7 +52,7 @@ final class StatusCommand extends ClientCommand implements Callable<Integer> {
             session.out().println(json(answers));
             return answers.exitCode();
         }
-        PrintWriter out = Lines.wrapping(session.out(), INDENT);
+        PrintWriter out = Lines.wrapping(session.report(), INDENT);
         NodeAnswer preferred = answers.preferred();
         StatusText.cluster(answers).forEach(out::println);
         ClusterCommand.upgrade(preferred.cluster()).ifPresent(out::println);
@@ -186,7 +186,7 @@ final class StatusCommand extends ClientCommand implements Callable<Integer> {
         }
         if (shown.size() < groups.size()) {
             out.println("groups   " + (groups.size() - shown.size()) + " more, which are less urgent:"
-                    + " ./penstock status --all");
+                    + " penstock status --all");
         }
         if (groups.isEmpty()) {
             out.println("groups   none; create one: penstock groups create <name> --start earliest");

@@ -87,8 +87,7 @@ final class StatusText {
             lines.add(CONTINUED + "fix: " + printable(alert.fix()));
         });
         if (alerts.size() > most) {
-            lines.add(
-                    "alerts   " + (alerts.size() - most) + " more, which are not more urgent: ./penstock status --all");
+            lines.add("alerts   " + (alerts.size() - most) + " more, which are not more urgent: penstock status --all");
         }
         return lines;
     }

@@ -67,7 +67,7 @@ final class StoredBackupCommands {
                 throw new CommandFailed(
                         ExitCode.NOT_FOUND,
                         target + "/backups has no " + (name == null ? "complete backup" : "backup " + Excerpt.of(name)),
-                        name == null ? "check the target" : "./penstock backup list shows the names");
+                        name == null ? "check the target" : "penstock backup list shows the names");
             }
             return found;
         }
@@ -104,7 +104,7 @@ final class StoredBackupCommands {
             name = "list",
             aliases = "ls",
             description = "Lists the backups in a target, the oldest first.",
-            footer = {"", "Example: ./penstock backup list /mnt/backups"})
+            footer = {"", "Example: penstock backup list /mnt/backups"})
     static final class ListAll extends OfTarget {
 
         @Option(names = "--json", description = "Print JSON.")
@@ -146,7 +146,7 @@ final class StoredBackupCommands {
     @Command(
             name = "verify",
             description = "Reads backups, and names each damaged or missing file.",
-            footer = {"", "Example: ./penstock backup verify /mnt/backups"})
+            footer = {"", "Example: penstock backup verify /mnt/backups"})
     static final class Verify extends OfTarget {
 
         @Option(names = "--backup", paramLabel = "NAME", description = "The backup to check. Default: all.")
@@ -190,7 +190,7 @@ final class StoredBackupCommands {
     @Command(
             name = "prune",
             description = "Deletes old backups, and the files that no backup needs.",
-            footer = {"", "Example: ./penstock backup prune /mnt/backups --keep 7"})
+            footer = {"", "Example: penstock backup prune /mnt/backups --keep 7"})
     static final class Prune extends OfTarget {
 
         @Option(
@@ -259,16 +259,16 @@ final class StoredBackupCommands {
             },
             footer = {
                 "",
-                "Example: ./penstock backup restore /mnt/backups --config n1/penstock.yaml",
+                "Example: penstock backup restore /mnt/backups --config n1/penstock.yaml",
                 "See docs/production/backup.md for all steps."
             })
     static final class Restore extends OfTarget {
 
         private static final String NEXT_STEPS = """
                 Restore the same backup on the other nodes, if any, and start them all.
-                Then run ./penstock status. If Postgres no longer has the changes since the
+                Then run penstock status. If Postgres no longer has the changes since the
                 backup, the source records a gap and stops. To continue and read all rows again:
-                  ./penstock sources resync SOURCE --yes
+                  penstock sources resync SOURCE --yes
                 Sinks and saved offsets may be ahead of the backup: see docs/production/backup.md.""";
 
         private static final String NEXT_STEPS_IF_PAUSED = """
@@ -323,7 +323,7 @@ final class StoredBackupCommands {
                     backup.verify(new HashSet<>()),
                     ExitCode.FAILURE,
                     "backup " + id + " is damaged; nothing was changed",
-                    "find a whole one with ./penstock backup verify, and name it with --backup");
+                    "find a whole one with penstock backup verify, and name it with --backup");
             NodeRestore.restore(config, backup, paused);
             out().println("restored " + id + " of " + time(backup.summary()) + " for node "
                     + config.node().id());

@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "token",
         description = "Prints a token with which a browser can follow a stream for a limited time.",
-        footer = {"", "Example: ./penstock streams token main --table public.users --include public.users=id,name"})
+        footer = {"", "Example: penstock streams token main --table public.users --include public.users=id,name"})
 final class StreamTokenCommand extends ClientCommand implements Runnable {
 
     @Parameters(paramLabel = "STREAM", description = "Name of the stream.")

@@ -76,7 +76,7 @@ final class StreamsCommand extends ParentCommand {
         }
     }
 
-    @Command(name = "ls", description = "Lists all streams.")
+    @Command(name = "ls", aliases = "list", description = "Lists all streams.")
     static final class Ls extends ClientCommand implements Runnable {
 
         @Override
@@ -117,8 +117,8 @@ final class StreamsCommand extends ParentCommand {
             footer = {
                 "",
                 "Examples:",
-                "  ./penstock streams retention main --disk-share 70",
-                "  ./penstock streams retention main --time 7d --bytes 20GiB"
+                "  penstock streams retention main --disk-share 70",
+                "  penstock streams retention main --time 7d --bytes 20GiB"
             })
     static final class Retain extends ClientCommand.OfStream implements Runnable {
 
@@ -271,11 +271,12 @@ final class StreamsCommand extends ParentCommand {
     }
 
     @Command(
-            name = "rm",
+            name = "delete",
+            aliases = {"rm", "remove"},
             description =
-                    "Deletes a stream with its events. First remove its source (penstock sources rm) and its groups. A new"
+                    "Deletes a stream with its events. First remove its source (penstock sources delete) and its groups. A new"
                             + " source can then have this name.",
-            footer = {"", "Example: ./penstock streams rm crm --yes"})
+            footer = {"", "Example: penstock streams delete crm --yes"})
     static final class Remove extends ClientCommand.OfStream implements Runnable {
 
         @Mixin

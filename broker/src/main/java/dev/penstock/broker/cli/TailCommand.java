@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "tail",
         description = "Prints the events of a stream as they arrive, until Ctrl-C.",
-        footer = {"", "Example: ./penstock tail --from -15m --table public.orders --where 'record.amount > 100'"})
+        footer = {"", "Example: penstock tail --from -15m --table public.orders --where 'record.amount > 100'"})
 final class TailCommand extends ClientCommand implements Runnable {
 
     private static final int PAGE_EVENTS = 200;

@@ -20,10 +20,10 @@ import picocli.CommandLine.Parameters;
         },
         footer = {
             "",
-            "States: in_flight, delayed, ready, dying, dead, parked (blocked by an earlier event of its key), ahead (not"
+            "States: in_flight, delayed, ready, dying, dead, blocked (by an earlier event of its key), ahead (not"
                     + " read yet), not_matched (by the current filter), before_start, settled, unknown.",
             "",
-            "Example: ./penstock trace 01J5BCFR8F8DBJDXAQ5YJPZ6VY"
+            "Example: penstock trace 01J5BCFR8F8DBJDXAQ5YJPZ6VY"
         })
 final class TraceCommand extends ClientCommand implements Runnable {
 
@@ -85,7 +85,16 @@ final class TraceCommand extends ClientCommand implements Runnable {
     }
 
     private EventTrace trace(PenstockClient client, String in) {
-        return client.search(in).trace(event, onlyGroup, states);
+        return client.search(in)
+                .trace(
+                        event,
+                        onlyGroup,
+                        states.stream().map(TraceCommand::inApi).toList());
+    }
+
+    /** The HTTP API calls a blocked message parked. */
+    static String inApi(String state) {
+        return state.equals("blocked") ? "parked" : state;
     }
 
     private void print(EventTrace trace) {
@@ -108,7 +117,7 @@ final class TraceCommand extends ClientCommand implements Runnable {
         trace.groups()
                 .forEach(group -> groups.row(
                         group.group(),
-                        group.state(),
+                        group.state().equals("parked") ? "blocked" : group.state(),
                         group.deliveryCount(),
                         group.endsIn(),
                         group.why(),

@@ -22,9 +22,7 @@ final class TransformsCommand extends ParentCommand {
     @Command(
             name = "test",
             description = "Shows stored events beside what a transform makes of them.",
-            footer = {
-                "",
-                "Example: ./penstock transforms test --table public.users --exclude public.users=password_hash"
+            footer = {"", "Example: penstock transforms test --table public.users --exclude public.users=password_hash"
             })
     static final class Test extends ClientCommand implements Runnable {
 

@@ -27,7 +27,7 @@ import picocli.CommandLine.Spec;
         },
         footer = {
             "",
-            "Example: ./penstock types --typescript postgresql://penstock@db.example:5432/shop > tables.ts",
+            "Example: penstock types --typescript postgresql://penstock@db.example:5432/shop > tables.ts",
             "Exit codes: 0 ok, 2 usage, 3 there is no such publication, 6 the database cannot be read.",
             "See docs/recipes/typescript.md."
         })

@@ -24,7 +24,7 @@ final class WebhookCommands {
             description = "Sends a test event to a webhook, or to a URL that is not saved, and shows the response.",
             footer = {
                 "",
-                "Example: ./penstock webhooks test --endpoint https://example.com/hook --header 'authorization: @token.txt'"
+                "Example: penstock webhooks test --endpoint https://example.com/hook --header 'authorization: @token.txt'"
             })
     static final class Test extends ClientCommand implements Callable<Integer> {
 
@@ -61,7 +61,7 @@ final class WebhookCommands {
     @Command(
             name = "attempts",
             description = "Lists the last requests of the current leader, newest first.",
-            footer = {"", "Example: ./penstock webhooks attempts orders --event 01J5BCFR8F8DBJDXAQ5YJPZ6VY"})
+            footer = {"", "Example: penstock webhooks attempts orders --event 01J5BCFR8F8DBJDXAQ5YJPZ6VY"})
     static final class Attempts extends OfWebhook implements Runnable {
 
         @Option(names = "--event", paramLabel = "ID", description = "List only requests with this event.")
@@ -99,7 +99,7 @@ final class WebhookCommands {
     @Command(
             name = "retry-now",
             description = "Sends the events that wait after a failed request at once.",
-            footer = {"", "Example: ./penstock webhooks retry-now orders --offset 4711"})
+            footer = {"", "Example: penstock webhooks retry-now orders --offset 4711"})
     static final class RetryNow extends OfWebhook implements Runnable {
 
         @Mixin
@@ -115,7 +115,7 @@ final class WebhookCommands {
             name = "rotate-secret",
             description =
                     "Creates a new signing secret, and shows it once. During --overlap requests are signed with both secrets.",
-            footer = {"", "Example: ./penstock webhooks rotate-secret orders --overlap 1h"})
+            footer = {"", "Example: penstock webhooks rotate-secret orders --overlap 1h"})
     static final class RotateSecret extends OfWebhook implements Runnable {
 
         @Option(
@@ -132,9 +132,10 @@ final class WebhookCommands {
     }
 
     @Command(
-            name = "recover",
+            name = "redrive",
+            aliases = "recover",
             description = "Sends dead letters again, from a given time on.",
-            footer = {"", "Example: ./penstock webhooks recover orders --since 2026-11-21T10:00:00Z"})
+            footer = {"", "Example: penstock webhooks redrive orders --since 2026-11-21T10:00:00Z"})
     static final class Recover extends OfWebhook implements Runnable {
 
         @Option(
@@ -155,7 +156,10 @@ final class WebhookCommands {
         }
     }
 
-    @Command(name = "delete", aliases = "rm", description = "Deletes a webhook with its group.")
+    @Command(
+            name = "delete",
+            aliases = {"rm", "remove"},
+            description = "Deletes a webhook with its group.")
     static final class Delete extends OfWebhook implements Runnable {
 
         @Mixin

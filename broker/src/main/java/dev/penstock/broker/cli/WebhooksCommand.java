@@ -41,16 +41,16 @@ final class WebhooksCommand extends ParentCommand {
                 session.err().println(one.name() + " gets no events: " + one.reason());
             } else if (!one.reason().isEmpty()) {
                 session.err().println(one.name() + " is disabled: " + one.reason());
-                session.err().println("  when the endpoint works again: ./penstock webhooks resume " + one.name());
+                session.err().println("  when the endpoint works again: penstock webhooks resume " + one.name());
             } else if (!one.failingSince().isEmpty()) {
                 session.err()
                         .println(one.name() + " has failed since " + one.failingSince()
-                                + ": see ./penstock webhooks attempts " + one.name());
+                                + ": see penstock webhooks attempts " + one.name());
             }
             if (!one.pausedUntil().isEmpty()) {
                 session.err()
                         .println(one.name() + " gets no requests until " + one.pausedUntil() + ", or until"
-                                + " ./penstock webhooks resume " + one.name());
+                                + " penstock webhooks resume " + one.name());
             }
         }
     }
@@ -76,7 +76,7 @@ final class WebhooksCommand extends ParentCommand {
             description = "Creates a group whose messages are sent to an endpoint, and shows the signing secret once.",
             footer = {
                 "",
-                "Example: ./penstock webhooks add orders https://example.com/hook --table public.orders --ordering key"
+                "Example: penstock webhooks add orders https://example.com/hook --table public.orders --ordering key"
             })
     static final class Add extends ClientCommand implements Runnable {
 
@@ -131,7 +131,7 @@ final class WebhooksCommand extends ParentCommand {
             group = (ordering == Ordering.key ? group.inOrder() : group).with(routes.update());
             group = backfill.applyTo(group, session, consent);
             show(session, session.client().webhooks().create(group, endpoint.settings(url)));
-            session.err().println("next: ./penstock webhooks test " + webhook);
+            session.err().println("next: penstock webhooks test " + webhook);
         }
     }
 
@@ -182,7 +182,7 @@ final class WebhooksCommand extends ParentCommand {
             name = "update",
             description =
                     "Changes the given settings of the endpoint. For filter and retries, use penstock groups update.",
-            footer = {"", "Example: ./penstock webhooks update orders --endpoint https://example.com/new --timeout 5s"})
+            footer = {"", "Example: penstock webhooks update orders --endpoint https://example.com/new --timeout 5s"})
     static final class Update extends OfWebhook implements Runnable {
 
         private static final String WHICH_URL =

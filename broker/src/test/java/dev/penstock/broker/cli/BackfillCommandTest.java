@@ -64,7 +64,7 @@ class BackfillCommandTest extends OnFakeApi {
 
         assertThat(run("backfill", "start", "public.orders", "--source", "main", "--wait")
                         .err())
-                .contains("paused", "./penstock backfill resume 3");
+                .contains("paused", "penstock backfill resume 3");
     }
 
     @Test
@@ -96,7 +96,7 @@ class BackfillCommandTest extends OnFakeApi {
                 main    shop      penstock_main  penstock     streaming  ok        1  0 B
                   confirmed: 0/16B3748
                 """);
-        assertThat(run.err()).contains("was dropped", "./penstock sources resync main --yes");
+        assertThat(run.err()).contains("was dropped", "penstock sources resync main --yes");
     }
 
     @Test

@@ -201,7 +201,8 @@ class ClientCommandsTest extends OnFakeApi {
 
         assertThat(asked.exitCode()).isEqualTo(ExitCode.USAGE);
         assertThat(asked.err())
-                .contains("would be deleted with all its events", "to confirm, run penstock streams rm crm --yes\n");
+                .contains(
+                        "would be deleted with all its events", "to confirm, run penstock streams delete crm --yes\n");
         assertThat(meant).isEqualTo(new CliRun(0, "", "removed crm with all its events\n"));
         assertThat(api.asked()).containsExactly("GET /v1/streams/crm", "DELETE /v1/streams/crm");
     }
@@ -210,7 +211,7 @@ class ClientCommandsTest extends OnFakeApi {
     @Test
     void shouldShowWhatANamedCommandTakes() {
         assertThat(run("sources", "pause", "--help").out())
-                .contains("SOURCE", "Stops reading", "Example: ./penstock sources pause crm")
+                .contains("SOURCE", "Stops reading", "Example: penstock sources pause crm")
                 .doesNotContain("--yes");
         assertThat(run("groups", "rm", "--help").out()).contains("GROUP", "--yes", "Confirm the command");
         assertThat(run("groups", "pause").err()).contains("'GROUP'");

@@ -94,7 +94,7 @@ class ClusterCommandsTest extends OnFakeApi {
         assertThat(run("status").out()).contains(": n2 runs an older version\n");
 
         api.responses("GET /v1/cluster", older.replace("\"feature_level\":1,\"log", "\"feature_level\":2,\"log"));
-        assertThat(run("status").out()).contains("finish it with ./penstock cluster finalize-upgrade\n");
+        assertThat(run("status").out()).contains("finish it with penstock cluster finalize-upgrade\n");
 
         api.responses("GET /v1/cluster", CLUSTER);
         assertThat(run("status").out()).doesNotContain("upgrade");

@@ -21,7 +21,7 @@ class EndpointOptionsTest extends OnFakeApi {
             assertThat(run.err())
                     .contains("no node to talk to")
                     .contains("--url")
-                    .contains("./penstock demo");
+                    .contains("penstock demo");
         });
         assertThat(CliRun.of(home, "status", "--url", api.url())).satisfies(run -> {
             assertThat(run.exitCode()).isEqualTo(5);

@@ -140,7 +140,7 @@ class InitCommandTest {
         assertThat(configs).extracting(config -> config.raft().bind().port()).containsExactly(7900, 7901, 7902);
         assertThat(configs).extracting(NodeConfig::insecure).containsOnly(false);
         assertThat(configs).extracting(NodeConfig::source).allMatch(java.util.Optional::isEmpty);
-        assertThat(run.err()).contains("./penstock start --config").contains("connect a database in the console");
+        assertThat(run.err()).contains("penstock start --config").contains("connect a database in the console");
     }
 
     @Test

@@ -108,7 +108,7 @@ class MemberCommandsTest extends OnFakeApi {
                 run("cluster", "prepare-node", "n3", "--address", "c.example:7000", "--replaces", "n1", "--dir", dir());
 
         // then
-        assertThat(run.err()).contains("./penstock cluster replace-node n1 --with n3 --address c.example:7000");
+        assertThat(run.err()).contains("penstock cluster replace-node n1 --with n3 --address c.example:7000");
         Path own = home.resolve("c.example");
         ConfigLoader.Loaded loaded = ConfigLoader.load(own.resolve("penstock.yaml"), Map.of());
         NodeConfig node = loaded.config();

@@ -61,7 +61,7 @@ class PenstockCommandTest {
     @Test
     void shouldShowExamplesThatCanBeCopied() {
         assertThat(CliRun.of(home, "groups", "create", "--help").out().lines())
-                .contains("Example: ./penstock groups create big --table public.orders --where 'record.amount > 100'");
+                .contains("Example: penstock groups create big --table public.orders --where 'record.amount > 100'");
     }
 
     @Test
@@ -87,7 +87,7 @@ class PenstockCommandTest {
     void shouldSuggestTheNearestCommand() {
         assertThat(CliRun.of(home, "grops").err()).contains("did you mean groups?");
         assertThat(CliRun.of(home, "version").err()).contains("did you mean --version?");
-        assertThat(CliRun.of(home, "groups", "delete", "g").err()).contains("did you mean rm?");
+        assertThat(CliRun.of(home, "groups", "describe", "g").err()).contains("did you mean show?");
         assertThat(CliRun.of(home, "xyz").err()).doesNotContain("did you mean");
         assertThat(CliRun.of(home, "groups", "lss").err()).contains("unknown command 'groups lss'");
     }

@@ -49,10 +49,10 @@ class TraceCommandTest extends OnFakeApi {
                 appended        2026-11-21T10:00:00.130Z
                 raft index      17
 
-                GROUP    STATE   DELIVERIES  ENDS IN  WHY
-                audit    dead             5        -  max_deliveries
+                GROUP    STATE    DELIVERIES  ENDS IN  WHY
+                audit    dead              5        -  max_deliveries
                   last delivered: 2026-11-21T10:00:09Z
-                workers  parked           0        -  key
+                workers  blocked           0        -  key
                   behind: 0000000000000003
                 """);
     }

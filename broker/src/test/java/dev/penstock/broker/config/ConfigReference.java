@@ -14,8 +14,8 @@ final class ConfigReference {
             <!-- Generated from the records of broker.config; a test compares. Rewrite it with:
                  mvn -pl broker -am package -Dtest=ConfigReferenceTest -Dsurefire.failIfNoSpecifiedTests=false -Dpenstock.docs.write=true -->
 
-            One YAML file configures one node: `./penstock start --config penstock.yaml`.
-            `./penstock init --nodes a.example,b.example,c.example` writes one for each node of a cluster.
+            One YAML file configures one node: `penstock start --config penstock.yaml`.
+            `penstock init --nodes a.example,b.example,c.example` writes one for each node of a cluster.
 
             - An unknown key is an error. All errors are reported at once, with file, line and key.
               Exit code 2: the file is wrong. Exit code 1: the node could not start or had to stop.

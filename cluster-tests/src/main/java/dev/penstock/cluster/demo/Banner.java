@@ -40,7 +40,7 @@ final class Banner {
         // The end of the leader shows the most.
         String leader = demo.leader().orElse(specs.get(0).id());
         long pid = demo.parts().cluster().process(leader).pid();
-        text.append("Try:  ./penstock status · ./penstock tail main · ./penstock groups ls · kill -9 ")
+        text.append("Try:  %1$s status · %1$s tail main · %1$s groups ls · kill -9 ".formatted(command()))
                 .append(pid);
         text.append(" (the leader) · Ctrl-C to end");
         return text.toString();
@@ -48,5 +48,10 @@ final class Banner {
 
     static void line(StringBuilder text, String name, String value) {
         text.append(String.format(Locale.ROOT, "  %-9s %s%n", name, value));
+    }
+
+    /** Returns the program as the user has called it, which the launcher passes on. */
+    static String command() {
+        return System.getenv().getOrDefault("PENSTOCK_COMMAND", "penstock");
     }
 }

@@ -213,7 +213,7 @@ public final class DevRun {
             Banner.line(text, "Slot", state.names().slot() + kept);
         }
         Banner.line(text, "Data", workspace.directory() + kept);
-        return text.append("Try:  ./penstock tail · ./penstock groups create workers · Ctrl-C to end")
+        return text.append("Try:  %1$s tail · %1$s groups create workers · Ctrl-C to end".formatted(Banner.command()))
                 .toString();
     }
 }

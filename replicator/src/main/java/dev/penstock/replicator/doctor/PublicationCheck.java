@@ -76,7 +76,7 @@ final class PublicationCheck {
                     Fix.byHand(
                             "if the slot is meant for a publication with another name, give that name (--publication, or"
                                     + " source.publication). Otherwise create the publication. If a source has stopped, then run"
-                                    + " ./penstock sources resync, which replaces the slot where it has to be"));
+                                    + " penstock sources resync, which replaces the slot where it has to be"));
         }
         if (target.tables().isEmpty()) {
             return Finding.obstacle(

@@ -33,7 +33,7 @@ final class SlotChecks {
                     Check.SLOT,
                     name + "is lost (" + (slot.lostBecause().isEmpty() ? "wal_status lost" : slot.lostBecause()) + ")",
                     "the changes since it was last read cannot be had from it any more",
-                    Fix.byHand("run ./penstock sources resync, which replaces the slot and reads all rows again"));
+                    Fix.byHand("run penstock sources resync, which replaces the slot and reads all rows again"));
         }
         // A promoted server's slots stay marked as synchronized, and are its own.
         if (slot.synced() && database.server().inRecovery()) {

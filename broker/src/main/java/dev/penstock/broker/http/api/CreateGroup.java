@@ -151,7 +151,7 @@ public final class CreateGroup implements RouteHandler {
     private static String isQueue(String name) {
         return "'" + name + "' is a queue that is sent to, and gets no changes of tables. An SQS client created it:"
                 + " many frameworks do so when a consumer starts before its group. Unless somebody sends to it,"
-                + " delete it (penstock groups rm " + name + " --yes, or DELETE /v1/groups/" + name
+                + " delete it (penstock groups delete " + name + " --yes, or DELETE /v1/groups/" + name
                 + ") and create the group again; the consumer then receives from the group";
     }
 
