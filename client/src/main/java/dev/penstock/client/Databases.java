@@ -24,6 +24,14 @@ public final class Databases {
         }
     }
 
+    /**
+     * Result of {@link #setFullIdentity}.
+     *
+     * @param statements empty if all tables had that identity
+     * @param cost sentences for people
+     */
+    public record FullIdentity(List<String> statements, boolean applied, String cost) {}
+
     private record Applied(List<String> applied) {}
 
     /** Runs the doctor's checks, and changes nothing. */
@@ -81,6 +89,20 @@ public final class Databases {
                         false,
                         Applied.class)
                 .applied();
+    }
+
+    /**
+     * Gives tables and their partitions {@code REPLICA IDENTITY FULL}, all or none, so that their events have all old values.
+     *
+     * @param as null = the role of the source
+     * @param dryRun true to change nothing
+     */
+    public FullIdentity setFullIdentity(String source, List<String> tables, @Nullable Account as, boolean dryRun) {
+        return post(
+                Sources.path(source) + "/replica-identity",
+                Json.object(Map.of("tables", tables, "dry_run", dryRun)).putPOJO("as", as),
+                false,
+                FullIdentity.class);
     }
 
     private <T> T post(String path, Object body, boolean repeatable, Class<T> type) {

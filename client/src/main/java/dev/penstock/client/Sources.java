@@ -142,6 +142,15 @@ public final class Sources {
         return requests.call("POST", "/v1/sources", Json.write(body), true, SourceInfo.class);
     }
 
+    /**
+     * Changes a source that was added. What is not named stays.
+     *
+     * @param changes by their names in the HTTP API, such as {@code url}, {@code password} or {@code bigint}
+     */
+    public SourceInfo update(String source, Map<String, ?> changes) {
+        return requests.call("PATCH", path(source), Json.write(changes), true, SourceInfo.class);
+    }
+
     /** Stops reading a source until it is resumed. Nothing is lost, because its slot retains the WAL. */
     public SourceInfo pause(String source) {
         return requests.call("POST", path(source) + "/pause", Json.EMPTY_OBJECT, true, SourceInfo.class);

@@ -50,6 +50,7 @@ import dev.penstock.broker.http.sqs.query.QueryProtocol;
 import dev.penstock.broker.http.view.ViewFilter;
 import dev.penstock.broker.keys.KeyCatchUp;
 import dev.penstock.broker.ports.DaemonThreads;
+import dev.penstock.broker.ports.DefaultStream;
 import dev.penstock.broker.settings.SettingCodec;
 import dev.penstock.broker.sources.SourceTables;
 import dev.penstock.replicator.flow.Replicator;
@@ -68,8 +69,6 @@ import java.util.concurrent.TimeUnit;
 
 /** Wires the HTTP port: routes of all protocols over the same services. */
 final class NodeHttp implements AutoCloseable {
-
-    private static final String DEFAULT_STREAM = "main";
 
     private final ReaderPool readers;
     private final HttpServer server;
@@ -150,7 +149,7 @@ final class NodeHttp implements AutoCloseable {
             NodeConfig config, NodeNetwork network, NodeServices services, StreamTokens tokens, ReaderPool readers) {
         GroupService groups = services.groups;
         GroupCache groupCache = new GroupCache(groups, readers);
-        String stream = config.source().map(source -> source.name()).orElse(DEFAULT_STREAM);
+        DefaultStream stream = new DefaultStream(services.ports, config.source().map(source -> source.name()));
         ReceiveResponses responses =
                 new ReceiveResponses(groups, groupCache, network.counters().responseMemory(), services.groups.clock());
         LeaderCall.Ports cluster = new LeaderCall.Ports(
@@ -215,7 +214,7 @@ final class NodeHttp implements AutoCloseable {
         return routes;
     }
 
-    private static ResourcePorts resourcePorts(NodeConfig config, NodeServices services, String stream) {
+    private static ResourcePorts resourcePorts(NodeConfig config, NodeServices services, DefaultStream stream) {
         return new ResourcePorts(
                 services.ports,
                 services.sourceAdministration,

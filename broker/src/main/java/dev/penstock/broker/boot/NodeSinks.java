@@ -33,7 +33,7 @@ record NodeSinks(SinkService service, StoredSinks stored) {
             ClusterSources sources,
             RdsLogins logins,
             SinkObserver observer) {
-        AddressRule rule = AddressRule.allowing(config.webhooks().allowedNetworks());
+        AddressRule rule = AddressRule.allowing(config.allowedNetworks());
         SinkPorts sinkPorts = new SinkPorts(
                 rule::allows,
                 term -> confirmLeader(ports, term),

@@ -56,7 +56,7 @@ record NodeWebhooks(WebhookService service, WebhookSinks sinks, SinkTask task) {
     }
 
     static HttpEndpointClient openClient(NodeConfig config, EventLoops loops) throws StartRefused {
-        AddressRule rule = AddressRule.allowing(config.webhooks().allowedNetworks());
+        AddressRule rule = AddressRule.allowing(config.allowedNetworks());
         EndpointProxy proxy = EndpointProxy.parse(
                 config.webhooks().proxy().map(url -> url.reveal().strip()).orElse(EndpointProxy.NONE));
         try {

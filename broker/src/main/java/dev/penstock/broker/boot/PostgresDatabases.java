@@ -3,6 +3,7 @@ package dev.penstock.broker.boot;
 import dev.penstock.broker.sources.Databases;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.doctor.Report;
+import dev.penstock.replicator.postgres.FullIdentity;
 import dev.penstock.replicator.postgres.Removal;
 import dev.penstock.replicator.postgres.ServerIdentity;
 import dev.penstock.replicator.postgres.TableList;
@@ -45,5 +46,10 @@ final class PostgresDatabases implements Databases {
     @Override
     public Removal.Kept drop(SourceConfig source, Removal.Kept kept, List<String> unrelatedSlots) {
         return SourceRemoval.drop(source, kept, unrelatedSlots);
+    }
+
+    @Override
+    public FullIdentity fullIdentity(SourceConfig source) {
+        return CatalogTables.fullIdentity(source);
     }
 }

@@ -1,7 +1,6 @@
 package dev.penstock.broker.cli;
 
 import dev.penstock.client.Backfill;
-import dev.penstock.client.SourceInfo;
 import dev.penstock.client.Sources;
 import java.time.Duration;
 import java.util.List;
@@ -39,21 +38,7 @@ final class BackfillCommand extends ParentCommand {
         private String source = "";
 
         final String source() {
-            if (!source.isEmpty()) {
-                return source;
-            }
-            List<String> names = client().list().stream().map(SourceInfo::name).toList();
-            if (names.size() != 1) {
-                throw new CommandFailed(
-                        ExitCode.USAGE,
-                        names.isEmpty()
-                                ? "there is no source yet"
-                                : "expected --source, because there are several sources",
-                        names.isEmpty()
-                                ? "penstock status shows why; name it with --source if it is known"
-                                : "name one of " + String.join(", ", names) + " with --source");
-            }
-            return names.get(0);
+            return orOnlySource(source, "--source");
         }
 
         final Sources client() {

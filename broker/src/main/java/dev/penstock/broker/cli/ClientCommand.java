@@ -1,5 +1,7 @@
 package dev.penstock.broker.cli;
 
+import dev.penstock.client.SourceInfo;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -30,5 +32,44 @@ abstract class ClientCommand {
 
         @Parameters(index = "0", paramLabel = "SOURCE", description = "Name of the source.")
         String source = "";
+    }
+
+    /** Command for one source, which may be left out if there is no other. */
+    abstract static class OfDefaultSource extends ClientCommand {
+
+        @Parameters(
+                index = "0",
+                arity = "0..1",
+                paramLabel = "SOURCE",
+                description = "Name of the source. Default: the only source.")
+        private String source = "";
+
+        final String source() {
+            if (source.contains("://")) {
+                // As a name it would get into paths and messages, with its password.
+                throw new CommandFailed(ExitCode.USAGE, "expected the name of a source first, but got a URL", "");
+            }
+            return orOnlySource(source, "SOURCE");
+        }
+    }
+
+    /** @param named the value of the argument; empty if it was left out */
+    final String orOnlySource(String named, String argument) {
+        if (!named.isEmpty()) {
+            return named;
+        }
+        List<String> names =
+                session.client().sources().list().stream().map(SourceInfo::name).toList();
+        if (names.size() != 1) {
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    names.isEmpty()
+                            ? "there is no source yet"
+                            : "expected " + argument + ", because there are several sources",
+                    names.isEmpty()
+                            ? "penstock status shows why; name it with " + argument + " if it is known"
+                            : "name one of " + String.join(", ", names) + " with " + argument);
+        }
+        return names.get(0);
     }
 }

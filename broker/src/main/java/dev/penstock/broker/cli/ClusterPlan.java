@@ -42,6 +42,11 @@ record ClusterPlan(
               insecure: true
             """;
 
+    private static final String LOCAL_ENDPOINTS = """
+
+            # Webhooks and sinks may connect to this machine. Other private networks need webhooks.allowed_networks.
+            allow_loopback: true
+            """;
     private static final String RAFT_TLS =
             """
               # With these certificates nodes authenticate each other. To renew them: docs/production/security.md
@@ -136,6 +141,7 @@ record ClusterPlan(
                 + listeners(http.get(node))
                 + "\npeers:\n" + peers()
                 + "\n" + sourceYaml()
+                + (isLocal() ? LOCAL_ENDPOINTS : "")
                 + "\nkeys:\n"
                 + "  - id: " + quoted(keyId) + "\n"
                 + "    secret: " + quoted(keySecret) + "\n"

@@ -131,7 +131,11 @@ final class DoctorCommand implements Callable<Integer> {
         PlannedSource.checkTables(tables);
         SourceConfig source = database.source(cli, "doctor", NumberForms.USUAL);
         return source.withNames(
-                slot == null ? source.slot() : slot, source.publication(), tables.isEmpty() ? source.tables() : tables);
+                        slot == null ? source.slot() : slot,
+                        source.publication(),
+                        tables.isEmpty() ? source.tables() : tables)
+                // The source of a configuration may own its slot already.
+                .withAdoption(slot != null && source.clusterId().isEmpty());
     }
 
     private SourceConfig as(SourceConfig source, String text) {

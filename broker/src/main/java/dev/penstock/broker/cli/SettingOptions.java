@@ -92,6 +92,10 @@ final class SettingOptions {
         return new SettingOptions(AddedSourceSettings.ALL, " Default: ");
     }
 
+    static SettingOptions ofChangedSource() {
+        return new SettingOptions(AddedSourceSettings.ALL, Setting::description);
+    }
+
     @Spec
     void addTo(CommandSpec mixin) {
         options.values().forEach(mixin::addOption);

@@ -3,14 +3,16 @@ package dev.penstock.broker.cli;
 import dev.penstock.client.SourceInfo;
 import dev.penstock.client.Sources;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Commands {@code sources add|pause|resume|forget|rm}. Stateless. */
+/** Commands {@code sources add|update|pause|resume|forget|rm}. Stateless. */
 final class SourceChangeCommands {
 
     private SourceChangeCommands() {}
@@ -21,6 +23,9 @@ final class SourceChangeCommands {
         } else {
             SourcesCommand.print(session, List.of(changed));
         }
+        if (changed.warnings() != null) {
+            GroupsCommand.warn(session, changed.warnings());
+        }
     }
 
     @Command(
@@ -29,8 +34,7 @@ final class SourceChangeCommands {
                 "Adds a database, whose changes go to a stream with the name of the source.",
                 "The database is checked first, and not added if it cannot be read. For its existing rows, use penstock"
                         + " backfill.",
-                "To change host, role or password, add the source again. Database, slot and publication cannot be"
-                        + " changed."
+                "If the source exists, what you do not name stays as it is."
             },
             footer = {
                 "",
@@ -98,9 +102,59 @@ final class SourceChangeCommands {
                                     tables),
                             settings.given());
             show(session, added);
-            if (added.warnings() != null) {
-                added.warnings().forEach(warning -> session.err().println("warning: " + warning));
+        }
+    }
+
+    @Command(
+            name = "update",
+            description = {
+                "Changes the connection or the settings of a source. What you do not name stays.",
+                "The database is checked first. Database, slot and publication cannot be changed."
+            },
+            footer = {"", "Example: penstock sources update crm --password-file new-password.txt"})
+    static final class Update extends ClientCommand.OfDefaultSource implements Runnable {
+
+        @Parameters(
+                index = "1",
+                arity = "0..1",
+                paramLabel = "URL",
+                description =
+                        "New connection string. A password in it, or else in PGPASSWORD, replaces the stored one.")
+        private @Nullable String url;
+
+        @Option(
+                names = "--node-password-file",
+                paramLabel = "NAME",
+                description = "Instead of a password: name of a file in node.secrets_dir of each node.")
+        private @Nullable String nodePasswordFile;
+
+        @Mixin
+        private final SettingOptions settings = SettingOptions.ofChangedSource();
+
+        @Mixin
+        private final PasswordFile passwordFile = new PasswordFile();
+
+        @Override
+        public void run() {
+            Map<String, Object> changes = new LinkedHashMap<>(settings.given());
+            if (url != null) {
+                DatabaseArgument target = DatabaseArgument.parse(url, "", session.cli());
+                changes.put("url", target.url().text());
+                if (nodePasswordFile == null && !target.password().isEmpty()) {
+                    changes.put("password", target.password());
+                }
             }
+            passwordFile.password().ifPresent(password -> changes.put("password", password));
+            if (nodePasswordFile != null) {
+                changes.put("password_file", nodePasswordFile);
+            }
+            if (changes.isEmpty()) {
+                throw new CommandFailed(
+                        ExitCode.USAGE,
+                        "expected something to change",
+                        "give the source's name and a URL, or --password-file, or a setting");
+            }
+            show(session, session.client().sources().update(source(), changes));
         }
     }
 

@@ -16,7 +16,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Commands {@code sources check|tables|add-table}, for which the leader connects to the database. Stateless. */
+/** Commands {@code sources check|tables|add-table|replica-identity}, for which the leader connects to the database. Stateless. */
 final class SourceTableCommands {
 
     private SourceTableCommands() {}
@@ -46,7 +46,7 @@ final class SourceTableCommands {
                 "Example: penstock sources check main --table public.invoices",
                 "The exit codes are those of the doctor."
             })
-    static final class Check extends ClientCommand.OfSource implements Callable<Integer> {
+    static final class Check extends ClientCommand.OfDefaultSource implements Callable<Integer> {
 
         @Option(
                 names = "--table",
@@ -69,7 +69,7 @@ final class SourceTableCommands {
                 throw new CommandFailed(ExitCode.USAGE, "expected --fix with --as", "");
             }
             DatabaseReport report =
-                    fix ? databases.fix(source, tables, null, account) : databases.check(source, tables);
+                    fix ? databases.fix(source(), tables, null, account) : databases.check(source(), tables);
             JsonNode result = Json.trustedObject(report.toJson().getBytes(StandardCharsets.UTF_8));
             report.applied().forEach(sql -> session.err().println("penstock: applied: " + DoctorOutput.shown(sql)));
             DoctorOutput.refusals(session.err(), result, account == null ? "--as" : "");
@@ -95,8 +95,10 @@ final class SourceTableCommands {
 
         @Parameters(
                 index = "0",
+                arity = "0..1",
                 paramLabel = "SOURCE|URL",
-                description = "Name of a source, or the URL of a database that is not added yet.")
+                description =
+                        "Name of a source, or the URL of a database that is not added yet. Default: the only source.")
         private String database = "";
 
         @Override
@@ -126,8 +128,8 @@ final class SourceTableCommands {
         }
 
         private DatabaseTables find(Databases databases) {
-            if (database.matches("[A-Za-z0-9_-]+")) {
-                return databases.tables(database);
+            if (database.matches("[A-Za-z0-9_-]*")) {
+                return databases.tables(orOnlySource(database, "SOURCE"));
             }
             DatabaseArgument target = DatabaseArgument.parse(database, "", session.cli());
             return databases.tables(
@@ -159,6 +161,46 @@ final class SourceTableCommands {
             } else {
                 applied.forEach(sql -> session.out().println(DoctorOutput.shown(sql)));
                 session.err().println("penstock backfill start copies the rows that exist already.");
+            }
+        }
+    }
+
+    @Command(
+            name = "replica-identity",
+            description = {
+                "Gives tables REPLICA IDENTITY FULL, so that their updates and deletes have all old values.",
+                "Postgres then writes the whole old row to the WAL for each update and delete."
+            },
+            footer = {"", "Example: penstock sources replica-identity --table public.orders"})
+    static final class ReplicaIdentity extends ClientCommand.OfDefaultSource implements Runnable {
+
+        @Option(
+                names = "--table",
+                required = true,
+                paramLabel = "SCHEMA.TABLE",
+                split = ",",
+                description = "Table to change, with its partitions. May be repeated.")
+        private List<String> tables = List.of();
+
+        @Option(names = "--dry-run", description = "Print the statements and their cost, and change nothing.")
+        private boolean dryRun;
+
+        @Mixin
+        private final OtherRole as = new OtherRole();
+
+        @Override
+        public void run() {
+            Databases.FullIdentity result = session.client()
+                    .sources()
+                    .databases()
+                    .setFullIdentity(source(), tables, as.account(session), dryRun);
+            if (session.isJson()) {
+                session.out().println(JsonNodeFactory.instance.pojoNode(result));
+            } else if (result.statements().isEmpty()) {
+                session.out().println("these tables have REPLICA IDENTITY FULL already");
+            } else {
+                result.statements().forEach(sql -> session.out().println(DoctorOutput.shown(sql)));
+                session.err().println(result.cost() + (dryRun ? " Nothing was changed." : ""));
             }
         }
     }

@@ -14,9 +14,11 @@ import picocli.CommandLine.Mixin;
         subcommands = {
             SourcesCommand.Ls.class,
             SourceChangeCommands.Add.class,
+            SourceChangeCommands.Update.class,
             SourceTableCommands.Check.class,
             SourceTableCommands.Tables.class,
             SourceTableCommands.AddTable.class,
+            SourceTableCommands.ReplicaIdentity.class,
             SourceChangeCommands.Pause.class,
             SourceChangeCommands.Resume.class,
             SourceChangeCommands.TakeSlot.class,

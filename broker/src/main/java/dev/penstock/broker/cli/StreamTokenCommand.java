@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
         footer = {"", "Example: penstock streams token main --table public.users --include public.users=id,name"})
 final class StreamTokenCommand extends ClientCommand implements Runnable {
 
-    @Parameters(paramLabel = "STREAM", description = "Name of the stream.")
+    @Parameters(paramLabel = "STREAM", arity = "0..1", description = "Name of the stream. Default: the only stream.")
     private String stream = "";
 
     @Option(
@@ -43,7 +43,7 @@ final class StreamTokenCommand extends ClientCommand implements Runnable {
         StreamTokens.Issued issued = session.client()
                 .streamTokens()
                 .create(
-                        stream,
+                        stream.isEmpty() ? TailCommand.onlyOne(session.client().streams(), "STREAM") : stream,
                         where == null ? filter : filter.matching(where),
                         transform.over(Transform.none()),
                         life);

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** Manages streams. */
 @Command(
@@ -92,12 +93,20 @@ final class StreamsCommand extends ParentCommand {
     }
 
     @Command(name = "show", description = "Shows one stream.")
-    static final class Show extends ClientCommand.OfStream implements Runnable {
+    static final class Show extends ClientCommand implements Runnable {
+
+        @Parameters(
+                index = "0",
+                arity = "0..1",
+                paramLabel = "STREAM",
+                description = "Name of the stream. Default: the only stream.")
+        private String named = "";
 
         @Override
         public void run() {
             PrintWriter out = session.out();
             PenstockClient client = session.client();
+            String stream = named.isEmpty() ? TailCommand.onlyOne(client.streams(), "STREAM") : named;
             if (session.isJson()) {
                 out.println(client.json("/v1/streams/" + Names.inPath(stream)));
             } else {

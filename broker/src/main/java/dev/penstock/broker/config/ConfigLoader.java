@@ -128,6 +128,7 @@ public final class ConfigLoader {
                 config.aws(),
                 config.timeouts(),
                 config.log(),
+                config.allowsLoopback(),
                 config.insecure());
     }
 }

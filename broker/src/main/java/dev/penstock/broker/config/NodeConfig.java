@@ -2,6 +2,7 @@ package dev.penstock.broker.config;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Valid configuration of a node. Only {@link ConfigLoader} creates one, so that users need no further checks.
@@ -69,6 +70,13 @@ public record NodeConfig(
         @Setting(key = "log", doc = "The program's log, which always goes to standard error.")
         LogSettings log,
 
+        @Setting(
+                key = "allow_loopback",
+                doc =
+                        "Lets webhooks and sinks connect to the node's own machine. `penstock init` sets it if all nodes are on localhost.",
+                fallback = "false")
+        boolean allowsLoopback,
+
         @Setting(key = "insecure", doc = "Sets `http.insecure` and `raft.insecure`.", fallback = "false")
         boolean insecure) {
 
@@ -83,5 +91,13 @@ public record NodeConfig(
                 .filter(peer -> peer.id().equals(node.id()))
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("expected " + node.id() + " among the peers " + peers));
+    }
+
+    /** The private networks to which webhooks and sinks may connect. */
+    public List<String> allowedNetworks() {
+        return Stream.concat(
+                        webhooks.allowedNetworks().stream(),
+                        allowsLoopback ? Stream.of("127.0.0.0/8", "::1") : Stream.<String>empty())
+                .toList();
     }
 }

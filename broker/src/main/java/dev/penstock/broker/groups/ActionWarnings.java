@@ -17,36 +17,34 @@ final class ActionWarnings {
         this.selection = selection;
     }
 
-    Stream<String> all() {
+    Stream<Warning> all() {
         return Selection.TABLE_ACTIONS.stream()
                 .filter(action -> selection.names(action) && selection.filter.wants(action))
                 .flatMap(action -> of(action).stream());
     }
 
-    private Optional<String> of(Action action) {
+    private Optional<Warning> of(Action action) {
         PublicationFacts publication = selection.published.facts();
         String never = "the filter never selects the action " + action.word();
         if (publication.leftOut().contains(action.word())) {
-            return Optional.of(never + ", because the publication leaves it out. Run: " + publication.alter()
-                    + " SET (publish = 'insert, update, delete, truncate')");
+            return Optional.of(new Warning(never + ", because the publication leaves it out. Run: "
+                    + publication.alter() + " SET (publish = 'insert, update, delete, truncate')"));
         }
         List<TableName> aimedAt = selection.tables.stream()
                 .filter(table -> selection.aimsAt(table, action))
                 .toList();
         if (aimedAt.isEmpty()) {
-            return cause(action).map(cause -> never + ", because " + cause);
+            return cause(action).map(cause -> new Warning(never + ", because " + cause));
         }
         List<TableName> lacking = selection.worthAWarning(
                 aimedAt.stream().filter(table -> lacksIdentity(table, action)).toList(), aimedAt.size());
         if (lacking.isEmpty()) {
             return Optional.empty();
         }
-        List<String> identity = selection.identity(lacking.get(0)).orElse(List.of());
-        String cause = identity.isEmpty()
-                ? "Postgres refuses it in a published table without a replica identity"
-                : "a delete has only the columns of the replica identity (" + String.join(", ", identity) + ")";
-        return Optional.of(never + " of " + NameHints.listed(lacking) + ", because " + cause + ". "
-                + selection.fullIdentity(lacking));
+        return Optional.of(selection.needingFullIdentity(
+                never + " of " + NameHints.listed(lacking)
+                        + ", because Postgres refuses it in a published table without a replica identity",
+                lacking));
     }
 
     /** Why no table's events of this action can match; empty if the expression excludes them on purpose. */
@@ -63,15 +61,7 @@ final class ActionWarnings {
     }
 
     private boolean lacksIdentity(TableName table, Action action) {
-        Optional<List<String>> identity = selection.identity(table);
-        if (identity.isEmpty() || (action != Action.UPDATE && action != Action.DELETE)) {
-            return false;
-        }
-        // A column that the table does not have gets a warning of its own.
-        return identity.get().isEmpty()
-                || (action == Action.DELETE
-                        && !selection.mayMatch(table, action)
-                        && selection.filter.mayMatch(
-                                new EventShape(Optional.of(table), action, member -> selection.has(table, member))));
+        return (action == Action.UPDATE || action == Action.DELETE)
+                && selection.identity(table).filter(List::isEmpty).isPresent();
     }
 }

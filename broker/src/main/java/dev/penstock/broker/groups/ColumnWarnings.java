@@ -19,7 +19,7 @@ final class ColumnWarnings {
         this.selection = selection;
     }
 
-    Stream<String> all() {
+    Stream<Warning> all() {
         Map<RowMember, List<TableName>> readFrom = new LinkedHashMap<>();
         for (TableName table : selection.tables) {
             for (RowMember member : selection.members(table)) {
@@ -29,7 +29,7 @@ final class ColumnWarnings {
         return readFrom.entrySet().stream().flatMap(read -> of(read.getKey(), read.getValue()));
     }
 
-    private Stream<String> of(RowMember member, List<TableName> tables) {
+    private Stream<Warning> of(RowMember member, List<TableName> tables) {
         List<TableName> having =
                 tables.stream().filter(table -> selection.has(table, member)).toList();
         // Tables may differ in their columns, as long as each table that the filter names can match.
@@ -41,7 +41,7 @@ final class ColumnWarnings {
                         .toList();
         boolean warns = !lacking.isEmpty() && !isIntended(member, lacking);
         return Stream.concat(
-                warns ? Stream.of(missing(member.text(), member, lacking)) : Stream.empty(),
+                warns ? Stream.of(new Warning(missing(member.text(), member, lacking))) : Stream.empty(),
                 member.part() == RowMember.Part.CHANGES ? oldValue(member, having).stream() : Stream.empty());
     }
 
@@ -95,7 +95,7 @@ final class ColumnWarnings {
                 + publication.setColumnList(table.text(), columns));
     }
 
-    private Optional<String> oldValue(RowMember member, List<TableName> having) {
+    private Optional<Warning> oldValue(RowMember member, List<TableName> having) {
         List<TableName> lacking = selection.worthAWarning(
                 having.stream()
                         .filter(table -> !selection.hasOldValue(table, member.column()))
@@ -104,9 +104,10 @@ final class ColumnWarnings {
         if (lacking.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(member.text() + (member.column().isEmpty() ? " is incomplete" : " is always missing")
-                + " in updates of " + NameHints.listed(lacking)
-                + ", because Postgres sends only the old values of the replica identity. "
-                + selection.fullIdentity(lacking));
+        return Optional.of(selection.needingFullIdentity(
+                member.text() + (member.column().isEmpty() ? " is incomplete" : " is always missing")
+                        + " in updates of " + NameHints.listed(lacking)
+                        + ", because Postgres sends only the old values of the replica identity",
+                lacking));
     }
 }

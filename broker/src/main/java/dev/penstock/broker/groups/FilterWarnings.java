@@ -2,12 +2,16 @@ package dev.penstock.broker.groups;
 
 import dev.penstock.broker.plan.GroupFilter;
 import dev.penstock.broker.plan.filter.RowMember;
+import dev.penstock.broker.plan.filter.ValueExpression;
 import dev.penstock.broker.ports.SourceView.Published;
+import dev.penstock.broker.transform.Transform;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.EventFilter;
+import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.KeyColumns;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TablePattern;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,27 +25,48 @@ public final class FilterWarnings {
 
     private FilterWarnings() {}
 
-    /** Returns no warnings while it is unknown what is published. */
-    public static List<String> of(
-            EventFilter written, GroupFilter filter, Map<String, List<String>> keyColumns, Published published) {
-        if (!published.known() || (written.equals(EventFilter.ALL) && keyColumns.isEmpty())) {
-            return List.of();
+    /**
+     * Returns no warnings about tables while it is unknown what is published.
+     *
+     * @param expressions of a webhook or a sink, by the name of their setting
+     */
+    public static List<Warning> of(
+            GroupConfig config,
+            GroupFilter filter,
+            Transform transform,
+            Map<String, ValueExpression> expressions,
+            Published published) {
+        List<Warning> warnings = new ArrayList<>();
+        boolean isPlain = config.filter().equals(EventFilter.ALL)
+                && config.keyColumns().isEmpty()
+                && !transform.isShaped()
+                && expressions.isEmpty();
+        if (published.known() && !isPlain) {
+            Selection selection = new Selection(config.filter(), filter, published);
+            Stream.of(
+                            new TableWarnings(selection).all().map(Warning::new),
+                            new ColumnWarnings(selection).all(),
+                            new ActionWarnings(selection).all(),
+                            config.keyColumns().entrySet().stream()
+                                    .flatMap(entry -> ofKeyColumns(selection, entry.getKey(), entry.getValue()))
+                                    .map(Warning::new),
+                            new OldValueWarnings(selection, transform).all(config.keyColumns(), expressions))
+                    .reduce(Stream.empty(), Stream::concat)
+                    .limit(MAX_WARNINGS)
+                    .forEach(warnings::add);
+            if (warnings.isEmpty() && neverMatches(selection)) {
+                warnings.add(
+                        new Warning("the filter can never match, because no event of its tables and actions makes the"
+                                + " expression true"
+                                + (filter.oldValues().isEmpty() ? "" : "; only an update has changes")));
+            }
         }
-        Selection selection = new Selection(written, filter, published);
-        List<String> warnings = Stream.of(
-                        new TableWarnings(selection).all(),
-                        new ColumnWarnings(selection).all(),
-                        new ActionWarnings(selection).all(),
-                        keyColumns.entrySet().stream()
-                                .flatMap(entry -> ofKeyColumns(selection, entry.getKey(), entry.getValue())))
-                .reduce(Stream.empty(), Stream::concat)
-                .limit(MAX_WARNINGS)
-                .toList();
-        return warnings.isEmpty() && neverMatches(selection)
-                ? List.of("the filter can never match, because no event of its tables and actions makes the"
-                        + " expression true"
-                        + (filter.oldValues().isEmpty() ? "" : "; only an update has changes"))
-                : warnings;
+        if (config.mode() == GroupConfig.Mode.ROWS && config.filter().actions().isEmpty()) {
+            warnings.add(
+                    new Warning(
+                            "the mode rows gets no deletes and no truncates; the mode changes has them. If you need none, name the actions insert, update and read"));
+        }
+        return List.copyOf(warnings);
     }
 
     private static boolean neverMatches(Selection selection) {

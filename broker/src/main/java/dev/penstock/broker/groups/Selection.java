@@ -133,16 +133,19 @@ final class Selection {
         return members;
     }
 
-    /** The end of a warning, with the statements that give the first few tables all old values. */
-    String fullIdentity(List<TableName> lacking) {
+    /** Ends a warning with the statements that give the first few tables all old values, and with their cost. */
+    Warning needingFullIdentity(String text, List<TableName> lacking) {
         boolean partitioned = lacking.stream()
                 .map(table -> published.facts().tables().get(table.text()))
                 .anyMatch(facts -> facts != null && facts.partitioned());
-        return (partitioned ? "Run this, and the same for each partition: " : "Run: ")
-                + lacking.stream()
-                        .limit(MAX_STATEMENTS)
-                        .map(table -> "ALTER TABLE " + table.sql() + " REPLICA IDENTITY FULL")
-                        .collect(Collectors.joining("; "));
+        String remedy =
+                ". `penstock sources replica-identity` or this SQL helps, at the cost of the whole old row in the WAL for each update and delete. "
+                        + (partitioned ? "Run this, and the same for each partition: " : "Run: ")
+                        + lacking.stream()
+                                .limit(MAX_STATEMENTS)
+                                .map(table -> "ALTER TABLE " + table.sql() + " REPLICA IDENTITY FULL")
+                                .collect(Collectors.joining("; "));
+        return new Warning(text + remedy, lacking);
     }
 
     private boolean isSent(TableName table, Action action, RowMember member) {
@@ -151,11 +154,11 @@ final class Selection {
         return !isOld || member.column().isEmpty() || hasOldValue(table, member.column());
     }
 
-    private static EventShape ideal(TableName table, Action action) {
+    static EventShape ideal(TableName table, Action action) {
         return new EventShape(Optional.of(table), action, member -> carries(action, member));
     }
 
-    private static boolean carries(Action action, RowMember member) {
+    static boolean carries(Action action, RowMember member) {
         return member.part() == RowMember.Part.CHANGES ? action == Action.UPDATE : action != Action.TRUNCATE;
     }
 }

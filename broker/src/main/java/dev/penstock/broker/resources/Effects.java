@@ -57,7 +57,7 @@ public final class Effects {
         return switch (resource.kind()) {
             case SOURCE ->
                 member.equals("tables")
-                        ? "A publication that exists is not altered, because 'tables' only creates a missing one."
+                        ? "New tables are added to the publication. A table that is not listed stays in it."
                         : "The source connects again, and continues at its position.";
             case STREAM ->
                 resource.members().path(member).has("time")

@@ -69,6 +69,12 @@ public final class SettingValues {
                 .map(setting::read);
     }
 
+    public SettingValues withoutNulls() {
+        Map<Setting<?>, JsonNode> named = new LinkedHashMap<>(given);
+        named.values().removeIf(JsonNode::isNull);
+        return new SettingValues(named);
+    }
+
     /** Returns the JSON of each value, also of the secrets. */
     public Map<Setting<?>, JsonNode> all() {
         return given;

@@ -125,8 +125,12 @@ public final class ClusterSources {
 
     /** True if the log has the source's intent, from which on the slot of its name is its own. */
     boolean ownsSlot(String name) {
+        return reached(name).isPresent();
+    }
+
+    Optional<SourceState> reached(String name) {
         try (MachineView view = state.openView()) {
-            return view.source(name).isPresent();
+            return view.source(name);
         }
     }
 

@@ -2,6 +2,7 @@ package dev.penstock.broker.sources;
 
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.doctor.Report;
+import dev.penstock.replicator.postgres.FullIdentity;
 import dev.penstock.replicator.postgres.Removal;
 import dev.penstock.replicator.postgres.ServerIdentity;
 import dev.penstock.replicator.postgres.TableList;
@@ -22,6 +23,9 @@ public interface Databases {
 
     /** Throws {@link dev.penstock.replicator.flow.NotAccepted} if the database cannot be asked. */
     TableList tables(SourceConfig source);
+
+    /** Looks at the source's tables, and throws as {@link #tables} does. */
+    FullIdentity fullIdentity(SourceConfig source);
 
     /** Empty if the source's server cannot be asked. */
     Optional<ServerIdentity> identify(SourceConfig source);

@@ -2,15 +2,22 @@ package dev.penstock.broker.sources;
 
 import dev.penstock.broker.groups.FilterWarnings;
 import dev.penstock.broker.groups.TransformNames;
+import dev.penstock.broker.groups.Warning;
 import dev.penstock.broker.plan.CompiledFilters;
 import dev.penstock.broker.plan.GroupFilter;
+import dev.penstock.broker.plan.filter.ValueExpression;
 import dev.penstock.broker.ports.SourceView;
 import dev.penstock.broker.ports.SourceView.Published;
 import dev.penstock.broker.settings.GroupSettings;
+import dev.penstock.broker.settings.SinkFields;
+import dev.penstock.broker.sinks.types.SinkTypes;
 import dev.penstock.broker.transform.Transform;
+import dev.penstock.broker.webhooks.RouteSettings;
 import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.PublicationFacts;
+import dev.penstock.storage.model.TableName;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -25,7 +32,7 @@ public final class FilterCheck {
 
     private final SourceView sources;
     private final CompiledFilters filters;
-    private final PublicationCache<List<String>> ofGroups;
+    private final PublicationCache<List<Warning>> ofGroups;
 
     FilterCheck(SourceView sources, CompiledFilters filters) {
         this.sources = sources;
@@ -41,24 +48,70 @@ public final class FilterCheck {
         return sources.refreshPublished(source).completeOnTimeout(null, REFRESH_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    public List<String> warnings(GroupState group, String source) {
+    public List<Warning> warnings(GroupState group, String source) {
         GroupConfig config = group.config();
         return ofGroups.get(
                 source,
                 config,
                 published -> filters.of(group)
                         .filter(filter -> config.queue().isEmpty())
-                        .map(filter -> warnings(config, filter, published))
+                        .map(filter -> warnings(
+                                config, filter, GroupSettings.transformOf(config), expressions(config), published))
                         .orElse(List.of()));
     }
 
-    private static List<String> warnings(GroupConfig config, GroupFilter filter, Published published) {
-        TransformNames names =
-                new TransformNames(GroupSettings.transformOf(config), config.filter(), filter, published);
+    /**
+     * Returns the warnings that a group would have.
+     *
+     * @param ofSink the expressions of a sink, which the configuration does not have before it is stored
+     */
+    public List<Warning> warnings(
+            GroupConfig config, Transform transform, Map<String, ValueExpression> ofSink, String source) {
+        return warnings(
+                config,
+                GroupFilter.compile(config),
+                transform,
+                ofSink.isEmpty() ? expressions(config) : ofSink,
+                sources.published(source));
+    }
+
+    /** Returns the warnings of a reader that has no group. */
+    public List<Warning> warnings(EventFilter filter, Transform transform, String source) {
+        return warnings(new GroupConfig.Builder().filter(filter).build(), transform, Map.of(), source);
+    }
+
+    private static List<Warning> warnings(
+            GroupConfig config,
+            GroupFilter filter,
+            Transform transform,
+            Map<String, ValueExpression> expressions,
+            Published published) {
+        TransformNames names = new TransformNames(transform, config.filter(), filter, published);
         return Stream.concat(
-                        FilterWarnings.of(config.filter(), filter, config.keyColumns(), published).stream(),
-                        names.warnings().stream())
+                        FilterWarnings.of(config, filter, transform, expressions, published).stream(),
+                        names.warnings().stream().map(Warning::new))
                 .toList();
+    }
+
+    private static Map<String, ValueExpression> expressions(GroupConfig config) {
+        if (!config.isSink()) {
+            return RouteSettings.expressions(config.settings());
+        }
+        SinkFields sink = SinkFields.of(config);
+        return SinkTypes.ALL.stream()
+                .filter(type -> type.name().equals(sink.type()))
+                .findFirst()
+                .map(type -> type.expressions(setting -> setting.in(sink.settings())))
+                .orElse(Map.of());
+    }
+
+    /** Returns whether the table is known to exist, and its changes are published under no name. */
+    public boolean isLeftOut(String source, TableName table) {
+        PublicationFacts.Unpublished found =
+                sources.published(source).facts().unpublished().get(table.text());
+        return found != null
+                && found.kind() != PublicationFacts.Kind.BY_PARTITIONS
+                && found.kind() != PublicationFacts.Kind.BY_ROOT;
     }
 
     public boolean knowsTables(String source) {
@@ -67,9 +120,5 @@ public final class FilterCheck {
 
     public TransformNames names(Transform transform, EventFilter written, GroupFilter filter, String source) {
         return new TransformNames(transform, written, filter, sources.published(source));
-    }
-
-    public List<String> warnings(EventFilter written, GroupFilter filter, String source) {
-        return FilterWarnings.of(written, filter, Map.of(), sources.published(source));
     }
 }

@@ -8,6 +8,7 @@ import dev.penstock.replicator.doctor.Finding;
 import dev.penstock.replicator.doctor.Fix;
 import dev.penstock.replicator.doctor.Report;
 import dev.penstock.replicator.flow.NotAccepted;
+import dev.penstock.replicator.postgres.FullIdentity;
 import dev.penstock.replicator.postgres.TableList;
 import dev.penstock.replicator.setup.FixResult;
 import java.util.List;
@@ -28,8 +29,12 @@ public final class SourceDoctor {
     /** The database to ask. */
     public sealed interface Target {}
 
-    /** The database of a source that is not added yet. */
-    public record Planned(NewSource source) implements Target {}
+    /**
+     * The database of a source that is not added yet.
+     *
+     * @param isNamed false if only the database is asked about, and not whether the cluster would take the source
+     */
+    public record Planned(NewSource source, boolean isNamed) implements Target {}
 
     /** @param tables that are to be published as well */
     public record Existing(String source, List<String> tables) implements Target {}
@@ -48,16 +53,18 @@ public final class SourceDoctor {
     private final ClusterSources sources;
     private final SourceSetups setups;
     private final Databases databases;
+    private final SourceAdmission admission;
     private final DatabaseThreads threads = new DatabaseThreads("penstock-doctor", THREADS);
 
     SourceDoctor(ClusterSources sources, SourceSetups setups, Databases databases) {
         this.sources = sources;
         this.setups = setups;
         this.databases = databases;
+        this.admission = new SourceAdmission(sources, databases);
     }
 
     public CompletableFuture<Examined> check(Target target) {
-        return threads.run(() -> examined(configOf(target), FixResult.NONE));
+        return threads.run(() -> examined(target, configOf(target), FixResult.NONE));
     }
 
     /** @param statements of fixes that are runnable; empty for those of all safe fixes */
@@ -67,7 +74,7 @@ public final class SourceDoctor {
             Report before = databases.examine(source, false);
             List<String> chosen =
                     statements.map(named -> runnable(before, named)).orElseGet(() -> before.statements(Fix::safe));
-            return examined(source, apply(source, chosen, as));
+            return examined(target, source, apply(source, chosen, as));
         });
     }
 
@@ -101,21 +108,61 @@ public final class SourceDoctor {
 
     /** Adds the tables to the source's publication, all or none. Completes with the statements, if any were needed. */
     public CompletableFuture<List<String>> publish(Existing target, Optional<Account> as) {
+        return threads.run(() -> publish(sources.named(target.source()).config(), target.tables(), as, false));
+    }
+
+    /** @param rollsBack true to find out only whether Postgres accepts the statements */
+    List<String> publish(SourceConfig source, List<String> tables, Optional<Account> as, boolean rollsBack) {
+        SourceSetups.checkTables(tables);
+        List<String> statements = publishing(databases.examine(
+                source.withNames(source.slot(), source.publication(), tables).withAdoption(false), false));
+        applyTogether(source, statements, as, rollsBack, "the owner of the tables and of the publication", "add-table");
+        return statements;
+    }
+
+    /**
+     * Gives the tables and their partitions REPLICA IDENTITY FULL, all or none. Completes with the statements that this takes.
+     *
+     * @param dryRun true to run none of them
+     */
+    public CompletableFuture<List<String>> setFullIdentity(Existing target, Optional<Account> as, boolean dryRun) {
         return threads.run(() -> {
-            SourceConfig source = sources.named(target.source()).config();
-            SourceSetups.checkTables(target.tables());
-            Report report =
-                    databases.examine(source.withNames(source.slot(), source.publication(), target.tables()), false);
-            FixResult result = apply(source, publishing(report), as);
-            if (!result.refused().isEmpty()) {
-                FixResult.Refused refused = result.refused().get(0);
-                throw new Refused(
-                        ErrorCode.SOURCE_CONFLICT,
-                        refused.detail() + "; the owner of the tables and of the publication can run " + refused.sql()
-                                + ", or give that role in 'as'");
+            SourceConfig source = configOf(target);
+            FullIdentity plan;
+            try {
+                plan = databases.fullIdentity(source);
+            } catch (NotAccepted unreachable) {
+                throw new Refused(ErrorCode.SOURCE_UNAVAILABLE, String.valueOf(unreachable.getMessage()));
             }
-            return result.applied();
+            if (!plan.obstacles().isEmpty()) {
+                throw new Refused(ErrorCode.SOURCE_CONFLICT, String.join("\n", plan.obstacles()));
+            }
+            if (!dryRun) {
+                applyTogether(source, plan.statements(), as, false, "the owner of the tables", "replica-identity");
+            }
+            return plan.statements();
         });
+    }
+
+    /** @param command of {@code penstock sources}, with which the owner can run the statements */
+    private void applyTogether(
+            SourceConfig source,
+            List<String> statements,
+            Optional<Account> as,
+            boolean rollsBack,
+            String owner,
+            String command) {
+        if (statements.isEmpty()) {
+            return;
+        }
+        String sql = String.join("; ", statements);
+        FixResult result = apply(source, List.of("BEGIN; " + sql + (rollsBack ? "; ROLLBACK" : "; COMMIT")), as);
+        if (!result.refused().isEmpty()) {
+            throw new Refused(
+                    ErrorCode.SOURCE_CONFLICT,
+                    result.refused().get(0).detail() + "; " + owner + " can run " + sql
+                            + ", or give that role in 'as' (penstock sources " + command + " --as)");
+        }
     }
 
     /** Refused unless it is safe to publish the tables. */
@@ -159,15 +206,35 @@ public final class SourceDoctor {
     }
 
     /** Leaves out the dry run if a source may read this database, under whatever name of its host. */
-    private Examined examined(SourceConfig source, FixResult fixes) {
+    private Examined examined(Target target, SourceConfig source, FixResult fixes) {
         boolean isRead = sources.all().stream()
                 .anyMatch(other -> other.config().database().equals(source.database()));
-        return new Examined(source, databases.examine(source, !isRead), fixes);
+        Report report = databases.examine(source, !isRead);
+        if (target instanceof Planned planned && planned.isNamed() && report.count(Finding.Status.FAIL) == 0) {
+            try {
+                NewSource whole = setups.completed(planned.source());
+                admission.check(whole, setups.of(whole));
+            } catch (Refused refused) {
+                report = report.withRefusal(String.valueOf(refused.getMessage()));
+            }
+        }
+        return new Examined(source, report, fixes);
+    }
+
+    private SourceConfig plannedConfig(Planned planned) {
+        NewSource source = planned.isNamed() ? setups.completed(planned.source()) : planned.source();
+        SourceConfig config = setups.configOf(source);
+        // No fix may move the slot of another source.
+        boolean adopts = admission.mayAdopt(source)
+                && new OtherSources(config, sources, databases).usingSlot().isEmpty();
+        return config.withNames(
+                        config.slot(), config.publication(), planned.source().tables())
+                .withAdoption(adopts);
     }
 
     private SourceConfig configOf(Target target) {
         if (target instanceof Planned planned) {
-            return setups.configOf(planned.source());
+            return plannedConfig(planned);
         }
         Existing existing = (Existing) target;
         SourceSetups.checkTables(existing.tables());
@@ -175,7 +242,8 @@ public final class SourceDoctor {
         // The source's own list only served to create its publication, and may name tables that were dropped since.
         List<String> tables =
                 existing.tables().isEmpty() && !sources.ownsSlot(source.name()) ? source.tables() : existing.tables();
-        return source.withNames(source.slot(), source.publication(), tables);
+        return source.withNames(source.slot(), source.publication(), tables)
+                .withAdoption(source.adoptsSlot() && !sources.ownsSlot(source.name()));
     }
 
     void close() {

@@ -1,16 +1,16 @@
 package dev.penstock.broker.sources;
 
+import static dev.penstock.broker.sources.SourceAdmission.conflict;
+
 import dev.penstock.broker.keys.MasterKey;
 import dev.penstock.broker.ports.CommandExecutor;
-import dev.penstock.broker.ports.ErrorCode;
 import dev.penstock.broker.ports.Refused;
 import dev.penstock.broker.settings.AddedSourceSettings;
+import dev.penstock.broker.sources.SourceAdmission.Admitted;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.flow.NotAccepted;
 import dev.penstock.replicator.postgres.ClusterPaused;
 import dev.penstock.replicator.postgres.Removal.Kept;
-import dev.penstock.replicator.setup.SetupProblem;
-import dev.penstock.replicator.setup.SourcePreflight;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.HistoryCommand;
 import dev.penstock.storage.command.Reply;
@@ -30,7 +30,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /**
  * Adds, pauses and removes sources while the cluster runs. Thread-safe; works on a ready leader only, as all commands
@@ -59,9 +58,6 @@ public final class SourceService implements AutoCloseable {
             boolean publicationDropped,
             String detail) {}
 
-    /** @param adopts true if the source takes over a slot that exists */
-    private record Checked(boolean adopts, List<String> warnings) {}
-
     /** @param known false if the publication never had the table, as far as the log knows */
     public record Forgotten(long logIndex, boolean known) {}
 
@@ -74,6 +70,7 @@ public final class SourceService implements AutoCloseable {
     private final Map<String, String> claimedSlots = new ConcurrentHashMap<>();
 
     private final DatabaseThreads threads = new DatabaseThreads("penstock-source-admin", THREADS);
+    private final SourceAdmission admission;
     private final SourceDoctor doctor;
 
     /** @param followed completes when the leader's replicators match the log */
@@ -88,6 +85,7 @@ public final class SourceService implements AutoCloseable {
         this.setups = new SourceSetups(sources, masterKey);
         this.databases = databases;
         this.followed = followed;
+        this.admission = new SourceAdmission(sources, databases);
         this.doctor = new SourceDoctor(sources, setups, databases);
     }
 
@@ -105,15 +103,38 @@ public final class SourceService implements AutoCloseable {
         return sources.added(name).map(AddedSourceSettings::of);
     }
 
+    /** Empty unless the source was added while the cluster ran. */
+    public Optional<SourceSetup> setupOf(String name) {
+        return sources.added(name).map(AddedSource::setup);
+    }
+
     /** True if the source is in the nodes' configuration. */
     public boolean isConfigured(String name) {
         return sources.isConfigured(name);
     }
 
-    /** Checks the database first: a source that cannot be read is not added. */
+    /** Checks the database first: a source that cannot be read is not added. If it exists, what is not named stays. */
     public CompletableFuture<Added> add(NewSource source) {
+        return threads.run(() -> setups.completed(source)).thenCompose(whole -> replace(whole, List.of()));
+    }
+
+    /** Changes what is named, and publishes the named tables. The URL may be empty. */
+    public CompletableFuture<Added> update(NewSource change) {
         return threads.run(() -> {
-                    refuseConfigured(source.name(), "changed");
+                    admission.refuseConfigured(sources.named(change.name()).name(), "changed");
+                    return setups.completed(change);
+                })
+                .thenCompose(whole -> replace(whole, change.tables()));
+    }
+
+    /**
+     * Adds or changes a source, with the default for what is not named.
+     *
+     * @param toPublish those of its tables that are added to a publication that exists without them
+     */
+    public CompletableFuture<Added> replace(NewSource source, List<String> toPublish) {
+        return threads.run(() -> {
+                    admission.refuseConfigured(source.name(), "changed");
                     AddedSource wanted = setups.of(source);
                     SourceSetup setup = wanted.setup();
                     if (!claimedSlots
@@ -123,53 +144,42 @@ public final class SourceService implements AutoCloseable {
                     }
                     return wanted;
                 })
-                .thenCompose(wanted -> threads.run(() -> check(source, wanted))
+                .thenCompose(wanted -> threads.run(() -> prepare(source, wanted, toPublish))
                         .thenCompose(checked -> put(wanted, checked))
                         .whenComplete((added, failure) ->
                                 claimedSlots.remove(wanted.setup().slot(), source.name())))
                 .thenCompose(this::followed);
     }
 
-    /** Makes the checks of {@link #add} and completes with its warnings, but changes nothing. */
-    public CompletableFuture<List<String>> preview(NewSource source) {
+    /** Makes the checks of {@link #replace} and completes with its warnings, but changes nothing. */
+    public CompletableFuture<List<String>> preview(NewSource source, List<String> toPublish) {
         return threads.run(() -> {
-            refuseConfigured(source.name(), "changed");
-            return check(source, setups.of(source)).warnings();
+            AddedSource wanted = setups.of(source);
+            Admitted admitted = admission.check(source, wanted);
+            List<String> warnings = new ArrayList<>(admitted.adoption().stream().toList());
+            publish(wanted, admitted, toPublish, true)
+                    .forEach(sql -> warnings.add(
+                            "all readers of the publication get the changes of further tables, whose existing rows need a backfill: "
+                                    + sql));
+            return warnings;
         });
     }
 
-    private Checked check(NewSource source, AddedSource wanted) {
-        SourceSetup setup = wanted.setup();
-        boolean ownsSlot = sources.ownsSlot(source.name());
-        SourceConfig config =
-                sources.configOf(wanted).withAdoption(!ownsSlot && source.slot().isPresent());
-        SourcePreflight.Result result = databases.check(config);
-        if (!result.problems().isEmpty()) {
-            throw conflict(result.problems().stream().map(SetupProblem::detail).collect(Collectors.joining("\n")));
-        }
-        // Another source may have adopted the slot while this one was removed.
-        if (!ownsSlot || sources.find(source.name()).isEmpty()) {
-            new OtherSources(config, sources, databases).usingSlot().ifPresent(user -> {
-                throw conflict("slot '" + setup.slot() + "' is not free, because " + user
-                        + "; each source needs a slot of its own");
-            });
-        }
-        // Asked again, because a source whose addition is repeated may have created its slot during the check.
-        if (!result.slotExists() || sources.ownsSlot(source.name())) {
-            return new Checked(false, result.warnings());
-        }
-        if (!config.adoptsSlot()) {
-            throw conflict("slot '" + setup.slot() + "' exists already, and this source did not create it: to adopt"
-                    + " it, name it with --slot or in 'slot'; otherwise name another slot");
-        }
-        List<String> warnings = new ArrayList<>(result.warnings());
-        warnings.add("slot '" + setup.slot() + "' exists and is adopted: the stream begins with the changes that it"
-                + " holds, and nobody else may read it from now on");
-        return new Checked(true, warnings);
+    private Admitted prepare(NewSource source, AddedSource wanted, List<String> toPublish) {
+        Admitted admitted = admission.check(source, wanted);
+        return publish(wanted, admitted, toPublish, false).isEmpty()
+                ? admitted
+                : new Admitted(admitted.adoption(), List.of());
+    }
+
+    private List<String> publish(AddedSource source, Admitted admitted, List<String> tables, boolean rollsBack) {
+        return tables.isEmpty() || admitted.unpublished().isEmpty()
+                ? List.of()
+                : doctor.publish(sources.configOf(source), tables, Optional.empty(), rollsBack);
     }
 
     /** The intent makes an adopted slot the source's own, for every later leader too. */
-    private CompletableFuture<Added> put(AddedSource wanted, Checked checked) {
+    private CompletableFuture<Added> put(AddedSource wanted, Admitted checked) {
         SourceSetup setup = wanted.setup();
         CompletableFuture<Added> stored = commands.execute(
                 SourceSetups.command(wanted),
@@ -178,7 +188,7 @@ public final class SourceService implements AutoCloseable {
                         CommandExecutor.expect(Reply.SourcesChanged.class, reply)
                                 .existed(),
                         checked.warnings()));
-        if (!checked.adopts()) {
+        if (checked.adoption().isEmpty()) {
             return stored;
         }
         Command intent = new Command.SourceIntent(wanted.name(), setup.database(), setup.slot(), setup.publication());
@@ -236,12 +246,12 @@ public final class SourceService implements AutoCloseable {
      * Adds a source for a node that starts. That is no operator's decision to adopt a used slot, because a cluster that has lost its data
      * starts with the same file.
      */
-    public CompletableFuture<Added> addUnattended(NewSource source) {
+    public CompletableFuture<Added> addUnattended(NewSource source, List<String> toPublish) {
         return claimIf(
                         source.name(),
                         SlotClaim.UNCHECKED,
                         () -> !sources.ownsSlot(source.name()) && sources.hasFeatureLevel(ClusterHistory.FEATURE_LEVEL))
-                .thenCompose(claimed -> add(source));
+                .thenCompose(claimed -> replace(source, toPublish));
     }
 
     private CompletableFuture<?> claimIf(String name, SlotClaim claim, BooleanSupplier needed) {
@@ -261,7 +271,7 @@ public final class SourceService implements AutoCloseable {
      */
     public CompletableFuture<Removed> remove(String name, boolean drop) {
         return threads.run(() -> {
-                    refuseConfigured(name, "removed");
+                    admission.refuseConfigured(name, "removed");
                     return sources.named(name).config();
                 })
                 .thenCompose(source -> (drop ? dropped(source) : threads.run(() -> left(source)))
@@ -346,18 +356,6 @@ public final class SourceService implements AutoCloseable {
 
     private <T> CompletableFuture<T> followed(T response) {
         return followed.get().thenApply(done -> response);
-    }
-
-    private void refuseConfigured(String name, String what) {
-        if (sources.isConfigured(name)) {
-            throw conflict(
-                    "the source '" + name + "' stands in each node's penstock.yaml, which would bring it back at the"
-                            + " next start: it can be " + what + " only there; here it can be paused");
-        }
-    }
-
-    private static Refused conflict(String detail) {
-        return new Refused(ErrorCode.SOURCE_CONFLICT, detail);
     }
 
     @Override

@@ -47,6 +47,47 @@ public final class SourceSetups {
         return setup(source, connection.url(), password);
     }
 
+    /** Fills in what the description leaves out from the stored source of its name, if there is one. */
+    NewSource completed(NewSource given) {
+        return sources.added(given.name())
+                .map(stored -> completed(given, stored))
+                .orElse(given);
+    }
+
+    private NewSource completed(NewSource given, AddedSource stored) {
+        SourceSetup setup = stored.setup();
+        String name = given.name();
+        String url = given.url().isEmpty() ? setup.url() : given.url();
+        boolean keepsLogin = given.passwordFile().isEmpty()
+                && password(given, connection(url)).isEmpty();
+        return new NewSource(
+                name,
+                url,
+                // A named slot would be adopted.
+                given.slot().or(() -> Optional.of(setup.slot()).filter(slot -> !slot.equals(defaultSlot(name)))),
+                given.publication().or(() -> Optional.of(setup.publication())),
+                given.tables().isEmpty() ? setup.tables() : given.tables(),
+                // The Java client sends null for what its caller has not named.
+                codec.open(
+                        AddedSourceSettings.ALL,
+                        AddedSourceSettings.owner(name),
+                        AddedSourceSettings.of(stored),
+                        given.settings().withoutNulls()),
+                keepsLogin && setup.password().length > 0 ? Optional.of(decrypted(stored)) : given.password(),
+                keepsLogin && !setup.passwordFile().isEmpty()
+                        ? Optional.of(setup.passwordFile())
+                        : given.passwordFile());
+    }
+
+    private String decrypted(AddedSource source) {
+        return masterKey
+                .flatMap(
+                        key -> key.decryptPassword(source.name(), source.setup().password()))
+                .orElseThrow(() -> new Refused(
+                        ErrorCode.MASTER_KEY,
+                        "the stored password was encrypted with another master key; give the password again"));
+    }
+
     /** Returns the command that stores the result of {@link #of}. */
     static Command command(AddedSource source) {
         Command.PutSource put = new Command.PutSource(source.name(), source.setup());

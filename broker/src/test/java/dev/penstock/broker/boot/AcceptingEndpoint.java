@@ -6,10 +6,10 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 
 /** An endpoint of webhooks on loopback that accepts all that it gets. */
-final class AcceptingEndpoint implements AutoCloseable {
+public final class AcceptingEndpoint implements AutoCloseable {
     private final HttpServer server;
 
-    AcceptingEndpoint() throws IOException {
+    public AcceptingEndpoint() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> {
             exchange.sendResponseHeaders(204, -1);
@@ -18,7 +18,7 @@ final class AcceptingEndpoint implements AutoCloseable {
         server.start();
     }
 
-    String url() {
+    public String url() {
         return "http://127.0.0.1:" + server.getAddress().getPort() + "/hook";
     }
 

@@ -278,7 +278,7 @@ class OpenApiIT {
     private void anotherSource(Example example) throws Exception {
         send("DELETE", "/v1/sources/" + SOURCE + "-" + sources + "?drop=true", ADMIN, "");
         live.put(SOURCE, SOURCE + "-" + ++sources);
-        if (List.of("again", "removed", "dropped").contains(example.name())) {
+        if (List.of("again", "changed", "removed", "dropped").contains(example.name())) {
             expect(201, send("POST", "/v1/sources", ADMIN, living(CRM)));
         }
     }

@@ -4,10 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.penstock.broker.FreePorts;
-import dev.penstock.broker.boot.Node;
-import dev.penstock.broker.config.ConfigLoader;
-import dev.penstock.broker.config.NodeConfig;
 import dev.penstock.client.Audit;
 import dev.penstock.client.DatabaseReport;
 import dev.penstock.client.DatabaseReport.Finding;
@@ -15,18 +11,12 @@ import dev.penstock.client.DatabaseTables;
 import dev.penstock.client.Databases;
 import dev.penstock.client.PenstockClient;
 import dev.penstock.client.Sources;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
-import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -41,56 +31,26 @@ class SetupIT {
 
     private static final Databases.Account OWNER = new Databases.Account("postgres", "");
 
-    private EmbeddedPostgres postgres;
-    private Node node;
-    private CliEnvironment cli;
+    private NewNode node;
     private PenstockClient client;
     private Databases databases;
 
     @BeforeAll
     void start(@TempDir Path home) throws Exception {
-        postgres = EmbeddedPostgres.builder()
-                .setServerConfig("wal_level", "logical")
-                .setServerConfig("synchronous_commit", "on")
-                .setServerConfig("max_slot_wal_keep_size", "2GB")
-                .start();
-        List<Integer> ports = FreePorts.several(2);
-        CliRun init = CliRun.of(home, "init", "--dir", home.toString());
-        Path file = Path.of(init.out().lines().findFirst().orElseThrow());
-        Files.writeString(
-                file,
-                Files.readString(file)
-                        .replace(":7800'", ":" + ports.get(0) + "'")
-                        .replace(":7900'", ":" + ports.get(1) + "'"));
-        NodeConfig config = ConfigLoader.load(file, Map.of()).config();
-        node = Node.open(config);
-        String url = "http://localhost:" + ports.get(0);
-        String token =
-                config.keys().get(0).id() + "." + config.keys().get(0).secret().reveal();
-        cli = new CliEnvironment(Map.of("PENSTOCK_URL", url, "PENSTOCK_TOKEN", token), home);
-        client = new PenstockClient(URI.create(url), token);
+        node = new NewNode(home);
+        client = node.client;
         databases = client.sources().databases();
     }
 
     @AfterAll
     void stop() throws IOException {
         node.close();
-        postgres.close();
-    }
-
-    private void sql(String database, String... statements) throws SQLException {
-        try (Connection connection = postgres.getDatabase("postgres", database).getConnection();
-                Statement statement = connection.createStatement()) {
-            for (String sql : statements) {
-                statement.execute(sql);
-            }
-        }
     }
 
     /** A new database with a role of its name, and the source that is to read it. */
     private Sources.NewSource database(String name, String... tables) throws SQLException {
-        sql("postgres", "create database " + name, "create role " + name + " login");
-        String url = "psql 'postgresql://" + name + ":s3cret@localhost:" + postgres.getPort() + "/" + name
+        node.sql("postgres", "create database " + name, "create role " + name + " login");
+        String url = "psql 'postgresql://" + name + ":s3cret@localhost:" + node.postgres.getPort() + "/" + name
                 + "?sslmode=prefer&channel_binding=prefer'";
         return new Sources.NewSource(name, url, null, null, null, null, List.of(tables));
     }
@@ -106,7 +66,7 @@ class SetupIT {
     void shouldCheckFixAndAddADatabaseAndThenATable() throws SQLException {
         // given
         Sources.NewSource shop = database("shop", "public.orders", "public.log");
-        sql(
+        node.sql(
                 "shop",
                 "create table orders(id int primary key)",
                 "create table log(line text)",
@@ -123,7 +83,7 @@ class SetupIT {
             assertThatThrownBy(() -> databases.fix(shop, List.of(full, sql), OWNER))
                     .hasMessageContaining("statement 2 is not one of them");
         }
-        String missing = "postgresql://shop@localhost:" + postgres.getPort() + "/missing";
+        String missing = "postgresql://shop@localhost:" + node.postgres.getPort() + "/missing";
         assertThatThrownBy(() -> databases.fix(
                         new Sources.NewSource("shop", missing, null, null, null, null, List.of()),
                         List.of(full),
@@ -154,16 +114,16 @@ class SetupIT {
                 .hasMessageContaining("no such table: public.itmes");
         assertThatThrownBy(() -> databases.addTables("shop", List.of("public.items"), null))
                 .hasMessageContaining("ALTER PUBLICATION");
-        assertThat(CliRun.of(cli, "sources", "add-table", "shop", "public.items", "--as", "postgres")
+        assertThat(CliRun.of(node.cli, "sources", "add-table", "shop", "public.items", "--as", "postgres")
                         .out())
                 .contains("ADD TABLE");
         assertThat(databases.addTables("shop", List.of("public.items"), null)).isEmpty();
-        assertThat(CliRun.of(cli, "sources", "tables", "shop").out())
+        assertThat(CliRun.of(node.cli, "sources", "tables", "shop").out())
                 .containsPattern("public.items +yes")
                 .containsPattern("public.keyless +no");
-        assertThat(CliRun.of(cli, "sources", "check", "shop").out())
+        assertThat(CliRun.of(node.cli, "sources", "check", "shop").out())
                 .contains("with 3 tables", "SKIP  20 dry run", "0 failed");
-        sql("shop", "insert into items values (42)");
+        node.sql("shop", "insert into items values (42)");
         await().atMost(Duration.ofSeconds(60))
                 .until(() -> client.json("/v1/streams/shop/events").contains("\"id\":42"));
         Audit changes = client.audit().administrative().outcome("allowed").since(Instant.EPOCH);
@@ -184,7 +144,7 @@ class SetupIT {
     void shouldListTablesOfEveryKind() throws SQLException {
         // given
         Sources.NewSource crm = database("crm");
-        sql(
+        node.sql(
                 "crm",
                 "create table leads(b int, a bigint, note varchar(20), primary key (a, b))",
                 "insert into leads select i, i from generate_series(1, 7) i",
@@ -220,7 +180,7 @@ class SetupIT {
 
     @Test
     void shouldSayWhyItCannotAskADatabase() {
-        String missing = "postgresql://postgres@localhost:" + postgres.getPort() + "/missing";
+        String missing = "postgresql://postgres@localhost:" + node.postgres.getPort() + "/missing";
         Sources.NewSource source = new Sources.NewSource("x", missing, null, null, null, null, List.of());
         Sources.NewSource pasted = new Sources.NewSource(
                 "x", missing.replace("postgres@", "postgres:[YOUR-PASSWORD]@"), null, null, null, null, List.of());

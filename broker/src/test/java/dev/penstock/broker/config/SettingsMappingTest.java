@@ -146,6 +146,7 @@ class SettingsMappingTest {
               file: logs/node.log
               file_size: 1MiB
               files_kept: 3
+            allow_loopback: true
             insecure: true
             """;
 
@@ -262,6 +263,7 @@ class SettingsMappingTest {
                                 Optional.of(directory.resolve("logs/node.log")),
                                 1 << 20,
                                 3),
+                        true,
                         true));
     }
 

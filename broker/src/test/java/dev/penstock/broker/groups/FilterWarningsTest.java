@@ -3,14 +3,20 @@ package dev.penstock.broker.groups;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.broker.plan.GroupFilter;
+import dev.penstock.broker.plan.format.Format;
+import dev.penstock.broker.plan.format.MessageShape;
 import dev.penstock.broker.ports.SourceView.Published;
+import dev.penstock.broker.transform.ColumnRules;
+import dev.penstock.broker.transform.Transform;
 import dev.penstock.storage.model.EventFilter;
+import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.PublicationFacts;
 import dev.penstock.storage.model.PublicationFacts.Kind;
 import dev.penstock.storage.model.PublicationFacts.Table;
 import dev.penstock.storage.model.PublicationFacts.Unpublished;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,7 +51,12 @@ class FilterWarningsTest {
     }
 
     private static List<String> warnings(EventFilter filter, Map<String, List<String>> keys, Published published) {
-        return FilterWarnings.of(filter, GroupFilter.compile(filter), keys, published);
+        GroupConfig config = new GroupConfig.Builder()
+                .filter(filter)
+                .keyColumns(new TreeMap<>(keys))
+                .build();
+        return Warning.texts(
+                FilterWarnings.of(config, GroupFilter.compile(filter), Transform.NONE, Map.of(), published));
     }
 
     private static List<String> words(String text) {
@@ -79,6 +90,10 @@ class FilterWarningsTest {
             public.orders   | `` | has(changes.status)         | ALTER TABLE "public"."orders" REPLICA IDENTITY FULL
             ``              | `` | changes.status == 'new'     | ALTER TABLE "public"."orders" REPLICA IDENTITY FULL
             tenant_*.bills  | `` | has(changes.total)          | Run: ALTER TABLE "tenant_2"."bills" REPLICA IDENTITY FULL
+            public.orders   | `` | record.status == 'paid'     | action delete of public.orders
+            ``              | `` | record.status == 'paid'     | action delete of public.orders
+            *.bills         | `` | record.total > 1            | action delete of tenant_2.bills,
+            public.orders   | `` | record.status == 'paid' or record.id == 1 | the deletes of public.orders lack
             public.orders   | insert delete | record.status == 'paid' | action delete of public.orders
             public.orders   | `` | action == 'delete' and record.status == 'paid' | replica identity (id)
             public.orders   | delete | record.stauts == 'paid' | did you mean status?
@@ -94,8 +109,8 @@ class FilterWarningsTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             ``             | ``      | ``
             public.*       | delete  | ``
-            ``             | ``      | record.status == 'paid'
-            public.orders  | ``      | record.status == 'paid'
+            ``             | insert  | record.status == 'paid'
+            public.orders  | insert  | record.status == 'paid'
             public.orders  | delete  | record.id > 5 and metadata.key.id < 9
             public.orders  | ``      | action == 'delete' or record.status == 'paid'
             public.orders  | ``      | has(changes.id)
@@ -103,12 +118,12 @@ class FilterWarningsTest {
             public.users   | delete  | record.name == 'a'
             public.users   | ``      | has(changes.name)
             public.users   | insert update | action == 'insert' or has(changes.name)
-            *.bills        | ``      | record.total > 1
+            *.bills        | insert  | record.total > 1
             ``             | ``      | metadata.table != 'gone'
             ``             | ``      | metadata.schema == 'tenant_1' and has(changes.total)
             ``             | message | record.prefix == 'outbox'
             ``             | ``      | record.prefix == 'outbox'
-            public.orders public.users | `` | record.status == 'paid' or record.name == 'a'
+            public.orders public.users | insert | record.status == 'paid' or record.name == 'a'
             """)
     void shouldNotWarnOfAGoodFilter(String tables, String actions, String where) {
         assertThat(warnings(tables, actions, where)).isEmpty();
@@ -133,5 +148,43 @@ class FilterWarningsTest {
 
         assertThat(warnings(many, Map.of(), PUBLISHED)).hasSize(FilterWarnings.MAX_WARNINGS);
         assertThat(warnings(many, Map.of(), Published.UNKNOWN)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            record.status                                   | public.orders
+            changes.total                                   | tenant_2.bills
+            changes                                         | public.orders tenant_2.bills
+            record                                          | ``
+            [record.id, record.name, changes.id]            | ``
+            action == 'delete' ? record.id : record.status  | ``
+            has(record.status) ? record.status : 'unknown'  | ``
+            """)
+    void shouldNameTheTablesWhoseOldValuesABodyNeeds(String body, String tables) {
+        assertThat(Warning.tables(ofGroup(new GroupConfig.Builder(), MessageShape.ofBody(body))))
+                .isEqualTo(words(tables));
+    }
+
+    @Test
+    void shouldWarnOfFormatsKeyColumnsAndTheModeRows() {
+        GroupConfig.Builder byStatus =
+                new GroupConfig.Builder().keyColumns(new TreeMap<>(Map.of("public.orders", List.of("status"))));
+
+        assertThat(Warning.tables(ofGroup(byStatus, Format.NATIVE))).containsExactly("public.orders");
+        assertThat(Warning.tables(ofGroup(new GroupConfig.Builder(), Format.DEBEZIUM)))
+                .containsExactly("public.orders", "tenant_2.bills");
+        assertThat(Warning.texts(ofGroup(new GroupConfig.Builder().mode(GroupConfig.Mode.ROWS), Format.ROW)))
+                .singleElement()
+                .asString()
+                .contains("no deletes");
+    }
+
+    private static List<Warning> ofGroup(GroupConfig.Builder group, MessageShape shape) {
+        return FilterWarnings.of(
+                group.build(),
+                GroupFilter.compile(group.build()),
+                new Transform(ColumnRules.NONE, shape, false),
+                Map.of(),
+                PUBLISHED);
     }
 }

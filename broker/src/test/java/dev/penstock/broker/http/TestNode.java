@@ -63,6 +63,7 @@ import dev.penstock.broker.keys.KeyService;
 import dev.penstock.broker.keys.MasterKey;
 import dev.penstock.broker.plan.BatchCache;
 import dev.penstock.broker.ports.CommandExecutor;
+import dev.penstock.broker.ports.DefaultStream;
 import dev.penstock.broker.ports.LocalLog;
 import dev.penstock.broker.ports.SourceView;
 import dev.penstock.broker.settings.SettingCodec;
@@ -278,6 +279,7 @@ public final class TestNode implements AutoCloseable {
         peerHandlers.add(LeaderWarnings.PATH, warnings::respond);
         sampler = new Sampler(stored, stored, service, List::of, groups.clock, () -> groups.clock.millis() * 1_000_000);
         Optional<MasterKey> masterKey = Optional.of(new MasterKey("a master key of the test cluster, long enough"));
+        DefaultStream main = new DefaultStream(stored, Optional.of("main"));
         ApiRoutes.Ports ports = new ApiRoutes.Ports(
                 service,
                 new SettingCodec(log::hasFeatureLevel, masterKey),
@@ -296,7 +298,7 @@ public final class TestNode implements AutoCloseable {
                 new FixedHealth(),
                 () -> "penstock_up 1\n",
                 false,
-                "main");
+                main);
         List<Route> routes = new ArrayList<>(ApiRoutes.of(ports, readers, responses));
 
         routes.addAll(SourceRoutes.of(
@@ -313,7 +315,7 @@ public final class TestNode implements AutoCloseable {
         KeyRing ring = new KeyRing(keyLog, masterKey, System::nanoTime);
         routes.addAll(KeyRoutes.of(
                 keys, KEYS, new ClusterKeyUses(ring.uses(), keyLog, () -> peers, peerClient, peerHandlers), readers));
-        routes.addAll(WebhookRoutes.of(webhooks.groups, backfills, webhooks.service, webhooks.sinks, readers, "main"));
+        routes.addAll(WebhookRoutes.of(webhooks.groups, backfills, webhooks.service, webhooks.sinks, readers, main));
         ServedSinks sinks = new ServedSinks(service, stored, masterKey, groups.sinkTypes);
         routes.addAll(ResourceRoutes.of(
                 new ResourcePorts(
@@ -326,12 +328,12 @@ public final class TestNode implements AutoCloseable {
                         sinks.service,
                         keys,
                         masterKey,
-                        "main",
+                        main,
                         () -> 1),
                 trail));
-        routes.addAll(SinkRoutes.of(service, backfills, sinks.service, sinks.stored, readers, "main"));
-        routes.addAll(
-                SqsRoutes.of(service, groupCache, readers, responses, groups.sending::send, SqsDefaults.defaults()));
+        routes.addAll(SinkRoutes.of(service, backfills, sinks.service, sinks.stored, readers, main));
+        routes.addAll(SqsRoutes.of(
+                service, groupCache, readers, responses, groups.sending::send, SqsDefaults.defaults(main)));
         routes.addAll(SequinRoutes.of(service, responses, stream -> Optional.of("db.internal")));
         cursors = new Cursors(
                 service,
@@ -339,7 +341,7 @@ public final class TestNode implements AutoCloseable {
                 new LeaderCall.Ports(stored, stored, node -> Optional.empty(), peerClient),
                 (source, schema, table) -> Optional.empty(),
                 trail);
-        routes.addAll(PulseRoutes.of(storedEvents::read, stored, readers, cursors, "main"));
+        routes.addAll(PulseRoutes.of(storedEvents::read, stored, readers, cursors, main));
         LeaderForward forward = new LeaderForward(
                 id,
                 leader,

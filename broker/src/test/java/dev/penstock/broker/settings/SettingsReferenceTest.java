@@ -103,6 +103,7 @@ class SettingsReferenceTest {
                                                 "    - { $ref: '#/components/schemas/" + schemaName(type) + "' }")),
                         SinkTypes.ALL.stream().flatMap(SettingsReferenceTest::schema));
             case "sinks" -> table(SinkSettings.SHARED);
+            case "change of a source" -> AddedSourceSettings.ALL.stream().map(setting -> request(setting, false));
             case "new source" -> AddedSourceSettings.ALL.stream().map(setting -> request(setting, true));
             case "group" -> GroupSettings.ALL.stream().map(SettingsReferenceTest::response);
             case "source" -> AddedSourceSettings.ALL.stream().map(SettingsReferenceTest::response);

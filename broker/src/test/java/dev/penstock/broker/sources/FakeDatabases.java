@@ -2,6 +2,7 @@ package dev.penstock.broker.sources;
 
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.doctor.Report;
+import dev.penstock.replicator.postgres.FullIdentity;
 import dev.penstock.replicator.postgres.Removal;
 import dev.penstock.replicator.postgres.ServerIdentity;
 import dev.penstock.replicator.postgres.TableList;
@@ -64,5 +65,10 @@ public final class FakeDatabases implements Databases {
         return ownsPublication
                 ? kept
                 : new Removal.Kept(kept.slot(), Optional.of("run DROP PUBLICATION \"" + source.publication() + "\""));
+    }
+
+    @Override
+    public FullIdentity fullIdentity(SourceConfig source) {
+        return new FullIdentity(List.of(), List.of());
     }
 }

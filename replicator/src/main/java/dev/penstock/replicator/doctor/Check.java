@@ -25,7 +25,9 @@ public enum Check {
     OTHER_SLOTS(19, "other slots"),
     DRY_RUN(20, "dry run"),
     /** Runs only on request. */
-    DRAINED(21, "drained");
+    DRAINED(21, "drained"),
+    /** Is shown only if the cluster would refuse to add the source. */
+    SOURCE(22, "source");
 
     private final int number;
     private final String title;

@@ -28,7 +28,7 @@ public final class Examination {
         List<Finding> findings = new ArrayList<>();
         findings.add(ConnectionCheck.evaluate(target, link));
         for (Check check : Check.values()) {
-            if (check != Check.CONNECTION && check != Check.DRAINED) {
+            if (check != Check.CONNECTION && check.number() <= Check.DRY_RUN.number()) {
                 findings.add(Finding.skipped(check, "there is no connection to a Postgres"));
             }
         }

@@ -9,7 +9,7 @@ import java.util.List;
  * @param sql statements, to be run in this order
  * @param safe true if the statements only add something: they restart and drop nothing, and break no statement of the
  *     application
- * @param runnable true if the statements are complete and lose nothing, so that Penstock runs them when a person asks
+ * @param runnable true if the statements are complete and lose nothing of a source, so that Penstock runs them when a person asks
  *     for them. Safe statements are runnable
  */
 public record Fix(String text, List<String> sql, boolean safe, boolean runnable) {

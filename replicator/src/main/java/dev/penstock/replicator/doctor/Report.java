@@ -1,5 +1,6 @@
 package dev.penstock.replicator.doctor;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -24,6 +25,17 @@ public record Report(String server, Optional<Vendor> vendor, boolean unreachable
                 .flatMap(fix -> fix.sql().stream())
                 .distinct()
                 .toList();
+    }
+
+    /** Returns the report with the reason for which a cluster would not add the source. */
+    public Report withRefusal(String detail) {
+        List<Finding> all = new ArrayList<>(findings);
+        all.add(Finding.fail(
+                Check.SOURCE,
+                detail,
+                "the cluster would refuse to add the source",
+                Fix.byHand("correct this, and check again")));
+        return new Report(server, vendor, unreachable, all);
     }
 
     public long count(Finding.Status status) {

@@ -8,6 +8,8 @@ import java.util.stream.Collectors;
 /** Checks the slot of the configured name, and obstacles to its creation. Pure. */
 final class SlotChecks {
 
+    static final String UNREAD = "exists, and nobody reads it";
+
     private SlotChecks() {}
 
     static Finding slot(Target target, DatabaseState database) {
@@ -89,7 +91,7 @@ final class SlotChecks {
         if (slot.activePid() == 0) {
             return Finding.warn(
                     Check.SLOT,
-                    name + "exists, and nobody reads it",
+                    name + UNREAD,
                     "it keeps WAL until the source that it belongs to reads it, or a new source adopts it",
                     Fix.byHand("start the cluster that it belongs to, or resume its source. If it belongs to nobody,"
                             + " name it for a new source, or drop it with pg_drop_replication_slot"));

@@ -6,6 +6,7 @@ import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.flow.NotAccepted;
 import dev.penstock.replicator.flow.Replicator;
 import dev.penstock.replicator.postgres.CatalogTableFinder;
+import dev.penstock.replicator.postgres.FullIdentity;
 import dev.penstock.replicator.postgres.TableList;
 import dev.penstock.replicator.postgres.TableListFinder;
 import java.util.List;
@@ -35,6 +36,19 @@ public final class CatalogTables {
     public static List<CatalogTable> named(SourceConfig config, String schema, String table) {
         try {
             return CatalogTableFinder.find(Replicator.settings(config, 0), schema, table);
+        } catch (SourceFault fault) {
+            throw new NotAccepted(String.valueOf(fault.getMessage()));
+        }
+    }
+
+    /**
+     * See {@link FullIdentity#find}. Blocks.
+     *
+     * @throws NotAccepted with the reason, if the database cannot be asked
+     */
+    public static FullIdentity fullIdentity(SourceConfig config) {
+        try {
+            return FullIdentity.find(Replicator.settings(config, 0), config.tables());
         } catch (SourceFault fault) {
             throw new NotAccepted(String.valueOf(fault.getMessage()));
         }

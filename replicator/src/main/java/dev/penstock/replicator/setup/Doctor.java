@@ -1,6 +1,8 @@
 package dev.penstock.replicator.setup;
 
 import dev.penstock.replicator.SourceConfig;
+import dev.penstock.replicator.doctor.AdoptionCheck;
+import dev.penstock.replicator.doctor.Check;
 import dev.penstock.replicator.doctor.DatabaseState;
 import dev.penstock.replicator.doctor.DatabaseState.Link;
 import dev.penstock.replicator.doctor.Examination;
@@ -69,8 +71,14 @@ public final class Doctor {
         try (FactFinder finder = FactFinder.open(settings, target)) {
             Link link = finder.link();
             Optional<DatabaseState> database = Optional.empty();
+            Optional<Finding> adoption = Optional.empty();
             try {
-                database = finder.facts();
+                Optional<DatabaseState> facts = finder.facts();
+                if (facts.isPresent() && config.adoptsSlot()) {
+                    adoption = SourcePreflight.adoption(config, facts.get())
+                            .or(() -> Optional.of(AdoptionCheck.adoptable(target, facts.get())));
+                }
+                database = facts;
             } catch (SourceFault fault) {
                 link = link.failed(new Refusal(fault.code(), String.valueOf(fault.getMessage())));
             }
@@ -79,6 +87,7 @@ public final class Doctor {
                         "", Optional.empty(), Examination.isUnreachable(link), Examination.ofLink(target, link));
             }
             List<Finding> findings = new ArrayList<>(Examination.ofFacts(target, link, database.get()));
+            adoption.ifPresent(slot -> findings.replaceAll(usual -> usual.check() == Check.SLOT ? slot : usual));
             if (ending == Ending.DRAINED) {
                 findings.add(Examination.noDryRun("it writes to the WAL, where nothing is to come any more"));
                 findings.add(drained(settings));

@@ -1,10 +1,11 @@
 package dev.penstock.replicator.setup;
 
 import dev.penstock.replicator.SourceConfig;
+import dev.penstock.replicator.doctor.AdoptionCheck;
 import dev.penstock.replicator.doctor.DatabaseState;
-import dev.penstock.replicator.doctor.DatabaseState.Slot;
 import dev.penstock.replicator.doctor.DatabaseState.Table;
 import dev.penstock.replicator.doctor.Examination;
+import dev.penstock.replicator.doctor.Finding;
 import dev.penstock.replicator.doctor.Refusal;
 import dev.penstock.replicator.doctor.SqlText;
 import dev.penstock.replicator.doctor.Target;
@@ -56,8 +57,8 @@ public final class SourcePreflight {
                 return Result.refused(problems);
             }
             refusal = finder.replication().refusal();
-            if (refusal.isEmpty() && config.adoptsSlot() && database.slot().isPresent()) {
-                refusal = ofAdoption(settings, database, database.slot().get());
+            if (refusal.isEmpty()) {
+                refusal = adoption(config, database).map(finding -> new Refusal(finding.code(), finding.sentence()));
             }
             return refusal.map(SourcePreflight::refused)
                     .orElseGet(() -> new Result(List.of(), database.slot().isPresent(), warnings(config, database)));
@@ -70,37 +71,18 @@ public final class SourcePreflight {
         return Result.refused(List.of(new SetupProblem(because.code(), because.detail())));
     }
 
-    /** The doctor's checks have refused a slot of another plug-in or database, and one that somebody else reads. */
-    private static Optional<Refusal> ofAdoption(PgSettings settings, DatabaseState database, Slot slot)
-            throws SourceFault {
-        String name = "'" + settings.slot() + "'";
-        String drop = "SELECT pg_drop_replication_slot(" + name + ")";
-        if (slot.temporary()) {
-            return unadoptable(name, "it is temporary, and ends with its session: name another slot");
+    /** Returns why the source cannot adopt its slot, if it is to adopt one. The doctor shows the same finding. */
+    static Optional<Finding> adoption(SourceConfig config, DatabaseState database) throws SourceFault {
+        Target target = Doctor.target(config);
+        if (!config.adoptsSlot() || !AdoptionCheck.applies(target, database)) {
+            return Optional.empty();
         }
-        if (!slot.lostBecause().isEmpty() || slot.walStatus().equals("lost")) {
-            return unadoptable(
-                    name,
-                    "Postgres has invalidated it, and its changes are lost: run " + drop
-                            + ", so that Penstock creates a new one, and read the existing rows with a backfill");
-        }
-        if (slot.activePid() == 0 && UnpublishedChanges.exist(settings)) {
-            return unadoptable(
-                    name,
-                    "it holds changes from before publication '" + settings.publication()
-                            + "' existed, which Postgres cannot send. To give up all changes that it holds, run " + drop
-                            + ", or " + (database.publication().isEmpty() ? "create the publication and then " : "")
-                            + "SELECT pg_replication_slot_advance(" + name + ", pg_current_wal_lsn()). Then try"
-                            + " again, and read the existing rows with a backfill");
-        }
-        return Optional.empty();
+        boolean isIdle = database.slot().orElseThrow().activePid() == 0;
+        return AdoptionCheck.obstacle(
+                target, database, isIdle && UnpublishedChanges.exist(Replicator.settings(config, Doctor.NO_TERM)));
     }
 
-    private static Optional<Refusal> unadoptable(String slot, String because) {
-        return Optional.of(new Refusal("slot_exists", "slot " + slot + " cannot be adopted, because " + because));
-    }
-
-    /** Penstock never alters a publication that exists, because others may read it. */
+    /** Adding a source does not alter a publication that exists, because others may read it. */
     private static List<String> warnings(SourceConfig config, DatabaseState database) {
         List<String> published = database.tables().stream()
                 .filter(Table::published)

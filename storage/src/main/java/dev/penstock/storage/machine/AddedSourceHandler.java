@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class AddedSourceHandler {
 
     /** Limit: each source has threads and connections of its own on the leader. */
-    static final int MAX_SOURCES = 64;
+    static final int MAX_SOURCES = AddedSource.MAX_SOURCES;
 
     static final int MAX_TEXT = 2_048;
     static final int MAX_TABLES = 1_000;
@@ -129,8 +129,8 @@ final class AddedSourceHandler {
         if (setup.tables().size() > MAX_TABLES) {
             return "expected at most " + MAX_TABLES + " tables";
         }
-        if (setup.password().length > ApiKeyHandler.MAX_SECRET_BYTES) {
-            return "expected a sealed password of at most " + ApiKeyHandler.MAX_SECRET_BYTES + " bytes";
+        if (setup.password().length > AddedSource.MAX_PASSWORD_BYTES) {
+            return "expected a sealed password of at most " + AddedSource.MAX_PASSWORD_BYTES + " bytes";
         }
         return null;
     }

@@ -8,6 +8,9 @@ package dev.penstock.storage.model;
  */
 public record AddedSource(String name, long revision, SourceSetup setup, TaggedFields settings) {
 
+    public static final int MAX_SOURCES = 64;
+    public static final int MAX_PASSWORD_BYTES = 1_024;
+
     public AddedSource(String name, long revision, SourceSetup setup) {
         this(name, revision, setup, TaggedFields.NONE);
     }

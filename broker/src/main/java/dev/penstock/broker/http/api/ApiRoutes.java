@@ -17,6 +17,7 @@ import dev.penstock.broker.http.route.Route;
 import dev.penstock.broker.http.route.Route.Repeat;
 import dev.penstock.broker.http.route.RouteHandler;
 import dev.penstock.broker.ports.AppliedState;
+import dev.penstock.broker.ports.DefaultStream;
 import dev.penstock.broker.settings.SettingCodec;
 import dev.penstock.broker.sources.BackfillService;
 import dev.penstock.broker.sources.FilterCheck;
@@ -62,7 +63,7 @@ public final class ApiRoutes {
             NodeHealth health,
             Supplier<String> metrics,
             boolean metricsPublic,
-            String defaultStream) {}
+            DefaultStream defaultStream) {}
 
     private ApiRoutes() {}
 

@@ -13,6 +13,7 @@ import dev.penstock.broker.http.groups.RedriveAllowPolicy;
 import dev.penstock.broker.http.route.Exchange;
 import dev.penstock.broker.http.route.RouteHandler;
 import dev.penstock.broker.plan.PulseMark;
+import dev.penstock.broker.ports.DefaultStream;
 import dev.penstock.broker.ports.ErrorCode;
 import dev.penstock.broker.ports.Refused;
 import dev.penstock.broker.settings.SettingCodec;
@@ -50,14 +51,14 @@ public final class CreateGroup implements RouteHandler {
     private final BackfillService backfills;
     private final SettingCodec codec;
     private final ReaderPool readers;
-    private final String defaultStream;
+    private final DefaultStream defaultStream;
 
     CreateGroup(
             GroupService groups,
             BackfillService backfills,
             SettingCodec codec,
             ReaderPool readers,
-            String defaultStream) {
+            DefaultStream defaultStream) {
         this.groups = groups;
         this.backfills = backfills;
         this.codec = codec;
@@ -70,7 +71,7 @@ public final class CreateGroup implements RouteHandler {
         exchange.request().onlyQuery();
         JsonMembers members = JsonMembers.ofBody(exchange.request());
         String name = GroupNames.checkedGroup(members.requiredText("name"));
-        String stream = GroupNames.checked(members.text("stream").orElse(defaultStream), "stream");
+        String stream = GroupNames.checked(members.text("stream").orElseGet(defaultStream::required), "stream");
         StartPosition start = members.any("start")
                 .map(node -> StartPositions.parse(node, "start"))
                 .orElseGet(StartPosition.Latest::new);

@@ -10,6 +10,8 @@ import dev.penstock.broker.http.route.ProblemForm;
 import dev.penstock.broker.http.route.Route;
 import dev.penstock.broker.http.route.Route.Repeat;
 import dev.penstock.broker.http.route.RouteHandler;
+import dev.penstock.broker.ports.DefaultStream;
+import dev.penstock.broker.sources.FilterCheck;
 import dev.penstock.broker.sources.SourceDoctor;
 import dev.penstock.broker.sources.SourceDoctor.Account;
 import dev.penstock.broker.sources.SourceDoctor.Existing;
@@ -32,9 +34,14 @@ final class DoctorApi {
     /** A fix may have a statement for each table, and one for each schema. */
     private static final int MAX_STATEMENTS = 3 * SourceChanges.MAX_TABLES;
 
-    private final SourceDoctor doctor;
+    private static final String COST_OF_FULL_IDENTITY =
+            "Postgres then writes the whole old row to the WAL for each update and delete, which costs most with wide rows. The statement locks the table for a moment. Earlier events stay without their old values.";
 
-    DoctorApi(SourceDoctor doctor) {
+    private final SourceDoctor doctor;
+    private final FilterCheck filters;
+
+    DoctorApi(SourceDoctor doctor, FilterCheck filters) {
+        this.filters = filters;
         this.doctor = doctor;
     }
 
@@ -67,7 +74,13 @@ final class DoctorApi {
                         Repeat.NEVER,
                         exchange -> fix(exchange, DoctorApi::existing)),
                 route("GET", "/v1/sources/{source}/tables", Access.admin().orView(), Repeat.SAFE, this::tablesOfSource),
-                route("POST", "/v1/sources/{source}/tables", Access.admin(), Repeat.SAFE, this::publish));
+                route("POST", "/v1/sources/{source}/tables", Access.admin(), Repeat.SAFE, this::publish),
+                route(
+                        "POST",
+                        "/v1/sources/{source}/replica-identity",
+                        Access.admin(),
+                        Repeat.SAFE,
+                        this::setFullIdentity));
     }
 
     private static Route route(String method, String path, Access access, Repeat repeat, RouteHandler handler) {
@@ -114,11 +127,30 @@ final class DoctorApi {
         Existing target = existing(exchange, members);
         Optional<Account> as = account(members);
         members.end();
+        return doctor.publish(withTables(target), as)
+                .thenApply(applied -> json(out -> out.writeObject(Map.of("applied", applied))));
+    }
+
+    private CompletableFuture<Response> setFullIdentity(Exchange exchange) {
+        JsonMembers members = members(exchange);
+        Existing target = existing(exchange, members);
+        Optional<Account> as = account(members);
+        boolean dryRun = members.flag("dry_run", false);
+        members.end();
+        return doctor.setFullIdentity(withTables(target), as, dryRun)
+                // The warnings that asked for it end with the response.
+                .thenCompose(statements -> filters.refresh(target.source()).thenApply(refreshed -> statements))
+                .thenApplyAsync(
+                        statements -> json(out -> out.writeObject(
+                                Map.of("statements", statements, "applied", !dryRun, "cost", COST_OF_FULL_IDENTITY))),
+                        exchange.executor());
+    }
+
+    private static Existing withTables(Existing target) {
         if (target.tables().isEmpty()) {
             throw HttpFailure.invalid("expected at least one schema.table in 'tables'");
         }
-        return doctor.publish(target, as)
-                .thenApply(applied -> json(out -> out.writeObject(Map.of("applied", applied))));
+        return target;
     }
 
     private static JsonMembers members(Exchange exchange) {
@@ -127,8 +159,9 @@ final class DoctorApi {
     }
 
     private static Target planned(Exchange exchange, JsonMembers members) {
+        Optional<String> name = members.text("name");
         return new SourceDoctor.Planned(
-                SourceChanges.described(members.text("name").orElse("main"), members));
+                SourceChanges.described(name.orElse(DefaultStream.MAIN), members), name.isPresent());
     }
 
     private static Existing existing(Exchange exchange, JsonMembers members) {

@@ -6,6 +6,7 @@ import dev.penstock.broker.http.Request;
 import dev.penstock.broker.plan.GroupFilter;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.EventFilter;
+import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.TableFilter;
 import dev.penstock.storage.model.TableName;
 import java.util.ArrayList;
@@ -46,8 +47,12 @@ public final class FilterMembers {
 
     /** Compiles a filter, or refuses the request with the fault of its expression. */
     static GroupFilter compiled(EventFilter filter) {
+        return compiled(new GroupConfig.Builder().filter(filter).build());
+    }
+
+    static GroupFilter compiled(GroupConfig config) {
         try {
-            return GroupFilter.compile(filter);
+            return GroupFilter.compile(config);
         } catch (IllegalArgumentException wrong) {
             throw HttpFailure.invalid(String.valueOf(wrong.getMessage()));
         }

@@ -7,6 +7,7 @@ import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.JsonMembers;
 import dev.penstock.broker.http.groups.ReaderPool;
 import dev.penstock.broker.http.route.RouteHandler;
+import dev.penstock.broker.ports.DefaultStream;
 import dev.penstock.broker.settings.GroupSettings;
 import dev.penstock.broker.sources.FilterCheck;
 import dev.penstock.broker.transform.Transform;
@@ -19,7 +20,7 @@ import java.util.function.Function;
  * Reads the publication again before a request with a filter or a transform is handled, so that its warnings are current, and
  * refuses a transform with a wrong name.
  */
-record FreshPublication(FilterCheck check, String defaultStream) {
+record FreshPublication(FilterCheck check, DefaultStream defaultStream) {
 
     /** @param handler of a body that may have {@code stream}, {@code filter}, {@code key_columns} and {@code transform} */
     RouteHandler before(RouteHandler handler) {
@@ -34,7 +35,7 @@ record FreshPublication(FilterCheck check, String defaultStream) {
             if (!members.has("filter") && !members.has("key_columns") && transform.isNone()) {
                 return handler.handle(exchange);
             }
-            String stream = members.text("stream").orElse(defaultStream);
+            String stream = members.text("stream").orElseGet(defaultStream::required);
             return check.refresh(stream)
                     .thenComposeAsync(
                             refreshed -> {

@@ -5,6 +5,7 @@ import dev.penstock.broker.deliver.ItemOutcome;
 import dev.penstock.broker.events.Offsets;
 import dev.penstock.broker.groups.GroupDescription;
 import dev.penstock.broker.groups.GroupNeeds;
+import dev.penstock.broker.groups.Warning;
 import dev.penstock.broker.http.Durations;
 import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.Response;
@@ -82,7 +83,12 @@ final class GroupResponses {
 
     static void writeWarnings(JsonGenerator out, FilterCheck check, GroupState group, String stream)
             throws IOException {
-        writeTexts(out, "warnings", check.warnings(group, stream));
+        writeWarnings(out, check.warnings(group, stream));
+    }
+
+    static void writeWarnings(JsonGenerator out, List<Warning> warnings) throws IOException {
+        writeTexts(out, "warnings", Warning.texts(warnings));
+        writeTexts(out, "needs_full_identity", Warning.tables(warnings));
     }
 
     static void writeState(JsonGenerator out, GroupState group) throws IOException {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.broker.groups.TransformNames;
+import dev.penstock.broker.groups.Warning;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.groups.ReaderPool;
@@ -89,8 +90,7 @@ public final class LeaderWarnings {
         TransformNames names = check.names(transform, filter, compiled, stream);
         ObjectNode answer = JsonNodeFactory.instance.objectNode();
         ArrayNode warnings = answer.putArray("warnings");
-        check.warnings(filter, compiled, stream).forEach(warnings::add);
-        names.warnings().forEach(warnings::add);
+        Warning.texts(check.warnings(filter, transform, stream)).forEach(warnings::add);
         names.refusal(TransformNames.Doubt.MISTYPED).ifPresent(refusal -> answer.put("refusal", refusal));
         return answer;
     }

@@ -7,6 +7,7 @@ import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.groups.ReaderPool;
 import dev.penstock.broker.http.route.Exchange;
 import dev.penstock.broker.http.route.RouteHandler;
+import dev.penstock.broker.ports.DefaultStream;
 import dev.penstock.broker.sources.BackfillRecipients;
 import dev.penstock.broker.sources.BackfillService;
 import dev.penstock.storage.model.EventFilter;
@@ -19,9 +20,9 @@ final class PreviewBackfill implements RouteHandler {
 
     private final BackfillService backfills;
     private final ReaderPool readers;
-    private final String defaultStream;
+    private final DefaultStream defaultStream;
 
-    PreviewBackfill(BackfillService backfills, ReaderPool readers, String defaultStream) {
+    PreviewBackfill(BackfillService backfills, ReaderPool readers, DefaultStream defaultStream) {
         this.backfills = backfills;
         this.readers = readers;
         this.defaultStream = defaultStream;
@@ -31,7 +32,7 @@ final class PreviewBackfill implements RouteHandler {
     public CompletableFuture<Response> handle(Exchange exchange) {
         exchange.request().onlyQuery();
         JsonMembers members = JsonMembers.ofBody(exchange.request());
-        String stream = GroupNames.checked(members.text("stream").orElse(defaultStream), "stream");
+        String stream = GroupNames.checked(members.text("stream").orElseGet(defaultStream::required), "stream");
         String except = members.text("name").map(GroupNames::checkedGroup).orElse("");
         Optional<String> table = members.text("table");
         if (table.isPresent() && members.has("filter")) {

@@ -9,6 +9,7 @@ import dev.penstock.broker.http.JsonMembers;
 import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.groups.ReaderPool;
 import dev.penstock.broker.http.route.Exchange;
+import dev.penstock.broker.ports.DefaultStream;
 import dev.penstock.broker.sinks.stored.SinkService;
 import dev.penstock.broker.sinks.stored.StoredSinks;
 import dev.penstock.broker.sources.BackfillRecipients;
@@ -39,7 +40,7 @@ final class SinkApi {
             SinkService service,
             StoredSinks sinks,
             ReaderPool readers,
-            String defaultStream) {
+            DefaultStream defaultStream) {
         this.groups = groups;
         this.backfills = backfills;
         this.service = service;

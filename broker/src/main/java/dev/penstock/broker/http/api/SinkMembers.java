@@ -3,6 +3,7 @@ package dev.penstock.broker.http.api;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.JsonMembers;
+import dev.penstock.broker.ports.DefaultStream;
 import dev.penstock.broker.settings.GroupSettings;
 import dev.penstock.broker.settings.SettingValues;
 import dev.penstock.broker.settings.SinkFields;
@@ -19,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Reads the bodies of the requests that create and change sinks. Thread-safe. */
-public record SinkMembers(SinkDestinations destinations, String defaultStream) {
+public record SinkMembers(SinkDestinations destinations, DefaultStream defaultStream) {
 
     /** The request for a new sink. */
     public record Creation(SinkService.Wanted sink, StartPosition start, GroupBackfill.Wanted backfill) {}
@@ -38,7 +39,7 @@ public record SinkMembers(SinkDestinations destinations, String defaultStream) {
         if (!body.hasNonNull("max_deliveries")) {
             body.put("max_deliveries", SinkSettings.DEFAULT_MAX_DELIVERIES);
         }
-        String stream = GroupNames.checked(members.text("stream").orElse(defaultStream), "stream");
+        String stream = GroupNames.checked(members.text("stream").orElseGet(defaultStream::required), "stream");
         StartPosition start = members.any("start")
                 .map(node -> StartPositions.parse(node, "start"))
                 .orElseGet(StartPosition.Latest::new);

@@ -7,6 +7,7 @@ import dev.penstock.broker.http.route.ProblemForm;
 import dev.penstock.broker.http.route.Route;
 import dev.penstock.broker.http.route.Route.Repeat;
 import dev.penstock.broker.http.route.RouteHandler;
+import dev.penstock.broker.ports.DefaultStream;
 import dev.penstock.broker.sinks.stored.SinkService;
 import dev.penstock.broker.sinks.stored.SinkTester;
 import dev.penstock.broker.sinks.stored.StoredSinks;
@@ -25,7 +26,7 @@ public final class SinkRoutes {
             SinkService service,
             StoredSinks sinks,
             ReaderPool readers,
-            String defaultStream) {
+            DefaultStream defaultStream) {
         SinkApi api = new SinkApi(groups, backfills, service, sinks, readers, defaultStream);
         FreshPublication fresh = new FreshPublication(backfills.filterCheck(), defaultStream);
         return List.of(

@@ -33,15 +33,32 @@ public final class SourceChanges {
         JsonMembers members = JsonMembers.ofBody(exchange.request());
         NewSource source = described(members.requiredText("name"), members);
         members.end();
-        return service.add(source)
-                .thenCompose(added -> sources.show(source.name(), added.existed() ? 200 : 201, added.warnings())
-                        .thenApply(response -> response.withLogIndex(added.logIndex())));
+        return service.add(source).thenCompose(added -> show(source, added));
+    }
+
+    /** {@code PATCH /v1/sources/{source}}: what is not named stays. */
+    CompletableFuture<Response> update(Exchange exchange) {
+        exchange.request().onlyQuery();
+        JsonMembers members = JsonMembers.ofBody(exchange.request());
+        NewSource change =
+                described(BackfillApi.source(exchange), members.text("url").orElse(""), members);
+        members.end();
+        return service.update(change).thenCompose(added -> show(change, added));
+    }
+
+    private CompletableFuture<Response> show(NewSource source, SourceService.Added added) {
+        return sources.show(source.name(), added.existed() ? 200 : 201, added.warnings())
+                .thenApply(response -> response.withLogIndex(added.logIndex()));
     }
 
     public static NewSource described(String name, JsonMembers members) {
+        return described(name, members.requiredText("url"), members);
+    }
+
+    private static NewSource described(String name, String url, JsonMembers members) {
         return new NewSource(
                 GroupNames.checked(name, "source"),
-                members.requiredText("url"),
+                url,
                 members.text("slot"),
                 members.text("publication"),
                 members.texts("tables", MAX_TABLES),

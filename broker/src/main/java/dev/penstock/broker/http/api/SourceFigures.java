@@ -8,6 +8,7 @@ import dev.penstock.broker.settings.Setting;
 import dev.penstock.broker.sources.SourceService;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.flow.SourceStatus;
+import dev.penstock.storage.model.SourceSetup;
 import dev.penstock.storage.model.TaggedFields;
 import java.io.IOException;
 import java.time.Clock;
@@ -37,6 +38,13 @@ final class SourceFigures {
                 "origin",
                 config.map(known -> service.isConfigured(source) ? "configuration" : "cluster")
                         .orElse(null));
+        Optional<SourceSetup> setup = service.setupOf(source);
+        if (setup.isPresent()) {
+            out.writeStringField("url", setup.get().url());
+            if (!setup.get().passwordFile().isEmpty()) {
+                out.writeStringField("password_file", setup.get().passwordFile());
+            }
+        }
         writeSettings(out, source);
         Optional<SourceStatus> status = statuses.get().stream()
                 .filter(one -> one.source().equals(source))

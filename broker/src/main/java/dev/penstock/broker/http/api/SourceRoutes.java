@@ -46,6 +46,9 @@ public final class SourceRoutes {
                 monitor("/v1/sources/{source}", sources::show).onLeaderIfAny(),
                 // All of them are idempotent.
                 admin("POST", "/v1/sources", changes::add).onLeader(Repeat.SAFE).waiting(exchange -> DATABASE_MILLIS),
+                admin("PATCH", "/v1/sources/{source}", changes::update)
+                        .onLeader(Repeat.SAFE)
+                        .waiting(exchange -> DATABASE_MILLIS),
                 admin("POST", "/v1/sources/{source}/pause", exchange -> changes.pause(exchange, true))
                         .onLeader(Repeat.SAFE),
                 admin("POST", "/v1/sources/{source}/resume", exchange -> changes.pause(exchange, false))
@@ -78,7 +81,7 @@ public final class SourceRoutes {
                                 BACKFILLS + "/{backfill}/cancel",
                                 exchange -> backfillApi.change(exchange, Phase.CANCELED))
                         .onLeader(Repeat.SAFE));
-        return Stream.concat(own.stream(), new DoctorApi(service.doctor()).routes().stream())
+        return Stream.concat(own.stream(), new DoctorApi(service.doctor(), backfills.filterCheck()).routes().stream())
                 .toList();
     }
 

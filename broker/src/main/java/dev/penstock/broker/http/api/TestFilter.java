@@ -1,6 +1,7 @@
 package dev.penstock.broker.http.api;
 
 import dev.penstock.broker.events.Offsets;
+import dev.penstock.broker.groups.Warning;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.JsonMembers;
@@ -10,11 +11,18 @@ import dev.penstock.broker.http.route.Exchange;
 import dev.penstock.broker.http.route.RouteHandler;
 import dev.penstock.broker.inspect.FilterTrial;
 import dev.penstock.broker.plan.GroupFilter;
+import dev.penstock.broker.ports.DefaultStream;
+import dev.penstock.broker.ports.Refused;
 import dev.penstock.broker.sources.FilterCheck;
+import dev.penstock.broker.transform.Transform;
 import dev.penstock.storage.model.EventFilter;
+import dev.penstock.storage.model.GroupConfig;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
@@ -27,9 +35,9 @@ final class TestFilter implements RouteHandler {
     private final FilterRuns runs;
     private final FilterCheck check;
     private final ReaderPool readers;
-    private final String defaultStream;
+    private final DefaultStream defaultStream;
 
-    TestFilter(FilterRuns runs, FilterCheck check, ReaderPool readers, String defaultStream) {
+    TestFilter(FilterRuns runs, FilterCheck check, ReaderPool readers, DefaultStream defaultStream) {
         this.runs = runs;
         this.check = check;
         this.readers = readers;
@@ -40,13 +48,13 @@ final class TestFilter implements RouteHandler {
     List<String> stream(Exchange exchange) {
         try {
             return List.of(stream(JsonMembers.ofBody(exchange.request())));
-        } catch (HttpFailure notWellFormed) {
+        } catch (HttpFailure | Refused notWellFormed) {
             return List.of();
         }
     }
 
     private String stream(JsonMembers members) {
-        return GroupNames.checked(members.text("stream").orElse(defaultStream), "stream");
+        return GroupNames.checked(members.text("stream").orElseGet(defaultStream::required), "stream");
     }
 
     @Override
@@ -59,14 +67,24 @@ final class TestFilter implements RouteHandler {
         EventPreview preview =
                 new EventPreview((int) members.integer("preview", EventPreview.MIN_BYTES, EventPreview.MAX_BYTES)
                         .orElse(EventPreview.NONE.maxBytes()));
+        boolean rows = members.word("mode", "changes", "rows").equals(Optional.of("rows"));
+        GroupConfig config = new GroupConfig.Builder()
+                .filter(filter)
+                .mode(rows ? GroupConfig.Mode.ROWS : GroupConfig.Mode.CHANGES)
+                .keyColumns(CreateGroup.keyColumns(members, Set.of()))
+                .build();
+        Transform transform = TransformMembers.of(members);
         members.end();
-        GroupFilter compiled = FilterMembers.compiled(filter);
-        return readers.readEvents(() ->
-                render(stream, runs.run(stream, compiled, last), check.warnings(filter, compiled, stream), preview));
+        GroupFilter compiled = FilterMembers.compiled(config);
+        return readers.readEvents(() -> render(
+                stream,
+                runs.run(stream, compiled, last),
+                check.warnings(config, transform, Map.of(), stream),
+                preview));
     }
 
     private static Response render(
-            String stream, FilterTrial.Result result, List<String> warnings, EventPreview preview) {
+            String stream, FilterTrial.Result result, List<Warning> warnings, EventPreview preview) {
         List<byte[]> body = new ArrayList<>(2 + 2 * result.shown().size());
         StringBuilder text = new StringBuilder("{\"stream\":").append(Json.text(stream));
         text.append(",\"from\":\"").append(Offsets.format(result.from()));
@@ -75,9 +93,8 @@ final class TestFilter implements RouteHandler {
         text.append(",\"matched\":").append(result.matched());
         text.append(",\"not_matched\":").append(result.notMatched());
         text.append(",\"failed\":").append(result.failed());
-        if (!warnings.isEmpty()) {
-            text.append(warnings.stream().map(Json::text).collect(Collectors.joining(",", ",\"warnings\":[", "]")));
-        }
+        text.append(member("warnings", Warning.texts(warnings)));
+        text.append(member("needs_full_identity", Warning.tables(warnings)));
         text.append(",\"matches\":[");
         String between = "";
         for (FilterTrial.Shown shown : result.shown()) {
@@ -97,5 +114,11 @@ final class TestFilter implements RouteHandler {
         body.add(text.toString().getBytes(StandardCharsets.UTF_8));
         body.add(CLOSE);
         return Response.of(200, Response.JSON, body);
+    }
+
+    private static String member(String name, List<String> texts) {
+        return texts.isEmpty()
+                ? ""
+                : texts.stream().map(Json::text).collect(Collectors.joining(",", ",\"" + name + "\":[", "]"));
     }
 }

@@ -4,6 +4,7 @@ import dev.penstock.broker.events.EventRenderer;
 import dev.penstock.broker.events.EventSearch;
 import dev.penstock.broker.events.Offsets;
 import dev.penstock.broker.events.RenderedEvent;
+import dev.penstock.broker.groups.Warning;
 import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.JsonMembers;
 import dev.penstock.broker.http.RawJson;
@@ -13,6 +14,7 @@ import dev.penstock.broker.http.route.Exchange;
 import dev.penstock.broker.http.route.RouteHandler;
 import dev.penstock.broker.plan.GroupEvent;
 import dev.penstock.broker.plan.GroupFilter;
+import dev.penstock.broker.ports.DefaultStream;
 import dev.penstock.broker.sources.FilterCheck;
 import dev.penstock.broker.transform.Transform;
 import dev.penstock.broker.transform.TransformFailed;
@@ -29,7 +31,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
 /** {@code POST /v1/transforms/test}: stored events beside what a transform makes of them, and its warnings. */
-record TestTransform(EventSearch search, FilterCheck check, ReaderPool readers, String defaultStream)
+record TestTransform(EventSearch search, FilterCheck check, ReaderPool readers, DefaultStream defaultStream)
         implements RouteHandler {
 
     private static final int DEFAULT_EVENTS = 10;
@@ -39,7 +41,7 @@ record TestTransform(EventSearch search, FilterCheck check, ReaderPool readers, 
     public CompletableFuture<Response> handle(Exchange exchange) {
         exchange.request().onlyQuery();
         JsonMembers members = JsonMembers.ofBody(exchange.request());
-        String stream = GroupNames.checked(members.text("stream").orElse(defaultStream), "stream");
+        String stream = GroupNames.checked(members.text("stream").orElseGet(defaultStream::required), "stream");
         Transform transform = TransformMembers.of(members);
         EventFilter filter = FilterMembers.of(members);
         OptionalLong offset = members.offset("offset");
@@ -58,9 +60,7 @@ record TestTransform(EventSearch search, FilterCheck check, ReaderPool readers, 
             EventSearch.Page page = offset.isPresent()
                     ? search.oldestFirst(stream, new StartPosition.AtOffset(offset.getAsLong()), wanted, timeOver)
                     : reversed(search.newestFirst(stream, new StartPosition.Latest(), wanted, timeOver));
-            List<String> warnings = new ArrayList<>(check.warnings(filter, compiled, stream));
-            warnings.addAll(check.names(transform, filter, compiled, stream).warnings());
-            return response(stream, page, warnings);
+            return response(stream, page, check.warnings(filter, transform, stream));
         });
     }
 
@@ -82,7 +82,7 @@ record TestTransform(EventSearch search, FilterCheck check, ReaderPool readers, 
         return RawJson.object(members);
     }
 
-    private static Response response(String stream, EventSearch.Page page, List<String> warnings) {
+    private static Response response(String stream, EventSearch.Page page, List<Warning> warnings) {
         List<byte[]> body = new ArrayList<>();
         body.add("{\"results\":[".getBytes(StandardCharsets.US_ASCII));
         for (EventSearch.Found found : page.events()) {
@@ -95,7 +95,7 @@ record TestTransform(EventSearch search, FilterCheck check, ReaderPool readers, 
             out.writeStartObject();
             out.writeStringField("stream", stream);
             SearchEvents.writeScan(out, page.scanned());
-            GroupResponses.writeTexts(out, "warnings", warnings);
+            GroupResponses.writeWarnings(out, warnings);
             out.writeEndObject();
         });
         // These members continue the object that the results have opened.

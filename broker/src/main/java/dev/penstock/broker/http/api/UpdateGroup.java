@@ -3,6 +3,7 @@ package dev.penstock.broker.http.api;
 import dev.penstock.broker.groups.GroupDescription;
 import dev.penstock.broker.groups.GroupService;
 import dev.penstock.broker.groups.GroupWriter.Updated;
+import dev.penstock.broker.groups.Warning;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.JsonMembers;
 import dev.penstock.broker.http.Response;
@@ -72,14 +73,14 @@ final class UpdateGroup implements RouteHandler {
         }
     }
 
-    private static Response render(GroupService groups, Updated updated, List<String> warnings) {
+    private static Response render(GroupService groups, Updated updated, List<Warning> warnings) {
         return GroupResponses.json(200, updated.logIndex(), out -> {
             out.writeStartObject();
             GroupResponses.writeConfiguration(
                     out, updated.group(), updated.stream(), groups.numberingOf(updated.group()));
             out.writeStringField("delivery", groups.deliveryOf(updated.group()).word());
             GroupResponses.writeState(out, updated.group());
-            GroupResponses.writeTexts(out, "warnings", warnings);
+            GroupResponses.writeWarnings(out, warnings);
             out.writeEndObject();
         });
     }

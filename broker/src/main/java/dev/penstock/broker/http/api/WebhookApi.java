@@ -10,6 +10,7 @@ import dev.penstock.broker.http.JsonMembers;
 import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.groups.ReaderPool;
 import dev.penstock.broker.http.route.Exchange;
+import dev.penstock.broker.ports.DefaultStream;
 import dev.penstock.broker.sources.BackfillRecipients;
 import dev.penstock.broker.sources.BackfillService;
 import dev.penstock.broker.webhooks.Attempt;
@@ -42,7 +43,7 @@ final class WebhookApi {
     private final WebhookService webhooks;
     private final WebhookSinks sinks;
     private final ReaderPool readers;
-    private final String defaultStream;
+    private final DefaultStream defaultStream;
 
     WebhookApi(
             GroupService groups,
@@ -50,7 +51,7 @@ final class WebhookApi {
             WebhookService webhooks,
             WebhookSinks sinks,
             ReaderPool readers,
-            String defaultStream) {
+            DefaultStream defaultStream) {
         this.groups = groups;
         this.backfills = backfills;
         this.webhooks = webhooks;
@@ -64,7 +65,7 @@ final class WebhookApi {
         exchange.request().onlyQuery();
         JsonMembers members = JsonMembers.ofBody(exchange.request());
         String name = GroupNames.checkedGroup(members.requiredText("name"));
-        String stream = GroupNames.checked(members.text("stream").orElse(defaultStream), "stream");
+        String stream = GroupNames.checked(members.text("stream").orElseGet(defaultStream::required), "stream");
         StartPosition start = members.any("start")
                 .map(node -> StartPositions.parse(node, "start"))
                 .orElseGet(StartPosition.Latest::new);

@@ -2,6 +2,7 @@ package dev.penstock.broker.http.api;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.penstock.broker.groups.TransformNames;
+import dev.penstock.broker.groups.Warning;
 import dev.penstock.broker.http.Durations;
 import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.Response;
@@ -92,11 +93,11 @@ final class WebhookResponses {
         out.writeNumberField("in_flight", group.leased());
         out.writeNumberField("delayed", group.delayed());
         out.writeNumberField("dead_letters", group.deadLetters());
-        GroupResponses.writeTexts(out, "warnings", warnings(check, group, shown.group().stream()));
+        GroupResponses.writeWarnings(out, warnings(check, group, shown.group().stream()));
     }
 
-    private static List<String> warnings(FilterCheck check, GroupState group, String stream) {
-        List<String> warnings = new ArrayList<>(check.warnings(group, stream));
+    private static List<Warning> warnings(FilterCheck check, GroupState group, String stream) {
+        List<Warning> warnings = new ArrayList<>(check.warnings(group, stream));
         GroupConfig config = group.config();
         Map<String, ValueExpression> routes = RouteSettings.expressions(config.settings());
         Optional<GroupFilter> filter = routes.isEmpty() ? Optional.empty() : GroupFilter.ifReadable(group);
@@ -104,7 +105,7 @@ final class WebhookResponses {
             TransformNames names =
                     check.names(GroupSettings.transformOf(config), config.filter(), filter.get(), stream);
             routes.forEach((name, expression) -> names.unknownColumn(expression)
-                    .ifPresent(unknown -> warnings.add("in " + name + ", " + unknown.getMessage())));
+                    .ifPresent(unknown -> warnings.add(new Warning("in " + name + ", " + unknown.getMessage()))));
         }
         return warnings;
     }

@@ -7,6 +7,7 @@ import dev.penstock.broker.http.route.ProblemForm;
 import dev.penstock.broker.http.route.Route;
 import dev.penstock.broker.http.route.Route.Repeat;
 import dev.penstock.broker.http.route.RouteHandler;
+import dev.penstock.broker.ports.DefaultStream;
 import dev.penstock.broker.sources.BackfillService;
 import dev.penstock.broker.webhooks.WebhookService;
 import dev.penstock.broker.webhooks.WebhookSinks;
@@ -25,7 +26,7 @@ public final class WebhookRoutes {
             WebhookService webhooks,
             WebhookSinks sinks,
             ReaderPool readers,
-            String defaultStream) {
+            DefaultStream defaultStream) {
         WebhookApi api = new WebhookApi(groups, backfills, webhooks, sinks, readers, defaultStream);
         FreshPublication fresh = new FreshPublication(backfills.filterCheck(), defaultStream);
         return List.of(

@@ -14,6 +14,7 @@ import dev.penstock.broker.http.route.Access;
 import dev.penstock.broker.http.route.Exchange;
 import dev.penstock.broker.http.route.Route;
 import dev.penstock.broker.ports.AppliedState;
+import dev.penstock.broker.ports.DefaultStream;
 import dev.penstock.broker.ports.ErrorCode;
 import dev.penstock.broker.ports.Streams;
 import dev.penstock.storage.machine.MachineView;
@@ -32,16 +33,16 @@ public final class PulseRoutes {
     private static final String READABLE = "of the streams that the key may read one is chosen";
 
     private final PulseStream.Ports ports;
-    private final String defaultStream;
+    private final DefaultStream defaultStream;
 
-    private PulseRoutes(PulseStream.Ports ports, String defaultStream) {
+    private PulseRoutes(PulseStream.Ports ports, DefaultStream defaultStream) {
         this.ports = ports;
         this.defaultStream = defaultStream;
     }
 
     /** @param defaultStream for keys that may read several */
     public static List<Route> of(
-            EventPages pages, AppliedState state, ReaderPool readers, Cursors cursors, String defaultStream) {
+            EventPages pages, AppliedState state, ReaderPool readers, Cursors cursors, DefaultStream defaultStream) {
         PulseRoutes routes = new PulseRoutes(
                 new PulseStream.Ports(pages, state, new StreamGrowth(state), readers, cursors), defaultStream);
         PulseForm form = new PulseForm();
@@ -115,7 +116,8 @@ public final class PulseRoutes {
             if (readable.size() == 1) {
                 return readable.get(0);
             }
-            if (!identity.may(Scope.READ, defaultStream)) {
+            String usual = defaultStream.name();
+            if (!identity.may(Scope.READ, usual)) {
                 throw new HttpFailure(
                         ErrorCode.UNKNOWN_STREAM,
                         readable.isEmpty()
@@ -123,7 +125,7 @@ public final class PulseRoutes {
                                 : "expected a key that may read one stream, but it may read "
                                         + String.join(", ", readable));
             }
-            return Streams.named(defaultStream, ports.state(), view).name();
+            return Streams.named(usual, ports.state(), view).name();
         }
     }
 

@@ -72,7 +72,7 @@ public record Definitions(List<SinkType> sinkTypes) {
             Member.of(
                             "tables",
                             Member.set(0, SourceChanges.MAX_TABLES, table -> table),
-                            "The tables with which a missing publication is created.")
+                            "The tables that the publication must have. Missing ones are added to it.")
                     .byDefault(Member.array(List.of())));
 
     private static final List<Setting<?>> OF_STREAM = List.of(

@@ -1,21 +1,22 @@
 package dev.penstock.broker.http.resources;
 
 import dev.penstock.broker.DidYouMean;
-import dev.penstock.broker.config.DatabaseUrl;
+import dev.penstock.broker.groups.Warning;
 import dev.penstock.broker.http.api.GroupBackfill;
 import dev.penstock.broker.http.groups.RedriveAllowPolicy;
-import dev.penstock.broker.plan.GroupFilter;
 import dev.penstock.broker.plan.PulseMark;
+import dev.penstock.broker.plan.filter.ValueExpression;
 import dev.penstock.broker.resources.Change;
 import dev.penstock.broker.resources.Kind;
 import dev.penstock.broker.resources.Plan;
 import dev.penstock.broker.resources.Problem;
 import dev.penstock.broker.resources.Resource;
+import dev.penstock.broker.settings.GroupSettings;
+import dev.penstock.broker.sinks.stored.SinkService;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupName;
-import dev.penstock.storage.model.SourceState;
 import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.model.Webhook;
@@ -118,27 +119,15 @@ final class PlanChecks {
                 "",
                 "the leader has no master key to encrypt secrets with; configure cluster.master_key on all nodes");
         switch (resource.kind()) {
-            case SOURCE -> checkSource(resource);
+            case SOURCE ->
+                warn(
+                        resource,
+                        ports.sources()
+                                .preview(requests.source(resource), ResourceRequests.newTables(change))
+                                .join());
             case STREAM -> {}
             case KEY -> checkKey(resource);
             default -> checkGroup(change);
-        }
-    }
-
-    private void checkSource(Resource source) {
-        String database = DatabaseUrl.parse(source.text("url")).database();
-        Optional<SourceState> other = read(view -> view.source(source.name()))
-                .filter(known -> !known.database().equals(database)
-                        || !known.slot().equals(source.text("slot"))
-                        || !known.publication().equals(source.text("publication")));
-        if (other.isPresent() && !ports.sources().isConfigured(source.name())) {
-            problems.add(source.problem(
-                    "",
-                    "its stream is read from the database " + other.get().database() + " with the slot "
-                            + other.get().slot() + " and the publication "
-                            + other.get().publication() + ", which cannot change; give the source another name"));
-        } else {
-            warn(source, ports.sources().preview(requests.source(source)).join());
         }
     }
 
@@ -178,7 +167,9 @@ final class PlanChecks {
         if (change.sets("dead_letter_group") && !config.deadLetterGroup().isEmpty()) {
             checkDeadLetterGroup(group, config.deadLetterGroup());
         }
-        GroupFilter filter = GroupFilter.compile(config);
+        Map<String, ValueExpression> ofSink = group.kind() == Kind.SINK ? expressions(requests.sink(group)) : Map.of();
+        List<Warning> found =
+                ports.backfills().filterCheck().warnings(config, GroupSettings.transformOf(config), ofSink, stream);
         switch (group.kind()) {
             case SINK -> ports.sinks().check(requests.sink(group));
             case WEBHOOK -> checkEndpoint(change);
@@ -202,8 +193,12 @@ final class PlanChecks {
                         "the tag " + PulseMark.TAG + " is reserved for the streams of Prisma Pulse");
         }
         if (config.queue().isEmpty()) {
-            warn(group, ports.backfills().filterCheck().warnings(config.filter(), filter, stream));
+            warn(group, Warning.texts(found));
         }
+    }
+
+    private static Map<String, ValueExpression> expressions(SinkService.Wanted sink) {
+        return sink.type().expressions(sink.values()::get);
     }
 
     private void checkEndpoint(Change change) {

@@ -6,6 +6,7 @@ import dev.penstock.broker.http.api.SinkMembers;
 import dev.penstock.broker.keys.KeyService;
 import dev.penstock.broker.keys.MasterKey;
 import dev.penstock.broker.ports.AppliedState;
+import dev.penstock.broker.ports.DefaultStream;
 import dev.penstock.broker.settings.SettingCodec;
 import dev.penstock.broker.sinks.stored.SinkService;
 import dev.penstock.broker.sources.BackfillService;
@@ -30,7 +31,7 @@ public record ResourcePorts(
         SinkService sinks,
         KeyService keys,
         Optional<MasterKey> masterKey,
-        String defaultStream,
+        DefaultStream defaultStream,
         IntSupplier formedAtLevel) {
 
     SettingCodec codec() {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.broker.DidYouMean;
 import dev.penstock.broker.Excerpt;
 import dev.penstock.broker.http.api.GroupNames;
+import dev.penstock.broker.ports.DefaultStream;
 import dev.penstock.broker.resources.Kind;
 import dev.penstock.broker.resources.Problem;
 import dev.penstock.broker.resources.Resource;
@@ -40,7 +41,7 @@ public final class ResourceReader {
     }
 
     public static List<Problem> problemsOf(Definitions definitions, ObjectNode document) {
-        ResourceReader reader = new ResourceReader(definitions, "main");
+        ResourceReader reader = new ResourceReader(definitions, DefaultStream.MAIN);
         reader.read(document);
         return reader.problems();
     }

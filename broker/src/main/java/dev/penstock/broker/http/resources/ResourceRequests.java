@@ -1,5 +1,6 @@
 package dev.penstock.broker.http.resources;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.broker.http.JsonMembers;
 import dev.penstock.broker.http.api.CreateGroup;
@@ -24,6 +25,7 @@ import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.QueueConfig;
 import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.TaggedFields;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -46,10 +48,28 @@ record ResourceRequests(ResourcePorts ports, Set<String> namedSlots, boolean una
         return SourceChanges.described(source.name(), Member.body(members));
     }
 
-    CompletableFuture<SourceService.Added> add(Resource source) {
+    CompletableFuture<SourceService.Added> add(Change change) {
+        Resource source = change.resource();
         return unattended && namedSlots.contains(source.name())
-                ? ports.sources().addUnattended(source(source))
-                : ports.sources().add(source(source));
+                ? ports.sources().addUnattended(source(source), newTables(change))
+                : ports.sources().replace(source(source), newTables(change));
+    }
+
+    /** Returns the tables that a change adds to a source. Its others may have been dropped since. */
+    static List<String> newTables(Change change) {
+        Set<String> known =
+                Set.copyOf(change.before().map(ResourceRequests::tables).orElse(List.of()));
+        return tables(change.resource()).stream()
+                .filter(table -> !known.contains(table))
+                .toList();
+    }
+
+    static List<String> tables(Resource source) {
+        return source.members()
+                .path("tables")
+                .valueStream()
+                .map(JsonNode::asText)
+                .toList();
     }
 
     GroupConfig config(Resource group) {

@@ -18,6 +18,7 @@ import dev.penstock.broker.ports.DaemonThreads;
 import dev.penstock.broker.ports.ErrorCode;
 import dev.penstock.broker.ports.Refused;
 import dev.penstock.broker.resources.Change;
+import dev.penstock.broker.resources.Kind;
 import dev.penstock.broker.resources.Plan;
 import dev.penstock.broker.resources.Planner;
 import dev.penstock.broker.resources.Problem;
@@ -26,6 +27,7 @@ import dev.penstock.replicator.postgres.ClusterPaused;
 import dev.penstock.storage.machine.MachineView;
 import java.net.InetAddress;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -123,7 +125,13 @@ public final class ResourceRoutes {
             // The checks of a file connect to its databases.
             throw new HttpFailure(ErrorCode.NOT_READY, ClusterPaused.MESSAGE);
         }
-        ResourceReader reader = new ResourceReader(ports.definitions(), ports.defaultStream());
+        Set<String> sources = document.path(Kind.SOURCE.section())
+                .valueStream()
+                .map(source -> source.path("name").asText())
+                .filter(name -> !name.isEmpty())
+                .collect(Collectors.toSet());
+        ResourceReader reader =
+                new ResourceReader(ports.definitions(), ports.defaultStream().with(sources));
         List<Resource> present = new StoredResources(ports).all();
         Plan plan = Planner.plan(reader.read(document), present, prune);
         return new PlanChecks(

@@ -50,7 +50,12 @@ final class ResourceWriter {
             return;
         }
         switch (resource.kind()) {
-            case SOURCE -> requests.add(resource).join();
+            case SOURCE -> {
+                requests.add(change).join();
+                if (!change.creates()) {
+                    ports.backfills().filterCheck().refresh(resource.name()).join();
+                }
+            }
             case STREAM -> {
                 awaitSource(resource.name(), false);
                 StreamApi.Wanted wanted = Definitions.limits(resource.members().path("retention"));

@@ -15,6 +15,7 @@ import dev.penstock.broker.settings.GroupSettings;
 import dev.penstock.broker.settings.Setting;
 import dev.penstock.broker.settings.SinkFields;
 import dev.penstock.broker.settings.SinkSettings;
+import dev.penstock.broker.sources.FilterCheck;
 import dev.penstock.broker.webhooks.RouteSettings;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.AddedSource;
@@ -24,6 +25,7 @@ import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.SourceSetup;
 import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.StreamState;
+import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TaggedFields;
 import dev.penstock.storage.model.Webhook;
 import dev.penstock.storage.model.WebhookState;
@@ -58,7 +60,24 @@ record StoredResources(ResourcePorts ports) {
                 .filter(key -> !key.revoked() && !ports.keys().isConfigured(key.id()))
                 .forEach(key -> all.add(key(key)));
         all.sort(Comparator.comparing(Resource::kind).thenComparing(Resource::name));
-        return all;
+        return all.stream().map(this::asCaptured).toList();
+    }
+
+    /** Leaves out those tables of a source that its publication lacks, so that a plan shows them. Waits for Postgres. */
+    private Resource asCaptured(Resource resource) {
+        List<String> tables = resource.kind() == Kind.SOURCE ? ResourceRequests.tables(resource) : List.of();
+        if (tables.isEmpty()) {
+            return resource;
+        }
+        FilterCheck check = ports.backfills().filterCheck();
+        check.refresh(resource.name()).join();
+        ObjectNode members = resource.members().deepCopy();
+        members.set(
+                "tables",
+                Member.array(tables.stream()
+                        .filter(table -> !check.isLeftOut(resource.name(), TableName.parseOrPublic(table)))
+                        .toList()));
+        return resource(Kind.SOURCE, members);
     }
 
     private Resource resource(Kind kind, ObjectNode members) {

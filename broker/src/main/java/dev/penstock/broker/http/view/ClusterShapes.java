@@ -18,7 +18,7 @@ final class ClusterShapes {
                     stream database slot publication phase epoch timeline last_commit_lsn host role origin numeric bigint
                     lag_seconds retained_wal_bytes wal_limit_bytes""", SCALAR)
             .withPartOf("stop_reason", ForeignText::beforeQuote)
-            .without("warnings");
+            .without("warnings url password_file");
 
     private static final Shape TABLE = Shape.of(
                     "name published partitioned partition_of key replica_identity estimated_rows problem")

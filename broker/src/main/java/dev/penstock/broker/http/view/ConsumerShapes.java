@@ -23,7 +23,7 @@ final class ConsumerShapes {
             .without("body");
 
     private static final Shape CONSUMER = Shape.of(
-                    "name stream state ordering backlog in_flight delayed dead_letters backfills")
+                    "name stream state ordering backlog in_flight delayed dead_letters backfills needs_full_identity")
             .with("backfill_recipients", ClusterShapes.RECIPIENTS);
 
     static final Shape GROUP = CONSUMER.with("""

@@ -151,9 +151,26 @@ record ShapeEvaluation(EventShape shape) {
     void addMembers(Expression part, Set<RowMember> members) {
         if (part instanceof Expression.Member member) {
             members.add(RowMember.of(member));
+        } else if (part instanceof Computed.Choice) {
+            addChosen(operands(part), members);
         } else if (!(part instanceof Expression.Joined) || of(part).equals(Outcomes.ANY)) {
             operands(part).forEach(operand -> addMembers(operand, members));
         }
+    }
+
+    /** @param parts pairs of a condition and its value, and then the value for all other events */
+    private void addChosen(List<Expression> parts, Set<RowMember> members) {
+        for (int i = 0; i + 1 < parts.size(); i += 2) {
+            Outcomes condition = of(parts.get(i));
+            addMembers(parts.get(i), members);
+            if (condition.mayBeTrue()) {
+                addMembers(parts.get(i + 1), members);
+            }
+            if (condition.equals(Outcomes.of(true))) {
+                return;
+            }
+        }
+        addMembers(parts.get(parts.size() - 1), members);
     }
 
     static List<Expression> operands(Expression part) {

@@ -5,6 +5,7 @@ import dev.penstock.broker.plan.filter.Computed.Operand;
 import dev.penstock.broker.plan.filter.Parser.Part;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -95,6 +96,13 @@ public final class ValueExpression {
     /** Returns the columns that the expression names, except those that it tests with {@code has}. */
     public Set<String> columns() {
         return Collections.unmodifiableSet(columns.keySet());
+    }
+
+    /** Returns the members that the value depends on for events of this shape. */
+    public Set<RowMember> members(EventShape shape) {
+        Set<RowMember> read = new LinkedHashSet<>();
+        new ShapeEvaluation(shape).addMembers(whole.expression(), read);
+        return read;
     }
 
     /** Returns an error with the caret and the nearest name for the first of the {@link #columns} that is not known. */

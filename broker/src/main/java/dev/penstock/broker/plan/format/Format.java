@@ -17,6 +17,11 @@ public enum Format implements MessageShape {
         return name().toLowerCase(Locale.ROOT);
     }
 
+    /** Returns whether those who read this format expect the old values of all columns. */
+    public boolean promisesOldValues() {
+        return this == DEBEZIUM;
+    }
+
     public static Optional<Format> named(String word) {
         return Arrays.stream(values()).filter(one -> one.word().equals(word)).findFirst();
     }

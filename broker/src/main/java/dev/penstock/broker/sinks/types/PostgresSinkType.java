@@ -15,7 +15,10 @@ import dev.penstock.sinks.postgres.Server;
 import dev.penstock.storage.model.GroupConfig;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** The sink that writes copies of tables, or an audit table, to a Postgres. */
@@ -103,6 +106,15 @@ final class PostgresSinkType implements SinkType {
                 CREATE_TABLES,
                 TRUNCATE,
                 SKIP_TRIGGERS);
+    }
+
+    @Override
+    public Map<String, ValueExpression> expressions(Function<Setting<?>, Optional<?>> values) {
+        Map<String, ValueExpression> all = new TreeMap<>(SinkType.super.expressions(values));
+        if (values.apply(WRITE_MODE).filter("audit"::equals).isPresent()) {
+            all.put("write_mode audit", ValueExpression.compile("changes"));
+        }
+        return all;
     }
 
     @Override

@@ -1,8 +1,13 @@
 package dev.penstock.broker.sinks.types;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.broker.plan.filter.ValueExpression;
 import dev.penstock.broker.settings.Setting;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * One type of sink. Validation, the JSON of requests and responses, the stored form, the options of the command line, the
@@ -33,6 +38,18 @@ public interface SinkType {
      */
     default boolean usesOffsetsAsVersions() {
         return false;
+    }
+
+    /** Returns what the sink reads of each event, by the name of the setting, so that it is warned of missing old values. */
+    default Map<String, ValueExpression> expressions(Function<Setting<?>, Optional<?>> values) {
+        Map<String, ValueExpression> all = new TreeMap<>();
+        for (Setting<?> setting : settings()) {
+            if (setting.type().label().equals("EXPRESSION")) {
+                values.apply(setting)
+                        .ifPresent(text -> all.put(setting.name(), ValueExpression.compileText(text.toString())));
+            }
+        }
+        return all;
     }
 
     /**

@@ -2288,6 +2288,9 @@ paths:
               properties:
                 stream: { $ref: '#/components/schemas/Name' }
                 filter: { $ref: '#/components/schemas/Filter' }
+                mode: { enum: [changes, rows], default: changes }
+                key_columns: { type: object, additionalProperties: { type: array, items: { type: string } }, description: 'As of a group, for the warnings.' }
+                transform: { $ref: '#/components/schemas/Transform', description: 'As of a group, for the warnings.' }
                 last: { type: integer, minimum: 1, maximum: 10000, default: 1000 }
                 preview: { $ref: '#/components/schemas/PreviewBytes' }
             examples:
@@ -2314,6 +2317,7 @@ paths:
                   not_matched: { type: integer, minimum: 0 }
                   failed: { type: integer, minimum: 0, description: Events that would be delivered because the expression fails on them. }
                   warnings: { $ref: '#/components/schemas/FilterWarnings' }
+                  needs_full_identity: { $ref: '#/components/schemas/NeedsFullIdentity' }
                   matches:
                     type: array
                     maxItems: 100
@@ -2391,6 +2395,7 @@ paths:
                         error: { type: string, description: Why the transform has failed. }
                   scan: { $ref: '#/components/schemas/Scan' }
                   warnings: { type: array, items: { type: string }, description: Sentences for people about the filter and the transform. }
+                  needs_full_identity: { $ref: '#/components/schemas/NeedsFullIdentity' }
               examples:
                 tried:
                   value: { stream: main, results: [], warnings: [], scan: { from: '0000000000000000', to: '0000000000000000', complete: true,
@@ -2755,8 +2760,8 @@ paths:
       tags: [sources]
       summary: Add a source. Its changes go into a stream with the same name.
       description: >-
-        The database is checked first; one that cannot be read is not added. If the source exists already, its settings are replaced, such as
-        host and password. Database, slot and publication have to stay the same once it was reached.
+        The database is checked first; one that cannot be read is not added. If the source exists already, what the request names is changed,
+        and the rest stays. Database, slot and publication have to stay the same once it was reached.
       security: [{ bearer: [admin] }]
       requestBody:
         required: true
@@ -2851,6 +2856,56 @@ paths:
         '401': { $ref: '#/components/responses/Unauthenticated' }
         '403': { $ref: '#/components/responses/Forbidden' }
         '404': { $ref: '#/components/responses/UnknownSource' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+    patch:
+      operationId: updateSource
+      tags: [sources]
+      summary: Change an added source. What is not named stays.
+      description: The database is checked first. The source connects again, and continues at its position.
+      security: [{ bearer: [admin] }]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties:
+                url: { $ref: '#/components/schemas/ConnectionString' }
+                password: { type: string, description: Replaces the password or its file. }
+                password_file: { type: string, description: 'Instead of `password`: name of a file in `node.secrets_dir` of each node.' }
+                tables: { type: array, maxItems: 1000, items: { type: string }, description: Those that the publication lacks are added to it. }
+                # settings: change of a source
+                numeric: { anyOf: [{ enum: [string, number] }, { type: 'null' }], description: "Format of numeric values. A string keeps every digit in every parser. Null restores the default." }
+                bigint: { anyOf: [{ enum: [number, text, safe] }, { type: 'null' }], description: "Format of bigint values. JavaScript rounds large numbers: text writes all values as strings, safe only those beyond 2^53. Null restores the default." }
+                # end of settings
+            examples:
+              changed: { value: { bigint: safe } }
+              configured: { value: { bigint: safe } }
+      responses:
+        '200':
+          description: The source after the change.
+          headers: { penstock-log-index: { $ref: '#/components/headers/LogIndex' } }
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/Source' }
+              examples:
+                changed:
+                  value: { name: crm, stream: crm, database: crm, slot: penstock_crm, publication: penstock, phase: intent, state: connecting, code: ok,
+                      detail: null, stop_reason: null, epoch: 1, timeline: 0, last_commit_lsn: 0/0, confirmed_lsn: 0/0, durable_lsn: 0/0, lag_bytes: 0 }
+        '400': { $ref: '#/components/responses/Invalid' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '404': { $ref: '#/components/responses/UnknownSource' }
+        '409':
+          description: The database cannot be read with these settings, or the source is in the nodes' configuration. Nothing was changed.
+          content:
+            application/problem+json:
+              schema: { $ref: '#/components/schemas/Problem' }
+              examples:
+                configured:
+                  value: { type: 'urn:penstock:problem:source-conflict', title: The state of the source does not allow this, status: 409,
+                      code: SOURCE_CONFLICT, detail: "the source 'main' stands in each node's penstock.yaml", request_id: 9f0c }
         '503': { $ref: '#/components/responses/Unavailable' }
     delete:
       operationId: removeSource
@@ -3257,6 +3312,58 @@ paths:
                 refused:
                   value: { type: 'urn:penstock:problem:source-conflict', title: The state of the source does not allow this, status: 409,
                       code: SOURCE_CONFLICT, detail: 'publication: no such table: public.no_such_table', request_id: 9f0c }
+        '503': { $ref: '#/components/responses/Unavailable' }
+
+  /v1/sources/{source}/replica-identity:
+    parameters: [{ $ref: '#/components/parameters/Source' }]
+    post:
+      operationId: setFullIdentity
+      tags: [sources]
+      summary: Give tables and their partitions REPLICA IDENTITY FULL, all or none.
+      description: Their updates and deletes then have all old values, for which Postgres writes the whole old row to the WAL.
+      security: [{ bearer: [admin] }]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [tables]
+              properties:
+                tables: { type: array, maxItems: 1000, items: { type: string }, description: '`schema.table` each.' }
+                as: { $ref: '#/components/schemas/OtherRole' }
+                dry_run: { type: boolean, default: false, description: 'Return the statements, and run none.' }
+            examples:
+              usual: { value: { tables: [public.orders], dry_run: true } }
+              refused: { value: { tables: [public.no_such_table] } }
+      responses:
+        '200':
+          description: The statements and their cost.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [statements, applied, cost]
+                properties:
+                  statements: { type: array, items: { type: string }, description: None if all tables had that identity. }
+                  applied: { type: boolean, description: False after a dry run. }
+                  cost: { type: string, description: Sentences for people. }
+              examples:
+                usual: { value: { statements: [], applied: false, cost: Postgres then writes the whole old row to the WAL. } }
+        '400': { $ref: '#/components/responses/Invalid' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '404': { $ref: '#/components/responses/UnknownSource' }
+        '409':
+          description: A table does not exist, the change would harm the application, or Postgres refused. Nothing was changed.
+          content:
+            application/problem+json:
+              schema: { $ref: '#/components/schemas/Problem' }
+              examples:
+                refused:
+                  value: { type: 'urn:penstock:problem:source-conflict', title: The state of the source does not allow this, status: 409,
+                      code: SOURCE_CONFLICT, detail: "no such table: public.no_such_table", request_id: 9f0c }
         '503': { $ref: '#/components/responses/Unavailable' }
 
   /v1/sources/{source}/accept-gap:
@@ -4391,7 +4498,7 @@ components:
       in: path
       required: true
       schema: { $ref: '#/components/schemas/Name' }
-      examples: { usual: { value: main }, unknown_source: { value: no-such-source }, removed: { value: crm }, dropped: { value: crm } }
+      examples: { usual: { value: main }, unknown_source: { value: no-such-source }, changed: { value: crm }, removed: { value: crm }, dropped: { value: crm } }
     Backfill:
       name: backfill
       in: path
@@ -5001,6 +5108,8 @@ components:
         lag_bytes: { type: integer, minimum: 0 }
         host: { type: [string, 'null'], description: '`host:port`, or several with commas between them. Null if the source was removed.' }
         role: { type: [string, 'null'] }
+        url: { type: string, description: 'The connection string of an added source, without its password.' }
+        password_file: { type: string }
         origin: { enum: [configuration, cluster, null] }
         # settings: source
         numeric: { enum: [string, number], description: "Format of numeric values. A string keeps every digit in every parser." }
@@ -5009,7 +5118,7 @@ components:
         lag_seconds: { type: [number, 'null'], description: Age of the newest stored change while more are pending. Null if unknown. }
         retained_wal_bytes: { type: [integer, 'null'], description: WAL that the slot retains. Null if unknown. }
         wal_limit_bytes: { type: [integer, 'null'], description: 'Retained WAL at which Postgres may invalidate the slot; -1 without a limit. Null if unknown.' }
-        warnings: { type: array, items: { type: string }, description: 'Only when the source is added: an adopted slot, or tables that its publication lacks.' }
+        warnings: { type: array, items: { type: string }, description: 'Only when the source is added or changed: an adopted slot, or tables that its publication lacks.' }
 
     Series: { type: array, items: { type: [number, 'null'] }, description: 'A value for each step; null if it is unknown.' }
     ConnectionString: { type: string, maxLength: 4096,
@@ -5214,6 +5323,11 @@ components:
         actions: { type: array, maxItems: 1000, items: { $ref: '#/components/schemas/Action' } }
         where: { type: string, maxLength: 4096, description: Expression over the values of the event. }
 
+    NeedsFullIdentity:
+      type: array
+      items: { type: string }
+      description: The tables that lack the old values which `warnings` are about. `setFullIdentity` adds them. Missing if there are none.
+
     FilterWarnings:
       type: array
       items: { type: string }
@@ -5324,6 +5438,7 @@ components:
         backfill_recipients: { $ref: '#/components/schemas/BackfillRecipients' }
         unpublished_tables: { type: array, items: { type: string }, description: 'Tables of the filter that the source does not publish, because they are misspelt, renamed, not created yet, or published by partition. Missing if there are none.' }
         warnings: { $ref: '#/components/schemas/FilterWarnings' }
+        needs_full_identity: { $ref: '#/components/schemas/NeedsFullIdentity' }
         missing_columns: { type: array, items: { type: string }, description: 'Columns of the expression or of `key_columns` that the source does not publish, for example after they were renamed, and `changes.…` for old values that need REPLICA IDENTITY FULL. Missing if there are none.' }
         state: { enum: [active, paused] }
         floor: { $ref: '#/components/schemas/Offset', description: The low watermark. The group has finished all events below it. }
@@ -5412,6 +5527,7 @@ components:
         backfill_recipients: { $ref: '#/components/schemas/BackfillRecipients' }
         state: { enum: [active, paused, disabled] }
         warnings: { $ref: '#/components/schemas/FilterWarnings' }
+        needs_full_identity: { $ref: '#/components/schemas/NeedsFullIdentity' }
         reason: { type: [string, 'null'], description: 'Why it is disabled, or why nothing can be sent.' }
         failing_since: { $ref: '#/components/schemas/TimeOrNull', description: Time since which all requests have failed. }
         paused_until: { $ref: '#/components/schemas/TimeOrNull',
@@ -5620,6 +5736,7 @@ components:
         delayed: { type: integer, minimum: 0, description: Events that wait for their next attempt. }
         dead_letters: { type: integer, minimum: 0 }
         warnings: { $ref: '#/components/schemas/FilterWarnings' }
+        needs_full_identity: { $ref: '#/components/schemas/NeedsFullIdentity' }
         backfills: { type: array, items: { type: integer }, description: 'Numbers of the backfills, if `backfill` was requested.' }
         backfill_recipients: { $ref: '#/components/schemas/BackfillRecipients' }
         withheld: { $ref: '#/components/schemas/Withheld' }

@@ -377,11 +377,11 @@ class SourcesApiTest extends OnTestNode {
         assertThat(refused.status()).isEqualTo(400);
         assertThat(refused.text()).contains("expected number, text or safe in 'bigint'");
         assertThat(before).contains("\"numeric\":\"number\",\"bigint\":\"text\"");
-        assertThat(after).contains("\"numeric\":\"string\",\"bigint\":\"safe\"");
+        assertThat(after).contains("\"numeric\":\"number\",\"bigint\":\"safe\"");
         try (MachineView view = node.stored.openView()) {
             AddedSource stored = view.addedSources().get(0);
             assertThat(stored.setup().numeric()).isEmpty();
-            assertThat(stored.settings().tags()).containsExactly(2, 99);
+            assertThat(stored.settings().tags()).containsExactly(1, 2, 99);
         }
     }
 }

@@ -18,7 +18,8 @@ import org.junit.jupiter.api.Test;
 class FilterWarningsForwardTest {
 
     private static final String MISSPELT = "'filter':{'tables':['audit.log'],'where':'record.lien == 1'}";
-    private static final String GOOD = "'filter':{'tables':['audit.log'],'where':'record.line == 1'}";
+    private static final String GOOD =
+            "'filter':{'tables':['audit.log'],'actions':['insert'],'where':'record.line == 1'}";
     private static final String WARNING = "did you mean line?";
 
     private TestNode leader;

@@ -13,6 +13,7 @@ import dev.penstock.broker.http.sqs.SqsResponses;
 import dev.penstock.broker.http.sqs.attributes.RedrivePolicy;
 import dev.penstock.broker.http.sqs.attributes.RequestedAttributes;
 import dev.penstock.broker.http.sqs.attributes.VerbatimAttributes;
+import dev.penstock.broker.ports.DefaultStream;
 import dev.penstock.broker.ports.ErrorCode;
 import dev.penstock.broker.ports.Refused;
 import dev.penstock.storage.model.GroupChange;
@@ -38,10 +39,10 @@ public final class CreateQueue implements RouteHandler {
 
     private final Queues queues;
     private final GroupService groups;
-    private final String defaultStream;
+    private final DefaultStream defaultStream;
 
     /** @param defaultStream of the default source */
-    CreateQueue(Queues queues, GroupService groups, String defaultStream) {
+    CreateQueue(Queues queues, GroupService groups, DefaultStream defaultStream) {
         this.queues = queues;
         this.groups = groups;
         this.defaultStream = defaultStream;
@@ -125,7 +126,7 @@ public final class CreateQueue implements RouteHandler {
             SortedMap<String, String> tags) {
         boolean fifo = GroupName.isFifo(name);
         TagQueue.check(name, tags, Set.of());
-        String stream = tags.getOrDefault(TagQueue.STREAM, defaultStream);
+        String stream = tags.getOrDefault(TagQueue.STREAM, defaultStream.name());
         String group = groupNames.get(0);
         Map<String, String> others = new TreeMap<>(wanted);
         SortedMap<String, String> verbatim = VerbatimAttributes.takeFrom(others, fifo, Map.of());
@@ -182,7 +183,7 @@ public final class CreateQueue implements RouteHandler {
         if (cause instanceof Refused refused && refused.code() == ErrorCode.UNKNOWN_STREAM) {
             return CompletableFuture.failedFuture(
                     SqsFailure.unsupported("Queues are made on the stream of a source, and this cluster has no source '"
-                            + tags.getOrDefault(TagQueue.STREAM, defaultStream) + "': the tag " + TagQueue.STREAM
+                            + tags.getOrDefault(TagQueue.STREAM, defaultStream.name()) + "': the tag " + TagQueue.STREAM
                             + " names another."));
         }
         return CompletableFuture.failedFuture(cause);

@@ -80,7 +80,7 @@ public final class SqsRoutes {
                 operator("SetQueueAttributes", new SetQueueAttributes(queues, groups), Repeat.SAFE),
                 operator("TagQueue", new TagQueue(queues, groups), Repeat.SAFE),
                 operator("UntagQueue", new UntagQueue(queues, groups), Repeat.SAFE),
-                operator("CreateQueue", new CreateQueue(queues, groups, settings.stream()), Repeat.SAFE),
+                operator("CreateQueue", new CreateQueue(queues, groups, settings.defaultStream()), Repeat.SAFE),
                 operator("DeleteQueue", new DeleteQueue(queues, groups), Repeat.NEVER),
                 // Repeated, it would take what came in between.
                 operator("PurgeQueue", new PurgeQueue(queues, groups, settings.purgeIntervalMillis()), Repeat.NEVER));

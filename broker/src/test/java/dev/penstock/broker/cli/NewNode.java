@@ -1,0 +1,64 @@
+package dev.penstock.broker.cli;
+
+import dev.penstock.broker.FreePorts;
+import dev.penstock.broker.boot.Node;
+import dev.penstock.broker.config.ConfigLoader;
+import dev.penstock.broker.config.NodeConfig;
+import dev.penstock.client.PenstockClient;
+import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import java.util.Map;
+
+/** A node as {@code penstock init} makes it without a database, and a Postgres beside it. */
+final class NewNode implements AutoCloseable {
+
+    final EmbeddedPostgres postgres;
+    final CliEnvironment cli;
+    final PenstockClient client;
+    private final Node node;
+
+    NewNode(Path home) throws Exception {
+        postgres = EmbeddedPostgres.builder()
+                .setServerConfig("wal_level", "logical")
+                .setServerConfig("synchronous_commit", "on")
+                .setServerConfig("max_slot_wal_keep_size", "2GB")
+                .start();
+        List<Integer> ports = FreePorts.several(2);
+        CliRun init = CliRun.of(home, "init", "--dir", home.toString());
+        Path file = Path.of(init.out().lines().findFirst().orElseThrow());
+        Files.writeString(
+                file,
+                Files.readString(file)
+                        .replace(":7800'", ":" + ports.get(0) + "'")
+                        .replace(":7900'", ":" + ports.get(1) + "'"));
+        NodeConfig config = ConfigLoader.load(file, Map.of()).config();
+        node = Node.open(config);
+        String url = "http://localhost:" + ports.get(0);
+        String token =
+                config.keys().get(0).id() + "." + config.keys().get(0).secret().reveal();
+        cli = new CliEnvironment(Map.of("PENSTOCK_URL", url, "PENSTOCK_TOKEN", token), home);
+        client = new PenstockClient(URI.create(url), token);
+    }
+
+    void sql(String database, String... statements) throws SQLException {
+        try (Connection connection = postgres.getDatabase("postgres", database).getConnection();
+                Statement statement = connection.createStatement()) {
+            for (String sql : statements) {
+                statement.execute(sql);
+            }
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        node.close();
+        postgres.close();
+    }
+}
