@@ -4,6 +4,7 @@ import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {after, before, describe} from 'node:test';
 import {accessSuite} from './access.js';
+import {backupsSuite} from './backups.js';
 import {clusterSuite} from './cluster.js';
 import {consumersSuite} from './consumers.js';
 import {eventsSuite} from './events.js';
@@ -34,5 +35,6 @@ describe('the console', () => {
     describe('with events', () => eventsSuite(world));
     describe('with groups', () => consumersSuite(world));
     describe('with other keys', () => accessSuite(world));
+    describe('with backups', () => backupsSuite(world));
     describe('with a cluster that changes', () => clusterSuite(world));
 });

@@ -84,10 +84,10 @@ export function startDemo(directory, port) {
 }
 
 /** One node without a source. @param {string} directory @param {number} port */
-export async function startNode(directory, port) {
+export async function startNode(directory, port, settings = '') {
     await penstock(['init', '--nodes', `127.0.0.1:${port}`, '--dir', join(directory, 'single')]);
     const config = join(directory, 'single', '127.0.0.1', 'penstock.yaml');
-    appendFileSync(config, '\nwebhooks:\n  allowed_networks: [127.0.0.1/32]\n');
+    appendFileSync(config, `\nwebhooks:\n  allowed_networks: [127.0.0.1/32]\n${settings}`);
     const node = start(['start', '--config', config]);
     return {
         stop: node.stop,

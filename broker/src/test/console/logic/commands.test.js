@@ -21,6 +21,7 @@ const sink = /** @type {Api.Group} */ ({name: 'copy', delivery: 'sink'});
 const backfill = /** @type {Api.Backfill} */ ({source: 'crm', id: 3});
 
 const EXAMPLES = [
+    actions.startBackupsOver(),
     actions.checkDatabase(database), actions.fixDatabase(database, [], role), actions.listTables(database), actions.addSource(database),
     actions.checkSource('crm'), actions.fixSource('crm', [], role), actions.addTable('crm', 'public.c', role),
     .../** @type {const} */ (['pause', 'resume', 'accept-gap', 'resync']).map((verb) => actions.controlSource('crm', verb)),

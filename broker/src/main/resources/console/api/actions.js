@@ -241,6 +241,9 @@ export const rotateKey = (id, overlap) => post(['keys', id, 'rotate'], words('ke
 /** @type {(id: string) => Api.Action<unknown>} */
 export const revokeKey = (id) => request('DELETE', ['keys', id], words('keys revoke', [id]));
 
+/** @type {() => Api.Action<{changed: boolean}>} */
+export const startBackupsOver = () => post(['backup', 'start-over'], words('backup start-over', [], {yes: true}));
+
 /** @type {(to: string) => Api.Action<{state: string}>} */
 export const transferLeadership = (to) => post(['cluster', 'transfer-leader'], words('cluster transfer-leader', [to]), {to});
 

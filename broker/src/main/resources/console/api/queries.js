@@ -20,6 +20,9 @@ export const cluster = () => get(['cluster']);
 /** @type {() => Api.Query<{alerts: Api.Alert[]}>} */
 export const alerts = () => get(['alerts']);
 
+/** @type {() => Api.Query<Api.Backups>} */
+export const backups = () => get(['backup']);
+
 /** @type {(range: string, group?: string) => Api.Query<Api.Stats>} */
 export const stats = (range, group) => get(['stats'], {range, group});
 

@@ -25,6 +25,14 @@ declare namespace Api {
         cluster_id: string; leader: string | null; term: number; feature_level: number; node?: string; may_fail?: number; nodes: Node[];
         sources: { name: string; state: string; code: string; lag_bytes: number }[];
     }
+    interface Backup {
+        name: string; history: string | null; own: boolean; early: boolean; created_at: string; events: number; bytes: number;
+    }
+    interface Backups {
+        target: string | null; no_gap: boolean; newest: string | null; newest_at: string | null; failure: string | null;
+        obstacle?: string | null; history?: string | null; backups?: Backup[];
+        sources: { name: string; covered: boolean; held_wal_bytes: number; retained_wal_bytes: number | null }[];
+    }
     interface Alert {
         code: string; severity: 'critical' | 'warning' | 'info'; subject: string; subject_kind: string; since: string;
         summary: string; fix: string;

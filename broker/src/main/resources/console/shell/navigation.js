@@ -17,6 +17,7 @@ const SECTIONS = [
     ['Row history', 'history', ['history']],
     ['Groups', 'consumer', ['consumers', 'new-consumer', 'try']],
     ['Cluster', 'cluster', ['cluster']],
+    ['Backups', 'backup', ['backups']],
     ['Keys', 'key', ['keys']],
     ['Audit', 'audit', ['audit']],
 ];

@@ -14,6 +14,7 @@ const PAGES = {
     'new-consumer': () => import('../walk/new-consumer.js'),
     'try/*': () => import('../walk/try.js'),
     'cluster': () => import('../cluster/cluster.js'),
+    'backups': () => import('../backups/backups.js'),
     'keys': () => import('../access/keys.js'),
     'audit': () => import('../access/audit.js'),
 };
