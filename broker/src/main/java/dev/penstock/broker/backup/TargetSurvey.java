@@ -58,9 +58,12 @@ record TargetSurvey(
     private static Optional<Obstacle> missing(
             KnownBackup known, String cluster, List<Entry> own, BackupCatalog catalog) {
         BackupId expected = new BackupId(known.number(), cluster, known.index());
-        boolean found = own.stream()
+        List<BackupId> since = own.stream()
                 .map(Entry::id)
-                .anyMatch(id -> id.equals(expected) || (id.number() > known.number() && id.index() >= known.index()));
+                .filter(id -> id.index() >= known.index())
+                .toList();
+        boolean found =
+                since.contains(expected) || (!since.isEmpty() && since.get(0).number() > known.number());
         return found || known.startsOver() || catalog.damaged().containsKey(expected)
                 ? Optional.empty()
                 : Optional.of(new Obstacle(

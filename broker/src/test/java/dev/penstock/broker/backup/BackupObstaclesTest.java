@@ -80,6 +80,7 @@ class BackupObstaclesTest {
 
         assertThat(c.stepAfter(HOUR)).isEmpty();
         c.backUpByCommand();
+        c.backUpByCommand();
         c.stepAfter(5);
         assertThat(c.obstacle()).contains(Obstacle.Kind.MISSING);
         assertThat(c.backedUp()).isZero();

@@ -99,12 +99,22 @@ public final class BackupWriter {
                     "the rows of the cluster's snapshot do not match its digest; make another node the leader");
         }
         Manifest manifest = new Manifest(summary, files);
-        lock.requireHeld();
-        if (options.early) {
-            put(summary.id().earlyFile(), new byte[0]);
-        }
-        put(summary.id().file(), manifest.encode());
+        publish(manifest, options.early);
         return new Written(summary, manifest.bytes(), writtenBytes);
+    }
+
+    /** A manifest must not stay in a directory that has taken the place of the one with its files. */
+    private void publish(Manifest manifest, boolean early) throws IOException {
+        BackupId id = manifest.summary().id();
+        lock.requireHeld();
+        if (early) {
+            put(id.earlyFile(), new byte[0]);
+        }
+        put(id.file(), manifest.encode());
+        if (!lock.isHeld()) {
+            target.delete(id.file());
+            throw new IOException(target + " was replaced while backup " + id + " was written");
+        }
     }
 
     private BackupSummary summary(long number, List<StreamState> streams, long nowMillis) throws IOException {

@@ -93,9 +93,13 @@ final class TargetLock implements AutoCloseable {
 
     /** Fails if somebody has deleted the lock, or if the target is another one than at the start, as after an unmount. */
     void requireHeld() throws IOException {
-        if (!target.list(FOLDER).containsKey(name(writtenMillis))) {
+        if (!isHeld()) {
             throw new IOException("the lock of the " + purpose + " has vanished from " + target);
         }
+    }
+
+    boolean isHeld() throws IOException {
+        return target.list(FOLDER).containsKey(name(writtenMillis));
     }
 
     private String name(long millis) {
