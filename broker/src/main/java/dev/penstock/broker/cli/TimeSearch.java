@@ -5,6 +5,7 @@ import dev.penstock.client.EventQuery;
 import dev.penstock.client.PenstockClient;
 import dev.penstock.client.StartAt;
 import dev.penstock.client.StreamInfo;
+import dev.penstock.storage.model.Numbering;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -21,7 +22,7 @@ final class TimeSearch {
     static long shortlyBefore(PenstockClient client, StreamInfo stream, Instant time) {
         long low = Long.parseLong(stream.earliest());
         long high = Long.parseLong(stream.latest());
-        if (high - low != stream.events()) {
+        if (high >= Numbering.LOWEST_JUMP) {
             // The offsets jump after a restore. Nodes that can do this can also search by time.
             EventQuery query = EventQuery.OLDEST.startingAt(StartAt.time(time));
             return Long.parseLong(
