@@ -10,7 +10,7 @@ import software.amazon.awssdk.core.interceptor.Context;
 import software.amazon.awssdk.core.interceptor.ExecutionAttributes;
 import software.amazon.awssdk.core.interceptor.ExecutionInterceptor;
 import software.amazon.awssdk.http.SdkHttpRequest;
-import software.amazon.awssdk.profiles.ProfileFile;
+import software.amazon.awssdk.profiles.ProfileFileSystemSetting;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.retries.StandardRetryStrategy;
 import software.amazon.awssdk.retries.api.BackoffStrategy;
@@ -21,6 +21,12 @@ final class SdkClients {
 
     /** For a call with all its attempts. */
     private static final Duration CALL_TIMEOUT = Duration.ofMinutes(4);
+
+    static {
+        // The SDK parses the user's profiles even for a client that has its own, and fails if they are malformed.
+        System.setProperty(ProfileFileSystemSetting.AWS_CONFIG_FILE.property(), "/dev/null");
+        System.setProperty(ProfileFileSystemSetting.AWS_SHARED_CREDENTIALS_FILE.property(), "/dev/null");
+    }
 
     private SdkClients() {}
 
@@ -34,9 +40,7 @@ final class SdkClients {
                 .defaultsMode(DefaultsMode.STANDARD)
                 .fipsEnabled(false)
                 .dualstackEnabled(false)
-                .overrideConfiguration(settings -> settings.defaultProfileFile(
-                                ProfileFile.aggregator().build())
-                        .retryStrategy(retries(attempts))
+                .overrideConfiguration(settings -> settings.retryStrategy(retries(attempts))
                         .apiCallTimeout(CALL_TIMEOUT)
                         .addExecutionInterceptor(new UnderscoredHost(host)));
     }

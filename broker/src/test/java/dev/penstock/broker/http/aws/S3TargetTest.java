@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import software.amazon.awssdk.profiles.ProfileFileLocation;
 
 /** What Amazon S3 documents and SeaweedFS does not do. */
 class S3TargetTest {
@@ -63,6 +65,14 @@ class S3TargetTest {
         assertThat(put.header("x-amz-security-token")).isEqualTo("session");
         assertThat(put.header("authorization")).contains("/us-east-1/s3/");
         assertThat(put.headers().keySet()).noneMatch(name -> name.contains("checksum") || name.contains("trailer"));
+    }
+
+    @Test
+    void shouldKeepTheSdkAwayFromTheUsersProfiles() throws IOException {
+        open(server.url(), "").close();
+
+        assertThat(List.of(ProfileFileLocation.configurationFilePath(), ProfileFileLocation.credentialsFilePath()))
+                .containsOnly(Path.of("/dev/null"));
     }
 
     @ParameterizedTest
