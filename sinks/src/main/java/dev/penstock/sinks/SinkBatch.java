@@ -1,6 +1,7 @@
 package dev.penstock.sinks;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The events of one call of {@link Sink#send}. There is at least one, and each has its JSON, key and offset.
@@ -18,10 +19,14 @@ public record SinkBatch(
      * @param stream offsets can be compared only if this is equal
      * @param group terms and generations can be compared only if this is equal; it differs between clusters, and for a
      *     group that is deleted and created again
+     * @param restore present in a cluster that was restored from a backup
      */
-    public record Origin(String stream, String group) {
-
+    public record Origin(String stream, String group, Optional<Restore> restore) {
         public static final Origin NONE = new Origin("", "");
+
+        public Origin(String stream, String group) {
+            this(stream, group, Optional.empty());
+        }
     }
 
     /** Makes a batch that gets all the memory which it asks for. */

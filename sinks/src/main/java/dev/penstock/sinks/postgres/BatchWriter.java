@@ -27,13 +27,18 @@ final class BatchWriter {
     private static final Outcome ALTERED = Outcome.unavailable("a table of the destination is being altered");
 
     /** @param change is empty if the event changes nothing */
-    private record Item(long offset, Optional<Change> change) {}
+    private record Item(SinkEvent event, Optional<Change> change) {
+        long offset() {
+            return event.offset();
+        }
+    }
 
     private final Session session;
     private final PostgresSettings settings;
     private final Source source;
     private final Feedback feedback;
     private final Position position;
+    private final Repeats repeats;
     private final BulkInserts bulk;
     private Tables tables;
     private CopyChanges copies;
@@ -44,6 +49,7 @@ final class BatchWriter {
         this.source = source;
         this.feedback = new Feedback(session, source);
         this.position = new Position(session, settings, term);
+        this.repeats = new Repeats(session, settings, source, position);
         this.bulk = new BulkInserts(session);
         this.tables = new Tables(session, settings, feedback);
         this.copies = new CopyChanges(settings, source, tables);
@@ -68,7 +74,7 @@ final class BatchWriter {
         tables = new Tables(session, settings, feedback);
         copies = new CopyChanges(settings, source, tables);
         Run second = new Run(batch, deadline, true);
-        return second.outcomes(second.write());
+        return second.outcomes(second.noted(second.write()));
     }
 
     /** One attempt at a batch. */
@@ -100,6 +106,22 @@ final class BatchWriter {
             return ofItems.isAccepted() ? ofNext : ofItems;
         }
 
+        /** Stores a refusal, because a restored cluster would take the dead letter for an event that is written. */
+        Outcome noted(Outcome outcome) {
+            if (!SqlFailures.isOfEvent(outcome)
+                    || !repeats.matter(batch.events().get(written))) {
+                return outcome;
+            }
+            try {
+                session.begin();
+                position.storeRefusal(batch, batch.events().get(written).offset());
+                session.commit();
+                return outcome;
+            } catch (SQLException e) {
+                return SqlFailures.of(e);
+            }
+        }
+
         private Outcome read(List<Item> items) {
             try {
                 long excessBytes = 0;
@@ -115,7 +137,7 @@ final class BatchWriter {
                     if (excessBytes > 0 && !batch.memory().reserve(excessBytes)) {
                         return BatchMemory.WAITS;
                     }
-                    items.add(new Item(event.offset(), change));
+                    items.add(new Item(event, change));
                 }
                 return Outcome.ACCEPTED;
             } catch (InvalidEventException e) {
@@ -155,13 +177,28 @@ final class BatchWriter {
             }
         }
 
+        /** Returns their changes, without those that a lost cluster has written. */
+        private List<Change> changes(List<Item> items) throws SQLException, NotWritten {
+            Stream<Item> wanted = items.stream();
+            if (batch.origin().restore().isPresent()) {
+                List<SinkEvent> events = items.stream()
+                        .filter(item -> item.change.isPresent())
+                        .map(Item::event)
+                        .toList();
+                Set<Long> repeated =
+                        repeats.among(events, batch, batch.origin().restore().get());
+                wanted = wanted.filter(item -> !repeated.contains(item.offset()));
+            }
+            return wanted.flatMap(item -> item.change.stream()).toList();
+        }
+
         private void commit(List<Item> items) throws SQLException, NotWritten {
             session.begin();
             Set<Long> stored = position.lock(batch, offsets(items));
-            List<Item> fresh =
-                    items.stream().filter(item -> !stored.contains(item.offset)).toList();
-            List<Change> changes =
-                    fresh.stream().flatMap(item -> item.change.stream()).toList();
+            List<Item> fresh = items.stream()
+                    .filter(item -> !stored.contains(item.offset()))
+                    .toList();
+            List<Change> changes = changes(fresh);
             Map<TableName, TargetTable> targets = new LinkedHashMap<>();
             changes.forEach(change -> targets.put(change.table().name(), change.table()));
             feedback.refusePublished(Stream.concat(position.tables().stream(), targets.keySet().stream())

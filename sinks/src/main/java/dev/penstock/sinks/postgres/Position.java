@@ -1,11 +1,13 @@
 package dev.penstock.sinks.postgres;
 
 import dev.penstock.sinks.Outcome;
+import dev.penstock.sinks.Restore;
 import dev.penstock.sinks.SinkBatch;
 import dev.penstock.storage.model.TableName;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.LongSummaryStatistics;
@@ -19,6 +21,9 @@ import java.util.UUID;
  * <p>The sink's row in {@code penstock_sinks} has the highest term and generation. Each transaction locks it first, so the
  * transactions of a sink take turns, and those of a former leader or from before a seek are refused. A sink that is created
  * again may be in a new cluster with lower terms, so a group that the row does not list yet always takes over.
+ *
+ * <p>A restored cluster has a row of its own, whose stream ends with its history. It thus fences no other cluster, and can read what
+ * the lost one has written.
  */
 final class Position {
 
@@ -37,6 +42,9 @@ final class Position {
               groups = case when p.groups @> excluded.groups then p.groups else excluded.groups || p.groups[1 : 9] end
             where p.term <= excluded.term and p.generation <= excluded.generation or not p.groups @> excluded.groups
             """;
+
+    /** Ends the group of a row with the offset of a refused event. Such an event can be settled without being written. */
+    private static final String REFUSED = "/refused";
 
     private static final String EXISTS = "select from pg_catalog.pg_tables where schemaname = ? and tablename = ?";
 
@@ -86,16 +94,25 @@ final class Position {
         int locked = session.update(
                 "insert into " + sinks.sql() + LOCK,
                 sink,
-                origin.stream(),
+                origin.restore()
+                        .map(restore -> stream(batch, restore.history()))
+                        .orElse(origin.stream()),
                 term,
                 batch.generation(),
                 batch.lowWatermark(),
                 origin.group());
         if (locked == 0) {
-            throw new NotWritten(Outcome.unavailable("a later leader has written to the destination, or the sink has"
-                    + " written there after a seek; if the cluster was restored from a backup, delete the sink's rows in "
-                    + sinks.text() + " and " + batches.text()));
+            throw new NotWritten(Outcome.unavailable(
+                    "a later leader has written to the destination, or the sink has" + " written there after a seek"));
         }
+        return stored(batch, origin.group(), offsets);
+    }
+
+    private static String stream(SinkBatch batch, UUID history) {
+        return batch.origin().stream() + "/" + history;
+    }
+
+    private Set<Long> stored(SinkBatch batch, String group, long[] offsets) throws SQLException {
         LongSummaryStatistics range = Arrays.stream(offsets).summaryStatistics();
         return Set.copyOf(session.query(
                 "select pg_catalog.unnest(offsets) from " + batches.sql()
@@ -103,11 +120,49 @@ final class Position {
                         + " intersect select pg_catalog.unnest(cast(? as bigint[]))",
                 row -> row.getLong(1),
                 sink,
-                origin.group(),
+                group,
                 batch.generation(),
                 range.getMin(),
                 range.getMax(),
                 offsets));
+    }
+
+    /** Returns the positions that other clusters have stored for this sink, as far as they concern these offsets. */
+    List<OtherPosition> ofOthers(SinkBatch batch, Restore restore, long[] offsets) throws SQLException {
+        Set<String> ancestors = new HashSet<>(Set.of(batch.origin().stream()));
+        restore.ancestors().forEach(history -> ancestors.add(stream(batch, history)));
+        return session.query(
+                "select stream, generation, settled_below, groups[1], written_at from " + sinks.sql()
+                        + " where sink = ? and pg_catalog.starts_with(stream, ?) and stream <> ?",
+                row -> new OtherPosition(
+                        ancestors.contains(row.getString(1)) && row.getLong(2) == batch.generation(),
+                        row.getLong(3),
+                        stored(batch, row.getString(4), offsets),
+                        stored(batch, row.getString(4) + REFUSED, offsets),
+                        row.getTimestamp(5).toInstant()),
+                sink,
+                batch.origin().stream(),
+                stream(batch, restore.history()));
+    }
+
+    /** Notes a refused event for a restored cluster. The note is kept for longer than backups usually are. */
+    void storeRefusal(SinkBatch batch, long offset) throws SQLException {
+        String group = batch.origin().group() + REFUSED;
+        // Only the oldest notes are looked at, however many there are.
+        session.update(
+                "delete from " + batches.sql() + " where ctid = any (array(select ctid from " + batches.sql()
+                        + " where sink = ? and of_group = ? order by generation, last_offset limit 10)) and keep_until < pg_catalog.now()",
+                sink,
+                group);
+        session.update(
+                "insert into " + batches.sql()
+                        + " values (?, ?, ?, ?, ?, ?, pg_catalog.now() + interval '1 year') on conflict do nothing",
+                sink,
+                group,
+                batch.generation(),
+                offset,
+                offset,
+                new long[] {offset});
     }
 
     /** Puts the sink and the term into the name of the session, where the next leader finds them. */

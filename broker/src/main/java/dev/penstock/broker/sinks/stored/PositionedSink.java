@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
+import java.util.function.Supplier;
 
 /**
  * Tells a sink where its group stands, and records each gap in the source before its event is settled.
@@ -21,7 +22,7 @@ import java.util.function.LongUnaryOperator;
 record PositionedSink(
         Sink sink,
         Optional<Outcome> refusal,
-        SinkBatch.Origin origin,
+        Supplier<SinkBatch.Origin> origin,
         LongUnaryOperator lowWatermark,
         Function<SinkFields.Gap, CompletableFuture<?>> recordGap)
         implements Sink {
@@ -47,7 +48,7 @@ record PositionedSink(
                 batch.events(),
                 generation,
                 batch.deliveries(),
-                origin,
+                origin.get(),
                 lowWatermark.applyAsLong(generation),
                 batch.memory()));
         // A record changes the sink's revision, which closes the sink. So it comes after the batch.

@@ -1,6 +1,7 @@
 package dev.penstock.broker.sinks.stored;
 
 import dev.penstock.sinks.Outcome;
+import dev.penstock.sinks.Restore;
 import dev.penstock.sinks.Sink;
 import dev.penstock.sinks.SinkBatch;
 import java.util.List;
@@ -63,7 +64,8 @@ final class RedactingSink implements Sink {
     }
 
     private Outcome redacted(Outcome outcome) {
-        return outcome.isAccepted()
+        // The runner knows that reason by its text, in which a password such as "backup" must not be hidden.
+        return outcome.isAccepted() || outcome.equals(Restore.UNCERTAIN)
                 ? outcome
                 : new Outcome(
                         outcome.fault(),

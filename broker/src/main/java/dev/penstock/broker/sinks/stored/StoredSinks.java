@@ -11,13 +11,16 @@ import dev.penstock.broker.sinks.SinkSpec;
 import dev.penstock.broker.sinks.types.Destination;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.Outcome.Fault;
+import dev.penstock.sinks.Restore;
 import dev.penstock.sinks.SinkBatch;
 import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.ClusterHistory;
 import dev.penstock.storage.model.ErrorText;
 import dev.penstock.storage.model.ForeignText;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.Numbering;
 import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.model.TaggedFields;
 import java.time.Clock;
@@ -28,6 +31,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -157,14 +161,16 @@ public final class StoredSinks implements SinkCatalog {
                 () -> new PositionedSink(
                         to.sinks().get(),
                         refusal(sink),
-                        origin(sink),
+                        origins(sink),
                         generation -> lowWatermark(sink.id(), generation),
                         gap -> service.write(sink.name(), sink.id(), group -> changing(SinkFields.recording(gap)))));
     }
 
+    /** A version without histories has used offsets again when it restored a cluster. */
     private Optional<Outcome> refusal(GroupState sink) {
         SinkFields fields = SinkFields.of(sink.config());
-        boolean restored = !fields.cluster().equals(cluster());
+        boolean restored = !fields.cluster().equals(cluster())
+                && state.history().flatMap(ClusterHistory::parent).isEmpty();
         return restored && service.destinations().type(fields.type()).usesOffsetsAsVersions()
                 ? Optional.of(RESTORED)
                 : Optional.empty();
@@ -174,11 +180,43 @@ public final class StoredSinks implements SinkCatalog {
         return service.destinations().cluster();
     }
 
-    /** A restored cluster has another id, so the position that the old one stored at the destination does not count. */
+    /** The offsets of a restored stream can jump while the sink is open. */
+    private Supplier<SinkBatch.Origin> origins(GroupState sink) {
+        SinkBatch.Origin plain = origin(sink);
+        Optional<ClusterHistory> restored =
+                state.history().filter(history -> history.parent().isPresent());
+        return () ->
+                new SinkBatch.Origin(plain.stream(), plain.group(), restored.map(history -> restore(sink, history)));
+    }
+
+    private Restore restore(GroupState sink, ClusterHistory history) {
+        try (MachineView view = state.openView()) {
+            return new Restore(
+                    history.id(),
+                    history.ancestors().stream()
+                            .flatMap(ancestor -> ancestor.id().stream())
+                            .toList(),
+                    history.index(),
+                    view.numbering(sink.streamId()).jumps().stream()
+                            .map(Numbering.Jump::shown)
+                            .toList(),
+                    SinkFields.of(sink.config()).cluster().equals(restoredAs()));
+        }
+    }
+
+    /** Tells this restore from any other, even if the id of a cluster is used again. */
+    private String restoredAs() {
+        return cluster()
+                + state.history()
+                        .filter(history -> history.parent().isPresent())
+                        .map(history -> "/" + history.id())
+                        .orElse("");
+    }
+
     private SinkBatch.Origin origin(GroupState sink) {
         String stream = SinkFields.of(sink.config()).streamOrigin();
         return new SinkBatch.Origin(
-                stream, stream + "/" + cluster() + "/" + sink.id() + "/" + sink.createdWallMillis());
+                stream, stream + "/" + restoredAs() + "/" + sink.id() + "/" + sink.createdWallMillis());
     }
 
     private long lowWatermark(int groupId, long generation) {
@@ -198,9 +236,9 @@ public final class StoredSinks implements SinkCatalog {
     @Override
     public CompletableFuture<?> disable(SinkSpec sink, String reason) {
         TaggedFields fields = SinkFields.disabling(reason);
-        if (reason.equals(RESTORED.reason())) {
+        if (reason.equals(RESTORED.reason()) || reason.equals(Restore.UNCERTAIN.reason())) {
             // A restore stops the sink only once, so that the operator can resume it.
-            fields = fields.changedBy(SinkFields.belongingTo(cluster()));
+            fields = fields.changedBy(SinkFields.belongingTo(restoredAs()));
         }
         GroupChange pause = new GroupChange.Builder().paused(true).build().withSettings(fields);
         return write(sink, pause)
