@@ -3,9 +3,6 @@ package dev.penstock.cluster.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.penstock.client.Backups;
-import dev.penstock.client.ClientOptions;
-import dev.penstock.client.PenstockClient;
 import dev.penstock.cluster.api.BrokerApi;
 import dev.penstock.cluster.check.Delivery;
 import dev.penstock.cluster.check.Settlement;
@@ -14,63 +11,41 @@ import dev.penstock.cluster.load.ConsumerRecord;
 import dev.penstock.cluster.load.Ledger;
 import dev.penstock.cluster.load.LogReader;
 import dev.penstock.cluster.load.Workload;
-import dev.penstock.cluster.process.BrokerProgram;
-import dev.penstock.cluster.process.ClusterPlan;
-import dev.penstock.cluster.process.FreePorts;
-import dev.penstock.cluster.process.ManagedProcess;
 import dev.penstock.cluster.process.NodeSpec;
 import dev.penstock.cluster.rig.ClusterRig;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Loses all nodes under load, and restores a backup on other ports. */
 @Tag("slow")
-class BackupClusterIT {
+class BackupClusterIT extends OnBackedUpCluster {
 
-    private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final String GROUP = "workers";
-
-    @TempDir
-    Path directory;
 
     private final Ledger ledger = new Ledger(true);
     private final Map<Consumer, Thread> consumers = new HashMap<>();
-    private TestPostgres postgres;
-    private TestCluster cluster;
-    private ClusterRig rig;
     private Workload workload;
 
     private void start(String... settings) throws Exception {
-        postgres = TestPostgres.embedded(Map.of());
-        cluster = TestCluster.start(postgres, settings);
-        rig = cluster.rig();
+        startCluster(settings);
         workload = new Workload(postgres.server().jdbcUrl(), ledger, 200, 1);
     }
 
     @AfterEach
     void stop() throws Exception {
         stopConsumers();
-        for (AutoCloseable part : Arrays.asList(workload, cluster, postgres)) {
-            if (part != null) {
-                part.close();
-            }
+        if (workload != null) {
+            workload.close();
         }
     }
 
@@ -188,72 +163,10 @@ class BackupClusterIT {
     }
 
     private void loseAllAndRestore(int nodes) throws Exception {
-        rig.cluster().killAll();
-        for (NodeSpec lost : rig.plan().nodes()) {
-            rig.process(lost.id()).kill();
-            Directories.delete(lost.dataDirectory());
-        }
+        loseAll();
         stopConsumers();
-        List<String> program = BrokerProgram.command();
-        rig.configure(IntStream.rangeClosed(1, nodes)
-                .mapToObj(i -> ClusterPlan.node(
-                        "n" + i,
-                        FreePorts.one(),
-                        FreePorts.one(),
-                        cluster.directory().resolve("new" + i),
-                        program))
-                .toList());
-        for (NodeSpec node : rig.plan().nodes()) {
-            Files.writeString(
-                    node.config(),
-                    Files.readString(node.config())
-                            .replace(rig.plan().clusterId(), "restored")
-                            .replace(rig.plan().clusterSecret(), "new-secret-".repeat(4)));
-            penstock("backup", "restore", target(), "--config", node.config().toString());
-        }
-        rig.cluster().startAll();
-        rig.cluster().awaitReady(TIMEOUT);
-    }
-
-    private String target() {
-        return directory.resolve("backups").toString();
-    }
-
-    private PenstockClient client() {
-        return new PenstockClient(
-                rig.plan().nodes().stream().map(node -> URI.create(node.http())).toList(),
-                rig.plan().key().token(),
-                ClientOptions.defaults());
-    }
-
-    private String penstock(String... arguments) throws Exception {
-        List<String> command = new ArrayList<>(List.of(
-                "env",
-                "PENSTOCK_URL=" + rig.nodes().get(0).url(),
-                "PENSTOCK_TOKEN=" + rig.plan().key().token()));
-        command.addAll(BrokerProgram.command());
-        command.addAll(List.of(arguments));
-        ManagedProcess process = ManagedProcess.start(
-                "penstock", command, directory, Files.createTempFile(directory, "command-", ".txt"));
-        if (!process.awaitExit(TIMEOUT)) {
-            process.kill();
-        }
-        assertThat(process.exitCode()).as(process.logTail()).isZero();
-        return process.logTail();
-    }
-
-    private boolean isCovered() {
-        return client().backups().status().sources().stream().anyMatch(Backups.Slot::covered);
-    }
-
-    private void awaitAlerts(Predicate<String> expected) {
-        PenstockClient client = client();
-        await().atMost(TIMEOUT).until(() -> client.json("/v1/alerts"), expected);
-    }
-
-    private String slotPosition() throws SQLException {
-        return postgres.query("select confirmed_flush_lsn from pg_replication_slots where plugin = 'pgoutput'")
-                .get(0);
+        restore(nodes);
+        client().sources().takeSlot(ClusterRig.STREAM);
     }
 
     private long awaitMoreEvents() throws InterruptedException {
