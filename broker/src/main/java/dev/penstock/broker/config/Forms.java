@@ -105,10 +105,10 @@ final class Forms {
     }
 
     private static Object bool(String text) {
-        if (!text.equals("true") && !text.equals("false")) {
+        if (!text.equalsIgnoreCase("true") && !text.equalsIgnoreCase("false")) {
             throw new IllegalArgumentException("neither true nor false");
         }
-        return text.equals("true");
+        return text.equalsIgnoreCase("true");
     }
 
     private static Path path(String text, Path baseDirectory) {

@@ -118,7 +118,7 @@ class SettingsMappingTest {
                 secret_access_key: { env: DB_PASSWORD }
                 ca_file: /etc/penstock/s3.crt
                 session_token: session
-                virtual_host: true
+                virtual_host: True
                 proxy: none
             aws:
               credentials: web_identity
