@@ -61,6 +61,9 @@ async function behindAPrefix(world, context) {
     await api(world.demo(), 'POST', 'groups', {name: 'proxied'});
     await inTab(world.browser, `${base}/console#key=${token}&to=try/proxied`, async (tab) => {
         await sees(tab, `url=${base}/v1/groups/proxied`);
+        const [manual] = await Promise.all([tab.waitForEvent('popup'), press(tab, 'Java client')]);
+        await sees(manual.locator(':target'), 'Java client');
+        await manual.close();
         await press(tab, 'Sources');
         await sees(tab, 'Streaming');
         await assertAccessible(tab);

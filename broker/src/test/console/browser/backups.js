@@ -3,7 +3,7 @@ import {renameSync} from 'node:fs';
 import {join} from 'node:path';
 import {it} from 'node:test';
 import {startNode} from './programs.js';
-import {assertAccessible, inTab, play, press, sees, type} from './tab.js';
+import {assertAccessible, play, press, sees, signIn} from './tab.js';
 
 /** @param {import('./tab.js').Tab} tab @param {string} target */
 async function loseTheTarget(tab, target) {
@@ -31,11 +31,7 @@ export function backupsSuite(world) {
         const directory = join(world.directory, 'backed-up');
         const target = join(directory, 'target');
         const node = await startNode(directory, world.port + 10, `backup: {target: '${target}', interval: 3s, keep: 3}\n`);
-        context.after(node.stop);
-        await inTab(world.browser, await node.link(), async (tab) => {
-            await type(tab, 'Key', /PENSTOCK_TOKEN=.*/.exec(node.clientEnv)?.[0] ?? '');
-            await press(tab, 'Sign in');
-            await loseTheTarget(tab, target);
-        });
+        context.after(() => node.stop());
+        await signIn(world, await node.address(), (tab) => loseTheTarget(tab, target));
     });
 }

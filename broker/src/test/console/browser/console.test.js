@@ -9,7 +9,9 @@ import {clusterSuite} from './cluster.js';
 import {consumersSuite} from './consumers.js';
 import {eventsSuite} from './events.js';
 import {freePorts, startDemo} from './programs.js';
+import {snippetsSuite} from './snippets.js';
 import {launch} from './tab.js';
+import {tutorialsSuite} from './tutorials.js';
 import {walkSuite} from './walk.js';
 
 describe('the console', () => {
@@ -32,8 +34,10 @@ describe('the console', () => {
     });
 
     describe('on a node without a source', () => walkSuite(world));
+    describe('with the tutorials of others', () => tutorialsSuite(world));
     describe('with events', () => eventsSuite(world));
     describe('with groups', () => consumersSuite(world));
+    describe('with programs to copy', () => snippetsSuite(world));
     describe('with other keys', () => accessSuite(world));
     describe('with backups', () => backupsSuite(world));
     describe('with a cluster that changes', () => clusterSuite(world));

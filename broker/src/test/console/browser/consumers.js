@@ -14,14 +14,14 @@ async function groupWithRows(demo, name, settings) {
 
 /** @param {DemoInfo} demo @param {string} name @param {number} count */
 async function receive(demo, name, count) {
-    /** @type {{receipt: string, event: {record: {note: string}}}[]} */
+    /** @type {{receipt: string, event: {record?: {note: string}, note?: string}}[]} */
     const messages = [];
     while (messages.length < count) {
         const {messages: more} = await api(demo, 'POST', `groups/${name}/receive`, {max: 10, wait: '30s'});
         assert.notEqual(more.length, 0, `${name} has only ${messages.length} messages`);
         messages.push(...more);
     }
-    return {receipts: messages.map(({receipt}) => receipt), notes: messages.map(({event}) => event.record.note).sort()};
+    return {receipts: messages.map(({receipt}) => receipt), notes: messages.map(({event}) => (event.record ?? event).note).sort()};
 }
 
 /** @type {Scene} */
@@ -59,10 +59,38 @@ async function redrive(tab, demo) {
     assert.deepEqual((await receive(demo, 'failing', 1)).notes, ['two']);
     await press(tab, 'All dead letters');
     await sees(tab.getByRole('link', {name: /^Dead letters/}), '2');
-    await press(tab, 'Drop all');
-    await sees(tab, 'Drop 2 dead letters of failing?');
-    await press(tab.getByRole('dialog'), 'Drop all');
+    await press(tab, 'Delete all');
+    await sees(tab, 'Delete 2 dead letters of failing?');
+    await press(tab.getByRole('dialog'), 'Delete all');
     await sees(tab, 'There are no dead letters');
+}
+
+/** The messages of this group are bare rows. @type {Scene} */
+async function searchAndSelect(tab, demo) {
+    await groupWithRows(demo, 'sorted', {max_deliveries: 1, transform: {format: 'row'}});
+    await api(demo, 'POST', 'groups/sorted/nack', {receipts: (await receive(demo, 'sorted', 3)).receipts, error: 'Card declined'});
+    await visit(tab, '#/consumers/sorted?tab=dead-letters');
+    await sees(tab.getByRole('row').nth(3), 'Card declined');
+    await type(tab, 'Search the dead letters', 'THREE');
+    await sees(tab, 'Select the matches');
+    await press(tab, /^Show/);
+    await sees(tab, '"note": "three"');
+    await press(tab, 'All dead letters');
+    await tick(tab, /^Select event/);
+    await assertAccessible(tab);
+    await press(tab, 'Redrive selected');
+    await press(tab.getByRole('dialog'), 'Redrive selected');
+    await sees(tab, 'No dead letter matches');
+    assert.deepEqual((await receive(demo, 'sorted', 1)).notes, ['three']);
+
+    const {token} = await api(demo, 'POST', 'keys', {scopes: ['view']});
+    await assert.rejects(api({...demo, token}, 'GET', 'groups/sorted/dead-letters?search=one'), /lacks the scope consume:sorted/);
+
+    await type(tab, 'Search the dead letters', 'declined');
+    await press(tab, 'Select the matches');
+    await press(tab, 'Delete selected');
+    await press(tab.getByRole('dialog'), 'Delete selected');
+    await sees(tab, '2 dead letters of sorted are deleted.');
 }
 
 /** @type {Scene} */
@@ -95,5 +123,6 @@ async function repair(tab, demo) {
 export function consumersSuite(world) {
     it('should seek a group after a preview', () => play(world, seek));
     it('should show a dead letter with its error, and redrive it', () => play(world, redrive));
+    it('should search dead letters, and redrive or delete the selected ones', () => play(world, searchAndSelect));
     it('should discard, retry and pause, and ask before it deletes', () => play(world, repair));
 }

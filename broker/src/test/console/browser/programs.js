@@ -37,10 +37,10 @@ export async function listen(server, port = 0) {
     return /** @type {import('node:net').AddressInfo} */ (server.address()).port;
 }
 
-/** A port with all the neighbours that the demo and a single node take. It is below the ports of outgoing connections. */
+/** A port with all the neighbours that the demo, a single node and an endpoint take. It is below those of outgoing connections. */
 export async function freePorts() {
     for (let first = 28_400; ; first += 200) {
-        const probes = [0, 1, 2, 10, 50, 100, 101, 102, 110].map((distance) => ({server: createServer(), port: first + distance}));
+        const probes = [0, 1, 2, 10, 20, 50, 100, 101, 102, 110].map((distance) => ({server: createServer(), port: first + distance}));
         const results = await Promise.allSettled(probes.map(({server, port}) => listen(server, port)));
         await Promise.all(probes.map(({server}) => new Promise((closed) => server.close(closed))));
         if (results.every(({status}) => status === 'fulfilled')) {
@@ -52,22 +52,23 @@ export async function freePorts() {
 /** @param {string[]} words */
 export const penstock = async (words) => (await promisify(execFile)(LAUNCHER, words, {env: ENVIRONMENT})).stdout;
 
-/** @param {string[]} words */
-function start(words) {
-    const child = spawn(LAUNCHER, words, {env: ENVIRONMENT, stdio: ['ignore', 'pipe', 'pipe']});
+/** @param {string[]} words @param {{program?: string, cwd?: string, env?: NodeJS.ProcessEnv}} [options] */
+export function start(words, {program = LAUNCHER, cwd, env = ENVIRONMENT} = {}) {
+    const child = spawn(program, words, {cwd, env, stdio: ['ignore', 'pipe', 'pipe']});
     const ended = once(child, 'exit');
     let output = '';
     [child.stdout, child.stderr].forEach((stream) => stream.on('data', (text) => (output += text)));
     return {
         /** @template T @param {string} what @param {(output: string) => T | Promise<T>} look */
         until: (what, look) => until(what, () => {
-            if (child.exitCode !== null) {
-                throw new Error(`penstock ${words[0]} has ended: ${output}`);
+            if (child.exitCode) {
+                throw new Error(`${program} ${words[0]} has failed`);
             }
             return look(output);
-        }),
-        async stop() {
-            child.kill();
+        }).catch((cause) => Promise.reject(new Error(`${cause.message}: ${output}`))),
+        /** @param {NodeJS.Signals} [signal] */
+        async stop(signal) {
+            child.kill(signal);
             await ended;
         },
     };
@@ -83,17 +84,15 @@ export function startDemo(directory, port) {
     return {stop: demo.stop, info, ready: () => demo.until('the demo', () => existsSync(file))};
 }
 
-/** One node without a source. @param {string} directory @param {number} port */
+/** One node without a source, as the README starts it. @param {string} directory @param {number} port */
 export async function startNode(directory, port, settings = '') {
-    await penstock(['init', '--nodes', `127.0.0.1:${port}`, '--dir', join(directory, 'single')]);
-    const config = join(directory, 'single', '127.0.0.1', 'penstock.yaml');
-    appendFileSync(config, `\nwebhooks:\n  allowed_networks: [127.0.0.1/32]\n${settings}`);
+    await penstock(['init', '--nodes', `localhost:${port}`, '--dir', directory]);
+    const config = join(directory, 'localhost', 'penstock.yaml');
+    appendFileSync(config, `\n${settings}`);
     const node = start(['start', '--config', config]);
-    return {
-        stop: node.stop,
-        clientEnv: readFileSync(join(directory, 'single', 'client.env'), 'utf8'),
-        link: () => node.until('the link to the console', (output) => /http:\S+\/console\//.exec(output)?.[0]),
-    };
+    const token = /PENSTOCK_TOKEN='?([^'\s]*)/.exec(readFileSync(join(directory, 'client.env'), 'utf8'))?.[1] ?? '';
+    const link = () => node.until('the link to the console', (output) => /http:\S+\/console\//.exec(output)?.[0]);
+    return {stop: node.stop, address: async () => ({console_url: await link(), token})};
 }
 
 /**

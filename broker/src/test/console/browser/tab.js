@@ -12,7 +12,8 @@ export function launch() {
     const executablePath = (process.env.PATH ?? '').split(delimiter)
         .flatMap((folder) => ['chromium', 'chromium-browser', 'google-chrome'].map((name) => join(folder, name))).find(existsSync);
     assert.ok(executablePath, 'these tests need Chromium on the PATH (apt-get install chromium)');
-    return chromium.launch({executablePath, args: ['--disable-gpu', '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1']});
+    return chromium.launch({executablePath,
+        args: ['--disable-gpu', '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost']});
 }
 
 /**
@@ -57,7 +58,11 @@ export const tick = (tab, label) => tab.getByRole('checkbox', {name: label}).or(
 /** @param {Tab} tab @param {string} view */
 export const visit = (tab, view) => tab.evaluate((fragment) => (location.hash = fragment), view);
 
-/** In both themes axe-core finds nothing serious, and on a phone nothing is wider than the screen. @param {Tab} tab */
+/**
+ * In both themes axe-core finds nothing serious, and on a phone nothing is wider than the screen. If PENSTOCK_SCREENSHOTS names a
+ * directory, it gets a picture of the page.
+ * @param {Tab} tab
+ */
 export async function assertAccessible(tab) {
     if (!await tab.evaluate(() => 'axe' in window)) {
         await tab.evaluate(axe.source);
@@ -73,6 +78,10 @@ export async function assertAccessible(tab) {
         });
         assert.deepEqual(found, [], `${tab.url()} at ${width} px: ${found}`);
     }
+    if (process.env.PENSTOCK_SCREENSHOTS) {
+        const name = `${Date.now()}${new URL(tab.url()).hash.replace(/\W+/g, '-')}.png`;
+        await tab.screenshot({path: join(process.env.PENSTOCK_SCREENSHOTS, name), fullPage: true});
+    }
 }
 
 /** Opens the demo's link. @param {World} world @param {Scene} scene */
@@ -80,3 +89,21 @@ export const play = (world, scene) => inTab(world.browser, world.demo().console_
     await tab.getByRole('navigation', {name: 'Sections'}).waitFor();
     await scene(tab, world.demo());
 });
+
+/**
+ * Signs in with a line of client.env.
+ * @param {World} world @param {import('./programs.js').Address} node @param {(tab: Tab) => Promise<void>} use
+ */
+export const signIn = (world, node, use) => inTab(world.browser, node.console_url, async (tab) => {
+    await type(tab, 'Key', `PENSTOCK_TOKEN='${node.token}'`);
+    await press(tab, 'Sign in');
+    await tab.getByRole('navigation', {name: 'Sections'}).waitFor();
+    await use(tab);
+});
+
+/** The program that the page offers to copy. @param {Tab} tab @param {string} language */
+export async function snippet(tab, language) {
+    await press(tab.getByRole('group', {name: 'the code'}), language);
+    const chosen = tab.getByRole('button', {name: language, exact: true, pressed: true});
+    return tab.locator('main .code', {has: chosen}).locator('pre').innerText();
+}

@@ -2,11 +2,12 @@
 import assert from 'node:assert/strict';
 import {execFile} from 'node:child_process';
 import {createServer} from 'node:http';
+import {join} from 'node:path';
 import {after, before, it} from 'node:test';
 import {promisify} from 'node:util';
 import {operate} from './operate.js';
 import {listen, sql, startNode, until} from './programs.js';
-import {assertAccessible, inTab, press, sees, tick, type, visit} from './tab.js';
+import {assertAccessible, press, sees, signIn, tick, type, visit} from './tab.js';
 
 /** @typedef {import('./tab.js').Tab} Tab */
 
@@ -140,17 +141,11 @@ export function walkSuite(world) {
     /** @type {Awaited<ReturnType<typeof startNode>>} */
     let node;
     const url = () => world.demo().postgres.replace('postgres@', 'walker:hunter2@').replace(/\w+$/, 'walk');
-    const address = async () => ({console_url: await node.link(), token: /PENSTOCK_TOKEN='?([^'\s]*)/.exec(node.clientEnv)?.[1] ?? ''});
     /** @param {(tab: Tab) => Promise<void>} use */
-    const signedIn = async (use) => inTab(world.browser, await node.link(), async (tab) => {
-        await type(tab, 'Key', /PENSTOCK_TOKEN=.*/.exec(node.clientEnv)?.[0] ?? '');
-        await press(tab, 'Sign in');
-        await tab.getByRole('navigation', {name: 'Sections'}).waitFor();
-        await use(tab);
-    });
+    const signedIn = async (use) => signIn(world, await node.address(), use);
 
     before(async () => {
-        node = await startNode(world.directory, world.port + 10);
+        node = await startNode(join(world.directory, 'single'), world.port + 10);
         await sql(world.demo().postgres, 'create role walker login password \'hunter2\'', 'create database walk owner walker');
         await sql(url(), 'create table invoices (id int primary key, amount int)', 'create table people (id int primary key, name text)',
             'create table notes (id int primary key)', 'insert into people values (1, \'Ada\')');
@@ -183,5 +178,5 @@ export function walkSuite(world) {
     it('should add a table and backfill it', () => signedIn(addTable));
 
     it('should limit the retention, edit groups, rotate a key, resync after a gap and accept a loss',
-        () => signedIn(async (tab) => operate(tab, await address(), url())));
+        () => signedIn(async (tab) => operate(tab, await node.address(), url())));
 }

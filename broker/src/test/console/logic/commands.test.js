@@ -35,8 +35,8 @@ const EXAMPLES = [
     ]),
     actions.discard('billing', '7'), actions.seek('billing', {lsn: '0/16B3748'}),
     actions.seek('billing', {time: '2026-11-21T10:00:00.000Z'}),
-    actions.redrive('billing'), actions.redrive('billing', '7'), actions.dropDeadLetters('billing'),
-    actions.dropDeadLetters('billing', '7'),
+    actions.redrive('billing'), actions.redrive('billing', ['7']), actions.deleteDeadLetters('billing'),
+    actions.deleteDeadLetters('billing', ['7']),
     actions.receive('billing'), actions.testFilter('crm', filter), actions.testEndpoint(endpoint), actions.testWebhook('hook'),
     actions.updateWebhook('hook', {...endpoint, headers: {'X-Token': SECRET, 'X-Old': null}}), actions.rotateSecret('hook', '24h'),
     actions.createKey('app', ['consume:a-*', 'view']), actions.rotateKey('app', '12h'), actions.revokeKey('app'),
@@ -46,7 +46,9 @@ const EXAMPLES = [
     actions.updateGroup('billing', {transform: null}), actions.createSink({...consumer, transform}, 'postgres', destination, definitions),
     actions.testDestination('crm', 'postgres', destination, definitions), actions.testSink('copy'), actions.acceptSinkGap('copy'),
     actions.updateSink('copy', {password: null, truncate: false}, definitions), actions.controlGroup(sink, 'pause'),
-    actions.deleteGroup(sink),
+    actions.deleteGroup(sink), actions.updateSource('crm', {url: database.url, password: SECRET, bigint: 'text'}),
+    actions.setFullIdentity('crm', ['public.a'], role), actions.createGroup({name: 'mail', stream: 'crm', delivery: 'pulse'}),
+    actions.updateWebhook('hook', {url: endpoint.url, path: '', method: 'PUT', batch_size: 5, concurrency: 2}),
 ];
 
 it('should show the commands of commands.txt', () => {

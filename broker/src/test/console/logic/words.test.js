@@ -50,3 +50,10 @@ it('should match the names in scopes as the server does', () => {
     assert.deepEqual([allows(held, 'consume', 'orders-eu'), allows(held, 'consume', 'my-orders-eu')], [true, false]);
     assert.deepEqual([allows(held, 'monitor'), allows(held, 'read')], [true, false]);
 });
+
+it('should not call a group well or paused while its destination has a fault', () => {
+    const group = /** @type {Api.Group} */ ({name: 'copy', delivery: 'sink', backlog: 0});
+    const alerts = /** @type {Api.Alert[]} */ ([{code: 'sink_disabled', subject: 'copy', subject_kind: 'sink'}]);
+    assert.equal(groupStatus({...group, state: 'paused'}, 0, alerts).word, 'Disabled');
+    assert.equal(groupStatus({...group, name: 'other'}, 0, alerts).word, 'Caught up');
+});

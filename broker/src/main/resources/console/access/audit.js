@@ -22,7 +22,8 @@ const outcome = ({outcome: word, status, reason, left_out: more}) => [
 const request = ({operation, object, changes = {}}) => [
     mono(operation),
     object && h('span.hint', isolated(object)),
-    Object.entries(changes).filter(([, value]) => value !== object).map(([name, value]) => h('span.hint', mono(name), ': ', isolated(value))),
+    Object.entries(changes).filter(([, value]) => value !== object)
+        .map(([name, value]) => h('span.hint', mono(name), ': ', isolated(value))),
 ];
 
 /** @param {Api.AuditEntry[]} entries */
@@ -43,7 +44,8 @@ export const page = component(({route}) => {
     const state = useQuery(!refused && query, {everyMillis: 15_000, keep: true});
     const at = (/** @type {string} */ place) => href(['audit'], {...route.query, cursor: place});
     return [
-        PageHead({title: 'Audit', lead: 'Who changed what, and which requests were denied, on all nodes. Reads and previews are not recorded.'}),
+        PageHead({title: 'Audit',
+            lead: 'Who changed what, and which requests were denied, on all nodes. Reads and previews are not recorded.'}),
         !refused && h('div.narrow', fieldRow(
             Field({label: 'Key', type: 'search', value: key, placeholder: 'All keys', onInput: (text) => amend({key: text, cursor: ''})}),
             Select({label: 'Outcome', value: chosen, onChange: (word) => amend({outcome: word, cursor: ''}),

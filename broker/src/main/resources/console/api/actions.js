@@ -23,7 +23,7 @@ const settingOptions = (settings) => ({
 /** @param {Api.NewConsumer} consumer */
 const consumerOptions = (consumer) => ({
     'stream': consumer.stream, ...settingOptions(consumer), 'start': consumer.start, 'ordering': consumer.ordering,
-    'backfill': consumer.backfill, 'exclusive-backfill': consumer.exclusive_backfill,
+    'backfill': consumer.backfill, 'exclusive-backfill': consumer.exclusive_backfill, 'pulse': consumer.delivery === 'pulse',
 });
 
 /** @template {Api.Endpoint} T @param {T} endpoint */
@@ -33,8 +33,10 @@ const masked = (endpoint) => ({
 });
 
 /** @param {Api.Endpoint} endpoint */
-const endpointOptions = ({timeout, headers = {}}) =>
-    ({timeout, header: Object.entries(headers).map(([name, value]) => (value === null ? `${name}:` : `${name}: VALUE`))});
+const endpointOptions = ({path: route, method, timeout, batch_size: size, concurrency, headers = {}}) => ({
+    'path': route, 'path=': route === '', method, timeout, 'batch-size': size, concurrency,
+    'header': Object.entries(headers).map(([name, value]) => (value === null ? `${name}:` : `${name}: VALUE`)),
+});
 
 /** @param {Api.Database} database */
 const databaseOptions = ({slot, publication, tables}) => ({table: tables, slot, publication});
@@ -68,6 +70,21 @@ export function addSource(source) {
     const body = {...source, bigint: 'safe'};
     return /** @type {Api.Action<Api.Source>} */ (postDatabase(['sources'], command, body));
 }
+
+/** @type {(source: string, change: Api.SourceChange) => Api.Action<Api.Source>} */
+export function updateSource(source, change) {
+    const shown = {...change, url: change.url && withoutPassword(change.url), password: change.password && 'PASSWORD'};
+    const command = words('sources update', [source, ...(shown.url ? [shown.url] : [])],
+        {'password-file': shown.password && 'FILE', 'numeric': change.numeric, 'bigint': change.bigint});
+    return {...request('PATCH', ['sources', source], command, change), shown};
+}
+
+/** @type {(source: string, tables: string[], as?: Api.Role, dryRun?: boolean) => Api.Action<Api.FullIdentity>} */
+export const setFullIdentity = (source, tables, as, dryRun) => ({
+    ...post(['sources', source, 'replica-identity'],
+        words('sources replica-identity', [source], {'table': tables, 'as': as?.user, 'dry-run': dryRun}), {tables, as, dry_run: dryRun}),
+    shown: {tables, as: maskedRole(as), dry_run: dryRun},
+});
 
 /** @type {(source: string, tables?: string[]) => Api.Action<Api.Report>} */
 export const checkSource = (source, tables) =>
@@ -111,6 +128,14 @@ export const controlBackfill = ({source, id}, verb) =>
 
 /** @type {(consumer: Api.NewConsumer) => Api.Action<{secret?: string}>} */
 export const createGroup = (consumer) => post(['groups'], words('groups create', [consumer.name], consumerOptions(consumer)), consumer);
+
+/** @type {(base: string, stream: string, name: string, attributes: Record<string, string>) => Api.Action<unknown>} */
+export const createQueue = (base, stream, name, attributes) => ({
+    method: 'POST', path: '', headers: {'Content-Type': 'application/x-amz-json-1.0', 'X-Amz-Target': 'AmazonSQS.CreateQueue'},
+    body: {QueueName: name, Attributes: attributes, tags: {'penstock:stream': stream}}, program: 'aws',
+    command: words('sqs create-queue', [], {'endpoint-url': base, 'queue-name': name, 'tags': `penstock:stream=${stream}`,
+        'attributes': Object.entries(attributes).map((pair) => pair.join('=')).join(',')}),
+});
 
 /** @type {(consumer: Api.NewConsumer, endpoint: Api.Endpoint) => Api.Action<{secret?: string}>} */
 export const createWebhook = (consumer, endpoint) => ({
@@ -169,7 +194,7 @@ export function retryNow(group, offset) {
 }
 
 /** @type {(group: Api.Group) => Api.Action<unknown>} */
-export const deleteGroup = (group) => request('DELETE', [nounOf(group), group.name], words(`${nounOf(group)} rm`, [group.name]));
+export const deleteGroup = (group) => request('DELETE', [nounOf(group), group.name], words(`${nounOf(group)} delete`, [group.name]));
 
 /** @type {(group: string) => Api.Action<unknown>} */
 export const acceptLoss = (group) => post(['groups', group, 'accept-loss'], words('groups accept-loss', [group]));
@@ -181,13 +206,16 @@ export const discard = (group, offset) => post(['groups', group, 'discard'], wor
 export const seek = (group, to, dryRun) =>
     post(['groups', group, 'seek'], words('groups seek', [group], {'to': positionWord(to), 'dry-run': dryRun}), {to, dry_run: dryRun});
 
-/** @type {(group: string, number?: string, offset?: string) => Api.Action<{redriven: number, next: string | null}>} */
-export const redrive = (group, number, offset) => post(['groups', group, 'redrive'],
-    words('dead-letters redrive', number ? [group, number] : [group]), number ? {dead_letters: [number]} : {offset});
+/** @type {(group: string, numbers?: string[], offset?: string) => Api.Action<{redriven: number, next: string | null}>} */
+export const redrive = (group, numbers, offset) => post(['groups', group, 'redrive'],
+    words('dead-letters redrive', [group, ...numbers ?? []]), {dead_letters: numbers, offset});
 
-/** @type {(group: string, number?: string) => Api.Action<{dropped: number, next: string | null}>} */
-export const dropDeadLetters = (group, number) => request('DELETE', ['groups', group, 'dead-letters', ...(number ? [number] : [])],
-    words('dead-letters purge', number ? [group, number] : [group], {all: !number}));
+/**
+ * The request deletes only the first of the numbers, or without them a limited number of dead letters.
+ * @type {(group: string, numbers?: string[]) => Api.Action<{dropped: number, next: string | null}>}
+ */
+export const deleteDeadLetters = (group, numbers) => request('DELETE', ['groups', group, 'dead-letters', ...numbers?.slice(0, 1) ?? []],
+    words('dead-letters purge', [group, ...numbers ?? []], {all: !numbers}));
 
 /** @type {(group: string) => Api.Action<{messages: {receipt: string}[]}>} */
 export const receive = (group) =>
@@ -196,11 +224,11 @@ export const receive = (group) =>
 /** @type {(group: string, receipts: string[]) => Api.Action<unknown>} */
 export const acknowledge = (group, receipts) => post(['groups', group, 'ack'], [], {receipts});
 
-/** @type {(stream: string, filter: Api.Filter) => Api.Action<Api.FilterTest>} */
-export const testFilter = (stream, filter) => ({
+/** @type {(stream: string, filter: Api.Filter, settings?: Api.Settings) => Api.Action<Api.FilterTest>} */
+export const testFilter = (stream, filter, settings) => ({
     ...post(['filters', 'test'],
         words('filters test', filter.where ? [filter.where] : [], {stream, ...filterOptions({...filter, where: ''})}),
-        {stream, filter, last: 1000, preview: 1024}),
+        {stream, filter, ...settings, last: 1000, preview: 1024}),
     rows: true,
 });
 

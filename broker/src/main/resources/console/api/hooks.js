@@ -39,8 +39,8 @@ export function useTask(task, inputs) {
  * Sends a request that changes nothing, and repeats it through an election or a restart, during which the last data stay.
  * @template T
  * @param {Api.Query<T> | Api.Action<T> | false | undefined} request
- * @param {{everyMillis?: number | ((data: T | undefined) => number), timeoutMillis?: number, keep?: boolean}} [options] `keep` leaves
- *     the data of the previous request until those of a new one arrive
+ * @param {{everyMillis?: number | ((data: T | undefined, error: Loaded<T>['error']) => number | undefined), timeoutMillis?: number,
+ *     keep?: boolean}} [options] `keep` leaves the data of the previous request until those of a new one arrive
  * @returns {Loaded<T>}
  */
 export function useQuery(request, {everyMillis, timeoutMillis, keep = false} = {}) {
@@ -56,12 +56,14 @@ export function useQuery(request, {everyMillis, timeoutMillis, keep = false} = {
             }
             const passes = outcome.error?.passes;
             setState((last) => ({id, ...outcome, ...(passes && last.id === id && {data: last.data})}));
-            if (!passes && everyMillis === undefined) {
+            const usual = typeof everyMillis === 'function' ? everyMillis(outcome.data, outcome.error) : everyMillis;
+            const millis = passes ? RETRY_MILLIS : usual;
+            if (millis === undefined) {
                 return;
             }
-            await pause(passes ? RETRY_MILLIS : typeof everyMillis === 'function' ? everyMillis(outcome.data) : everyMillis ?? 0);
+            await pause(millis);
         }
-    }, [id, request && 'method' in request ? 0 : changed]);
+    }, [id, request && 'method' in request && everyMillis === undefined ? 0 : changed]);
     return state.id === id ? {data: state.data, error: state.error} : {data: keep && request ? state.data : undefined, error: undefined};
 }
 

@@ -21,25 +21,26 @@ export class ApiError extends Error {
 /** @param {unknown} thrown */
 export const asApiError = (thrown) => (thrown instanceof ApiError ? thrown : new ApiError(500, 'CONSOLE', String(thrown)));
 
-/** @param {Response} response */
+/** An error of SQS has other members than one of the HTTP API. @param {Response} response */
 async function problemOf(response) {
     const problem = await response.json().catch(() => undefined);
-    return typeof problem?.detail === 'string'
-        ? new ApiError(response.status, problem.code, problem.detail)
+    const [code, detail] = problem?.__type ? [problem.__type, problem.message] : [problem?.code, problem?.detail];
+    return typeof detail === 'string'
+        ? new ApiError(response.status, code, detail)
         : new ApiError(response.status, 'PROXY', `a proxy answered with the status ${response.status}, and no node did`);
 }
 
 /**
  * @template T
- * @param {{method?: string, path: string, body?: object}} request
+ * @param {{method?: string, path: string, headers?: Record<string, string>, body?: object}} request
  * @param {(response: Response) => Promise<T>} read
  * @param {{signal?: AbortSignal, token?: string}} options `token` replaces the key of the session
  */
-async function exchange({method = 'GET', path, body}, read, {signal, token = session.get().token}) {
+async function exchange({method = 'GET', path, headers, body}, read, {signal, token = session.get().token}) {
     try {
         const response = await fetch(`${base}/${path}`, {
             method, signal, body: body && JSON.stringify(body), cache: 'no-store', credentials: 'same-origin',
-            headers: {'Authorization': `Bearer ${token}`, ...(body && {'Content-Type': 'application/json'})},
+            headers: {'Authorization': `Bearer ${token}`, ...(body && {'Content-Type': 'application/json'}), ...headers},
         });
         if (response.ok) {
             return await read(response);

@@ -66,8 +66,8 @@ export const group = (name) => get(['groups', name]);
 /** @type {(group: string, query: QueryValues) => Api.Query<{messages?: Api.Message[], parked?: Api.Message[], next: string | null}>} */
 export const messages = (group, query) => getRows(['groups', group, 'messages'], {...query, events: true, limit: 25});
 
-/** @type {(group: string, offset?: string) => Api.Query<{dead_letters: Api.DeadLetter[], next: string | null}>} */
-export const deadLetters = (group, offset) => getRows(['groups', group, 'dead-letters'], {order: 'desc', offset, events: true, limit: 25});
+/** @type {(group: string, query: QueryValues) => Api.Query<{dead_letters: Api.DeadLetter[], next: string | null}>} */
+export const deadLetters = (group, query) => getRows(['groups', group, 'dead-letters'], {order: 'desc', events: true, limit: 25, ...query});
 
 /** @type {(group: string, number: string, preview?: number) => Api.Query<Api.DeadLetter>} */
 export const deadLetter = (group, number, preview) => getRows(['groups', group, 'dead-letters', number], {preview});

@@ -6,7 +6,10 @@ declare namespace Api {
     /** A GET. `rows` marks a response with values of rows, whose numbers must not be rounded. */
     interface Query<T> { path: string; rows?: boolean; response?: T }
     /** A request with the words of the command that does the same. `shown` is the body without its secrets. */
-    interface Action<T> { method: string; path: string; body?: object; shown?: object; rows?: boolean; command: string[]; response?: T }
+    interface Action<T> {
+        method: string; path: string; headers?: Record<string, string>; body?: object; shown?: object; rows?: boolean;
+        program?: string; command: string[]; response?: T;
+    }
 
     interface Me { id: string; scopes: string[] }
     interface Filter { tables?: string[]; actions?: string[]; where?: string }
@@ -51,7 +54,11 @@ declare namespace Api {
         state: string; code: string; detail: string | null; stop_reason: string | null; epoch: number; confirmed_lsn: string;
         lag_bytes: number; warnings?: string[]; host?: string | null; role?: string | null; origin?: string | null;
         lag_seconds?: number | null; retained_wal_bytes?: number | null; wal_limit_bytes?: number | null;
+        url?: string; password_file?: string; numeric?: string; bigint?: string;
     }
+    interface SourceChange { url?: string; password?: string; numeric?: string; bigint?: string }
+    interface FullIdentity { statements: string[]; applied: boolean; cost: string }
+    interface Warned { warnings?: string[]; needs_full_identity?: string[] }
     interface Database { url: string; name?: string; slot?: string; publication?: string; tables?: string[] }
     interface Role { user: string; password: string }
     interface Finding {
@@ -101,8 +108,8 @@ declare namespace Api {
         mismatch?: { kind: string; detail: string; condition?: string }; doubt?: string;
     }
     interface Trace { groups: Fate[]; counts?: Record<string, number>; next?: string | null }
-    interface FilterTest {
-        matched: number; not_matched: number; failed: number; complete: boolean; warnings?: string[];
+    interface FilterTest extends Warned {
+        matched: number; not_matched: number; failed: number; complete: boolean;
         matches: { offset: string; filter_error?: string; event: Event }[];
     }
 
@@ -110,19 +117,22 @@ declare namespace Api {
         include?: Record<string, string[]>; exclude?: Record<string, string[]>; mask?: Record<string, string[]>;
         rename?: Record<string, Record<string, string>>; format?: string; body?: string; allow_unknown?: boolean;
     }
-    interface TransformTest { results: { offset: string; input: Json; output?: Json; error?: string }[]; warnings?: string[] }
+    interface TransformTest extends Warned { results: { offset: string; input: Json; output?: Json; error?: string }[] }
 
     interface Settings {
         transform?: Transform | null; filter?: Filter; mode?: string; visibility_timeout?: string; max_deliveries?: number; retention?: string;
     }
-    interface Endpoint { url: string; timeout?: string; headers?: Record<string, string | null> }
-    interface NewConsumer extends Settings {
-        name: string; stream: string; start?: string; ordering?: string; backfill?: boolean; exclusive_backfill?: boolean;
+    interface Endpoint {
+        url: string; path?: string; method?: string; timeout?: string; batch_size?: number; concurrency?: number;
+        headers?: Record<string, string | null>;
     }
-    interface Group {
+    interface NewConsumer extends Settings {
+        name: string; stream: string; start?: string; ordering?: string; backfill?: boolean; exclusive_backfill?: boolean; delivery?: 'pulse';
+    }
+    interface Group extends Warned {
         name: string; stream: string; sqs_queue?: string; delivery?: 'pull' | 'webhook' | 'sink' | 'pulse'; visibility_timeout: string;
         delay?: string; max_deliveries: number; dead_letter_group?: string; ordering: string; mode: string; retention: string;
-        filter: Filter; queue?: object; created_at: string; warnings?: string[]; withheld?: string[]; state?: 'active' | 'paused';
+        filter: Filter; queue?: object; created_at: string; withheld?: string[]; state?: 'active' | 'paused';
         transform?: Transform | null; start_offset: string; backlog?: number; in_flight?: number; delayed?: number; ready?: number;
         parked?: number; dead_letters?: number; lost_at_most?: number; oldest_unsettled_age?: number;
         activity?: { since: string; acknowledged_per_second: number | null; last_receive_at: string | null; waiting_receives: number };
@@ -130,12 +140,12 @@ declare namespace Api {
     interface GroupPage { groups: Group[]; total: number; next: number | null }
     interface Message {
         offset: string; table: string | null; action?: string | null; state?: string; delivery_count?: number; ends_at?: string;
-        last_error?: string; key_hash?: string; blocked_by?: Message; event?: Event;
+        last_error?: string; key_hash?: string; blocked_by?: Message; event?: Event | Json;
     }
     interface DeadLetter extends Message { dead_letter: string; reason?: string; died_at: string }
     interface Seek { from: string; to: string; events: number; matching?: { events: number; again: number; skipped: number; exact: boolean } }
-    interface Webhook {
-        name: string; url: string; method: string; timeout: string; headers: string[]; batch_size: number; concurrency: number;
+    interface Webhook extends Warned {
+        name: string; url: string; path?: string; method: string; timeout: string; headers: string[]; batch_size: number; concurrency: number;
         state: 'active' | 'paused' | 'disabled'; reason: string | null; failing_since: string | null; secret?: string;
     }
     type SinkValue = string | number | boolean | string[] | null;
@@ -144,7 +154,7 @@ declare namespace Api {
         name: string; description: string; kind: string; words?: string[]; default?: SinkValue; required: boolean; secret: boolean;
     }
     interface SinkTypes { types: { name: string; description: string; settings: SinkSetting[] }[]; settings: SinkSetting[] }
-    interface Sink {
+    interface Sink extends Warned {
         name: string; type: string; destination: string; settings: SinkSettings; state: 'active' | 'paused' | 'disabled';
         reason: string | null; failure: string | null; failing_since: string | null; gap: { offset: string } | null;
     }

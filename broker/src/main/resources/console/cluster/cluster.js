@@ -81,7 +81,8 @@ export const page = component(() => {
     const refused = refusal(me(), ['view', 'monitor']);
     const leader = cluster && leaderOf(cluster);
     return [
-        PageHead({title: 'Cluster', help: 'members', lead: cluster && (leader ? nodesSentence(cluster, leader) : 'No node leads at the moment.')}),
+        PageHead({title: 'Cluster', help: 'members',
+            lead: cluster && (leader ? nodesSentence(cluster, leader) : 'No node leads at the moment.')}),
         refused ? card({}, empty('lock', 'Your key cannot see the cluster', refused)) : !cluster ? working() : [
             nodesCard(cluster),
             Alerts({about: ({code, subject_kind: kind}) => ['node', 'cluster'].includes(kind) && code !== 'no_source'}),

@@ -1,35 +1,45 @@
 // One consumer group, queue, webhook or sink.
 import * as actions from '../api/actions.js';
-import {useQuery} from '../api/hooks.js';
+import {useQuery, useStore} from '../api/hooks.js';
 import * as queries from '../api/queries.js';
 import {me} from '../api/session.js';
 import {href} from '../logic/address.js';
 import {groupStatus, groupText, waiting} from '../logic/consumers.js';
-import {count, counted, sentence} from '../logic/format.js';
+import {count, counted} from '../logic/format.js';
+import {topicOf} from '../logic/manual.js';
 import {allows} from '../logic/scopes.js';
-import {Alerts} from '../overview/alerts.js';
 import {go} from '../shell/router.js';
+import {watched} from '../shell/watch.js';
 import {actionButton, confirmButton, dialogButton} from '../ui/action.js';
 import {button} from '../ui/button.js';
 import {component, h} from '../ui/h.js';
-import {loaded, notice, PageHead, tabs} from '../ui/layout.js';
+import {loaded, PageHead, tabs} from '../ui/layout.js';
 import {rangeSwitch} from '../ui/range.js';
-import {badge, isolated, prose} from '../ui/text.js';
+import {badge, isolated} from '../ui/text.js';
 import {DeadLetters} from './dead-letters.js';
 import {Seek, Settings} from './dialogs.js';
 import {Messages} from './messages.js';
 import {sinkCard} from './sink.js';
 import {Charts, groupFigures, settingsCard} from './summary.js';
+import {Trouble, useDestination} from './trouble.js';
 import {Attempts, endpointCard} from './webhook.js';
 
-/** @typedef {Api.Webhook | Api.Sink | undefined} Destination */
+/** @typedef {import('./trouble.js').Destination} Destination */
+
+/** The destination knows of a fault before there is an alert. @param {Destination} destination @returns {Status | undefined} */
+function faultOf(destination) {
+    if (destination?.state === 'disabled') {
+        return {tone: 'bad', word: 'Disabled'};
+    }
+    return destination?.state === 'active' && destination.failing_since ? {tone: 'bad', word: 'Failing'} : undefined;
+}
 
 /** @param {Api.Group} group @param {Destination} destination */
 function buttons(group, destination) {
     const {name} = group;
     const unfinished = (waiting(group) ?? 0) + (group.in_flight ?? 0) + (group.delayed ?? 0);
     return [
-        !group.queue && button({label: 'Try it', href: href(['try', name])}),
+        button({label: 'Try it', href: href(['try', name])}),
         group.state === 'paused' || destination?.state === 'disabled'
             ? actionButton({label: 'Resume', icon: 'play', look: 'primary'}, actions.controlGroup(group, 'resume'),
                 () => `${name} runs again.`)
@@ -57,9 +67,7 @@ function body(route, group, destination) {
         'attempts': () => Attempts({group}),
     }[tab];
     return [
-        Alerts({about: ({subject, subject_kind: kind}) => subject === group.name && ['group', 'webhook', 'sink'].includes(kind)}),
-        destination?.reason && notice('warn', prose(sentence(destination.reason))),
-        group.warnings?.map((warning) => notice('warn', prose(warning))),
+        Trouble({group, destination}),
         groupFigures(group),
         h('div.tab-row',
             tabs('Views of the group', [
@@ -77,13 +85,12 @@ export const page = component(({route}) => {
     const name = route.segments[1] ?? '';
     const state = useQuery(queries.group(name), {everyMillis: 2000});
     const group = state.data;
-    const webhook = useQuery(group?.delivery === 'webhook' && queries.webhook(name), {everyMillis: 5000}).data;
-    const sink = useQuery(group?.delivery === 'sink' && queries.sink(name), {everyMillis: 5000}).data;
-    const destination = webhook ?? sink;
+    const destination = useDestination(group);
+    const {alerts} = useStore(watched);
     return [
         PageHead({
-            title: name, parent: ['Groups', '#/consumers'],
-            status: group && badge(destination?.state === 'disabled' ? {tone: 'bad', word: 'Disabled'} : groupStatus(group, Date.now())),
+            title: name, parent: ['Groups', '#/consumers'], help: topicOf(group),
+            status: group && badge(faultOf(destination) ?? groupStatus(group, Date.now(), alerts)),
             lead: group && isolated(groupText(group)),
             actions: group && buttons(group, destination),
         }),

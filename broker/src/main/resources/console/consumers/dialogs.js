@@ -1,6 +1,7 @@
 // The dialogs that change a group.
 import * as actions from '../api/actions.js';
 import {useForm, useQuery, useSettled} from '../api/hooks.js';
+import {useTables} from '../events/parts.js';
 import {seekText} from '../logic/consumers.js';
 import {offset} from '../logic/format.js';
 import {POSITION_FORMS, positionOf} from '../logic/position.js';
@@ -49,6 +50,7 @@ export const Settings = component(({group}) => {
         most: String(group.max_deliveries || ''),
     };
     const [fields, set] = useForm({...before, shape: fieldsOf(group.transform)});
+    const published = useTables(group.stream) ?? [];
     const transform = transformOf(fields.shape);
     const isReshaped = JSON.stringify(transform) !== JSON.stringify(transformOf(fieldsOf(group.transform)));
     /** @type {Api.Settings} */
@@ -68,14 +70,12 @@ export const Settings = component(({group}) => {
         !group.queue && [
             fieldRow(
                 Select({label: 'Gets', value: fields.mode, onChange: (mode) => set({mode}),
-                    options: [['changes', 'Every change'], ['rows', 'The newest version of each row']]}),
+                    options: [['changes', 'Every change'], ['rows', 'The newest versions, and no deletes']]}),
                 Select({label: 'Retention', value: fields.retention, onChange: (retention) => set({retention}),
                     options: [['trim', 'Does not wait for it'], ['hold', 'Keeps its events']]})),
-            filterFields(group.stream, fields.filter, (filter) => set({filter})),
-            change.filter && [
-                h('p.hint', 'A new filter applies to events that the group has not read yet. For older ones, seek back.'),
-                FilterTrial({stream: group.stream, filter: fields.filter}),
-            ],
+            filterFields(published, fields.filter, (filter) => set({filter})),
+            change.filter && h('p.hint', 'A new filter applies to events that the group has not read yet. For older ones, seek back.'),
+            (change.filter ?? change.mode) && FilterTrial({stream: group.stream, filter: fields.filter, settings: {mode: fields.mode}}),
             group.delivery !== 'pulse' && TransformFields({stream: group.stream, fields: fields.shape, onChange: (shape) => set({shape})}),
             change.transform && TransformTrial({stream: group.stream, filter: fields.filter, transform: change.transform}),
         ]);

@@ -2,13 +2,16 @@
 import {useState} from 'preact/hooks';
 import * as actions from '../api/actions.js';
 import {useQuery, useSettled} from '../api/hooks.js';
-import {actionTag, gist, rowName, useTableNames} from '../events/parts.js';
+import {actionTag, gist, rowName} from '../events/parts.js';
+import {columnsOf, selectedTables} from '../logic/conditions.js';
 import {ACTIONS} from '../logic/events.js';
 import {count, counted} from '../logic/format.js';
+import {warningsOf} from '../sources/old-values.js';
 import {checkbox, Field, fieldset, toggled} from '../ui/form.js';
 import {component, h} from '../ui/h.js';
 import {loaded, meter, notice} from '../ui/layout.js';
-import {isolated, mono, prose} from '../ui/text.js';
+import {isolated} from '../ui/text.js';
+import {Conditions} from './conditions.js';
 
 const TABLES_SHOWN = 24;
 const MATCHES_SHOWN = 5;
@@ -17,11 +20,11 @@ const MATCHES_SHOWN = 5;
 export const tidy = ({tables, actions: chosen, where}) =>
     ({tables: tables?.length ? tables : undefined, actions: chosen?.length ? chosen : undefined, where: where?.trim() || undefined});
 
-/** @type {Component<{stream: string, chosen: string[], onChange: (tables: string[]) => void}>} */
-const Tables = component(({stream, chosen, onChange}) => {
+/** @type {Component<{names: string[], chosen: string[], onChange: (tables: string[]) => void}>} */
+const Tables = component(({names, chosen, onChange}) => {
     const [search, setSearch] = useState('');
     const [first] = useState(chosen);
-    const all = [...new Set([...first, ...useTableNames(stream) ?? [], ...chosen])];
+    const all = [...new Set([...first, ...names, ...chosen])];
     const found = all.filter((name) => name.toLowerCase().includes(search.trim().toLowerCase()));
     const typed = /^\S+\.\S+$/.test(search.trim()) && found.length === 0 ? [search.trim()] : [];
     const shown = [...new Set([...found.slice(0, TABLES_SHOWN), ...typed, ...chosen])];
@@ -34,26 +37,28 @@ const Tables = component(({stream, chosen, onChange}) => {
             'If you tick none, it gets all tables, including those that you publish later.'));
 });
 
-/** @param {string} stream @param {Api.Filter} filter @param {(filter: Api.Filter) => void} onChange */
-export function filterFields(stream, filter, onChange) {
+/** @param {Api.Table[]} published @param {Api.Filter} filter @param {(filter: Api.Filter) => void} onChange */
+export function filterFields(published, filter, onChange) {
     const chosen = filter.actions ?? [];
     return [
-        Tables({stream, chosen: filter.tables ?? [], onChange: (tables) => onChange({...filter, tables}), key: stream}),
+        Tables({names: published.map(({name}) => name), chosen: filter.tables ?? [], onChange: (tables) => onChange({...filter, tables})}),
         fieldset('Actions',
             h('div.actions', [...new Set([...ACTIONS, ...chosen])].map((action) =>
                 checkbox(action, chosen.includes(action), (checked) => onChange({...filter, actions: toggled(chosen, action, checked)})))),
             h('p.hint', 'If you tick none, it gets all. Existing rows have the action read.')),
-        Field({label: 'Expression', value: filter.where ?? '', onInput: (where) => onChange({...filter, where}), code: true,
-            hint: ['It is optional. Examples are ', mono('record.amount > 100'), ' and ', mono('record.status in [\'paid\', \'sent\']'),
-                '.']}),
+        Conditions({columns: columnsOf(selectedTables(published, filter.tables)), where: filter.where ?? '',
+            onChange: (where) => onChange({...filter, where})}),
     ];
 }
 
-/** @type {Component<{stream: string, filter: Api.Filter}>} */
-export const FilterTrial = component(({stream, filter}) => {
-    const state = useQuery(actions.testFilter(stream, useSettled(tidy(filter))), {everyMillis: 5000, keep: true});
-    return h('div.stack', {'aria-live': 'polite'}, loaded(state, (trial) => {
-        const {matched, not_matched: others, failed, complete, warnings = [], matches} = trial;
+/**
+ * `settings` are those of the group that can need old values, and `more` adds to the warnings of the node.
+ * @type {Component<{stream: string, filter: Api.Filter, settings?: Api.Settings, more?: Api.Warned}>}
+ */
+export const FilterTrial = component(({stream, filter, settings, more}) => {
+    const state = useQuery(useSettled(actions.testFilter(stream, tidy(filter), settings)), {everyMillis: 5000, keep: true});
+    return h('div.stack', {'aria-live': 'polite'}, warningsOf(stream, state.data, more), loaded(state, (trial) => {
+        const {matched, not_matched: others, failed, complete, matches} = trial;
         const all = matched + others + failed;
         return [
             all === 0
@@ -64,7 +69,6 @@ export const FilterTrial = component(({stream, filter}) => {
             !complete && h('p.hint', 'The node ran out of time before it reached the newest events. The page asks again.'),
             failed > 0 && notice('warn', `The expression fails on ${counted(failed, 'event')}, which would be delivered: `,
                 isolated(matches.find((match) => match.filter_error)?.filter_error ?? '')),
-            warnings.map((warning) => notice('warn', prose(warning))),
             matches.length > 0 && h('ul.matches', {'aria-live': 'off'}, matches.slice(-MATCHES_SHOWN).reverse().map(({event}) =>
                 h('li', {key: event.offset}, h('div.actions', actionTag(event.action), rowName(event)), gist(event)))),
         ];

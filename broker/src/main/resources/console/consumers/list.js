@@ -6,6 +6,7 @@ import {groupStatus, groupText, waiting} from '../logic/consumers.js';
 import {count, rate, seconds} from '../logic/format.js';
 import {refusal} from '../logic/scopes.js';
 import {amend} from '../shell/router.js';
+import {watched} from '../shell/watch.js';
 import {adminButton} from '../ui/action.js';
 import {Field, fieldRow, Select} from '../ui/form.js';
 import {component, h} from '../ui/h.js';
@@ -27,7 +28,7 @@ function list(query, {groups, total, next}) {
         table('Groups', groups, ({name}) => name, [
             {title: 'Name', kind: 'wide', sort: {href: at({sort: undefined}), order: byBacklog ? undefined : 'ascending'},
                 cell: (group) => [nameLink(href(['consumers', group.name]), group.name), h('span.hint', isolated(groupText(group)))]},
-            {title: 'State', cell: (group) => mark(groupStatus(group, Date.now()))},
+            {title: 'State', cell: (group) => mark(groupStatus(group, Date.now(), watched.get().alerts))},
             {title: 'Waiting', kind: 'number', sort: {href: at({sort: 'backlog'}), order: byBacklog ? 'descending' : undefined},
                 cell: (group) => count(waiting(group))},
             {title: 'In flight', kind: 'number', cell: (group) => count(group.in_flight)},
@@ -49,7 +50,8 @@ export const page = component(({route}) => {
     const state = useQuery(!refused && query, {everyMillis: 5000, keep: true});
     const isNew = state.data?.total === 0 && !search && !delivery;
     return [
-        PageHead({title: 'Consumer groups', help: 'groups', actions: !isNew && createButton(),
+        PageHead({title: 'Consumer groups', help: 'groups',
+            actions: [adminButton({label: 'Create a queue', href: '#/new-queue'}), !isNew && createButton()],
             lead: 'Each has its own position in a stream, and gets every event at least once. Queues, webhooks and sinks are groups too.'}),
         !isNew && !refused && h('div.narrow', fieldRow(
             Field({label: 'Name', type: 'search', value: search, placeholder: 'Search',

@@ -6,7 +6,9 @@ import {eventLink, gist, rowName} from '../events/parts.js';
 import {blockedBy, deliveries} from '../events/trace.js';
 import {href} from '../logic/address.js';
 import {messageStatus} from '../logic/consumers.js';
+import {nativeEvent} from '../logic/events.js';
 import {count, counted, offset, shortened} from '../logic/format.js';
+import {stringify} from '../logic/json.js';
 import {actionButton, confirmButton} from '../ui/action.js';
 import {component, h} from '../ui/h.js';
 import {card, empty, loaded, tabs} from '../ui/layout.js';
@@ -14,8 +16,11 @@ import {pager, table} from '../ui/table.js';
 import {isolated, mark, Time} from '../ui/text.js';
 
 /** A key without access to rows gets no event. @param {string} stream @param {Api.Message} message */
-export const subject = (stream, {offset: at, table: name, event}) =>
-    [h('div.actions', eventLink(stream, at), event ? rowName(event) : isolated(name ?? '')), event && gist(event)];
+export function subject(stream, {offset: at, table: name, event: message}) {
+    const event = nativeEvent(message);
+    return [h('div.actions', eventLink(stream, at), event ? rowName(event) : isolated(name ?? '')),
+        event ? gist(event) : message !== undefined && h('span.gist', isolated(shortened(stringify(message), 200)))];
+}
 
 /** @param {Api.Message} message */
 export const lastError = ({last_error: error}) => error && h('span.error', isolated(shortened(error, 160)));

@@ -8,7 +8,7 @@ import {changesOf, textOf, titleOf} from '../logic/sinks.js';
 import {actionForm, confirmButton, dialogButton} from '../ui/action.js';
 import {checkbox, Field, Select, TextArea} from '../ui/form.js';
 import {component, h} from '../ui/h.js';
-import {card, disclosure, facts, loaded, notice} from '../ui/layout.js';
+import {card, disclosure, facts, loaded} from '../ui/layout.js';
 import {mono, prose, Time} from '../ui/text.js';
 import {ConnectionTest} from './connection-test.js';
 
@@ -80,7 +80,6 @@ const acceptGap = (name) => confirmButton({label: 'Accept the gap', about: `of $
 /** @param {Api.Sink} sink */
 export const sinkCard = (sink) => card({title: 'Destination',
     actions: dialogButton({label: 'Edit', about: 'the destination', small: true}, `Destination of ${sink.name}`, Edit({sink}))},
-sink.failure && notice('warn', prose(sentence(sink.failure))),
 facts([
     ['Type', titleOf(sink.type)],
     ['Address', mono(sink.destination)],

@@ -4,12 +4,13 @@ import {useQuery, useSettled} from '../api/hooks.js';
 import {useTableNames} from '../events/parts.js';
 import {offset, sentence} from '../logic/format.js';
 import {stringify} from '../logic/json.js';
+import {warningsOf} from '../sources/old-values.js';
 import {button} from '../ui/button.js';
 import {Code} from '../ui/code.js';
 import {checkbox, Field, fieldRow, Select, TextArea} from '../ui/form.js';
 import {component, h} from '../ui/h.js';
 import {loaded, notice} from '../ui/layout.js';
-import {isolated, mono, prose} from '../ui/text.js';
+import {helpLink, isolated, mono} from '../ui/text.js';
 import {tidy} from './filter.js';
 
 /** @typedef {import('../logic/transform.js').TransformFields} Fields @typedef {import('../logic/transform.js').Rule} Rule */
@@ -41,8 +42,8 @@ export const TransformFields = component(({stream, fields, onChange}) => {
             (allowsUnknown) => onChange({...fields, allowsUnknown})),
         Select({label: 'Message', value: format, onChange: (word) => onChange({...fields, format: word}), options: [
             ['native', 'The whole event'], ['row', 'The bare row'], ['cloudevents', 'A CloudEvent'], ['debezium', 'As Debezium writes it'],
-            ['body', 'Built by an expression'],
-        ]}),
+            ['sequin', 'As Sequin writes it'], ['body', 'Built by an expression'],
+        ], hint: helpLink('formats', 'Help on formats')}),
         format === 'body' && TextArea({label: 'Expression of the message', value: body, required: true,
             onInput: (text) => onChange({...fields, body: text}),
             hint: ['An example is ', mono('{"text": "Order " + record.id + " is " + record.status}'), '.']}),
@@ -58,9 +59,9 @@ const comparison = ({offset: at, input, output, error}) => h('div.beside', {key:
 
 /** @type {Component<{stream: string, filter: Api.Filter, transform: Api.Transform}>} */
 export const TransformTrial = component(({stream, filter, transform}) => {
-    const state = useQuery(useSettled(actions.testTransform(stream, tidy(filter), transform)), {keep: true});
-    return h('div.stack', loaded(state, ({results, warnings = []}) => [
-        warnings.map((warning) => notice('warn', prose(warning))),
+    const state = useQuery(useSettled(actions.testTransform(stream, tidy(filter), transform)), {everyMillis: 10_000, keep: true});
+    return h('div.stack', loaded(state, ({results}) => [
+        warningsOf(stream, state.data),
         results.length === 0 && h('p.muted', 'No stored event matches the filter, so the transform cannot be tried yet.'),
         results.map(comparison),
     ]));

@@ -4,41 +4,39 @@ import * as actions from '../api/actions.js';
 import {useForm, useQuery} from '../api/hooks.js';
 import * as queries from '../api/queries.js';
 import {href} from '../logic/address.js';
+import {endpointFieldsOf, endpointOf} from '../logic/endpoint.js';
 import {counted, duration, sentence, shortened} from '../logic/format.js';
 import {actionForm, dialogButton} from '../ui/action.js';
 import {button} from '../ui/button.js';
 import {Code} from '../ui/code.js';
 import {closeDialog, openDialog} from '../ui/dialog.js';
-import {Field, fieldRow, fieldset} from '../ui/form.js';
+import {Field, fieldRow, fieldset, Select} from '../ui/form.js';
 import {component, h} from '../ui/h.js';
 import {card, empty, facts, loaded} from '../ui/layout.js';
 import {table} from '../ui/table.js';
 import {isolated, mark, mono, prose, Time} from '../ui/text.js';
 import {ConnectionTest} from './connection-test.js';
 
-/** @typedef {{url: string, timeout: string, headers: {name: string, value: string}[]}} Fields */
-
-/**
- * A stored header whose value is left empty keeps it, and one that is removed from the fields becomes null.
- * @param {Fields} fields @param {string[]} [stored] @returns {Api.Endpoint}
- */
-export function endpointOf({url, timeout, headers}, stored = []) {
-    const removed = stored.filter((name) => !headers.some((header) => header.name === name)).map((name) => [name, null]);
-    const given = headers.filter(({name, value}) => name.trim() && (value || !stored.includes(name))).map(({name, value}) =>
-        [name.trim(), value]);
-    const all = [...removed, ...given];
-    return {url: url.trim(), timeout: timeout || undefined, headers: all.length > 0 ? Object.fromEntries(all) : undefined};
-}
+/** @typedef {import('../logic/endpoint.js').EndpointFields} Fields */
 
 /** @param {Fields} fields @param {(change: Partial<Fields>) => void} set @param {string[]} [stored] names of headers */
-export function endpointFields({url, timeout, headers}, set, stored = []) {
+export function endpointFields({url, path, method, timeout, batchSize, concurrency, headers}, set, stored = []) {
     /** @param {number} index @param {Partial<Fields['headers'][0]>} change */
     const edit = (index, change) => set({headers: headers.map((header, other) => (other === index ? {...header, ...change} : header))});
     return [
         Field({label: 'URL', value: url, onInput: (text) => set({url: text}), required: true, code: true,
             placeholder: 'https://example.com/hook'}),
-        Field({label: 'Timeout', value: timeout, onInput: (text) => set({timeout: text}), placeholder: 'Such as 10s',
-            hint: 'A request that takes longer has failed, and is repeated.'}),
+        fieldRow(
+            Select({label: 'Method', value: method, onChange: (word) => set({method: word}), options: [['POST', 'POST'], ['PUT', 'PUT']]}),
+            Field({label: 'Path', value: path, onInput: (text) => set({path: text}), code: true, placeholder: 'None',
+                hint: ['It follows the URL: ', mono('/orders'), ', or an expression such as ', mono('\'/orders/\' + record.id'), '.']})),
+        fieldRow(
+            Field({label: 'Timeout', value: timeout, onInput: (text) => set({timeout: text}), placeholder: '15s',
+                hint: 'A request that takes longer is repeated.'}),
+            Field({label: 'Batch size', value: batchSize, onInput: (text) => set({batchSize: text}), placeholder: '1', pattern: '\\d{1,9}',
+                hint: 'Up to 100 events in a request. Above 1 they come as an array.'}),
+            Field({label: 'Concurrency', value: concurrency, onInput: (text) => set({concurrency: text}), placeholder: '16',
+                pattern: '\\d{1,9}', hint: 'Up to 256 requests at a time.'})),
         fieldset('Secret headers', h('div.stack',
             headers.map(({name, value}, index) => fieldRow(
                 Field({label: `Name of header ${index + 1}`, value: name, onInput: (text) => edit(index, {name: text}),
@@ -62,11 +60,10 @@ export const testRequest = (action) => ConnectionTest({action, label: 'Send a te
 ]});
 
 /** @type {Component<{webhook: Api.Webhook}>} */
-const Edit = component(({webhook: {name, url, timeout, headers}}) => {
-    const [fields, set] = useForm({url, timeout, headers: headers.map((header) => ({name: header, value: ''}))});
-    return actionForm({action: actions.updateWebhook(name, endpointOf(fields, headers)), label: 'Save',
-        done: () => 'The endpoint is saved.'},
-        endpointFields(fields, set, headers));
+const Edit = component(({webhook}) => {
+    const [fields, set] = useForm(endpointFieldsOf(webhook));
+    const action = actions.updateWebhook(webhook.name, endpointOf(fields, webhook));
+    return actionForm({action, label: 'Save', done: () => 'The endpoint is saved.'}, endpointFields(fields, set, webhook.headers));
 });
 
 /** @param {string} secret */
@@ -92,6 +89,7 @@ export const endpointCard = (webhook) => card({title: 'Endpoint', actions: [
     dialogButton({label: 'Edit', about: 'the endpoint', small: true}, `Endpoint of ${webhook.name}`, Edit({webhook})),
 ]}, facts([
     ['Request', mono(`${webhook.method} ${webhook.url}`)],
+    webhook.path ? ['Path', mono(webhook.path)] : undefined,
     ['Timeout', duration(webhook.timeout)],
     ['Secret headers', isolated(webhook.headers?.join(', ') || 'none')],
     ['Pace', `${counted(webhook.batch_size, 'event')} in a request, ${counted(webhook.concurrency, 'request')} at a time`],

@@ -4,7 +4,7 @@ import {useForm, useQuery} from '../api/hooks.js';
 import * as queries from '../api/queries.js';
 import {href} from '../logic/address.js';
 import {keyText, valuesOf, withPage} from '../logic/events.js';
-import {count, counted, offset} from '../logic/format.js';
+import {counted, offset} from '../logic/format.js';
 import {stringify} from '../logic/json.js';
 import {commandLine, words} from '../logic/shell.js';
 import {amend, go} from '../shell/router.js';
@@ -65,10 +65,10 @@ const timeline = (versions, chosen) => h('ol.timeline', versions.map((version) =
 }));
 
 /** @param {Row} row @param {Api.Scan} scan @param {Api.Row[]} similar */
-const neverSeen = ({stream, table}, {earliest, end}, similar) => card({}, empty('history', 'The stream has no event of this row', [
-    `None of its ${counted(Number(end) - Number(earliest), 'event')} has this key, so no group can have got the row. `,
+const neverSeen = ({stream, table}, {earliest}, similar) => card({}, empty('history', 'The stream has no event of this row', [
+    'None of its events has this key. ',
     'A row that has not changed since its table was published appears only after a backfill.',
-    Number(earliest) > 0 && ` Retention has deleted the first ${count(Number(earliest))} events.`,
+    Number(earliest) > 0 && ` Retention has deleted the events before offset ${offset(earliest)}.`,
 ], h('div.actions',
     [...new Map(similar.map((key) => [stringify(key), key]))].slice(0, 3).map(([json, key]) =>
         nameLink(href(['history'], {stream, table, key: json}), `Did you mean ${keyText(key)}?`)),

@@ -1,5 +1,4 @@
 // How an event looks, in a list and on its own.
-import {useLayoutEffect, useState} from 'preact/hooks';
 import {useQuery, useRunner} from '../api/hooks.js';
 import {download} from '../api/http.js';
 import * as queries from '../api/queries.js';
@@ -116,14 +115,11 @@ export const WithStream = component(({route, view}) => {
  * moment after it was added, so this asks until there are some.
  * @param {string} stream
  */
-export function useTableNames(stream) {
-    const [found, setFound] = useState({stream: '', names: /** @type {string[]} */ ([])});
-    const {data, error} = useQuery(found.stream !== stream && allows(me().scopes, 'view') && queries.tables(stream), {everyMillis: 2000});
-    useLayoutEffect(() => {
-        const names = data?.tables.filter((other) => other.published).map(({name}) => name) ?? [];
-        if (names.length > 0 || error?.status === 404) {
-            setFound({stream, names});
-        }
-    }, [data, error]);
-    return found.stream === stream ? found.names : undefined;
-}
+export const useTables = (stream) => published(useQuery(allows(me().scopes, 'view') && queries.tables(stream),
+    {everyMillis: (data, error) => (published(data)?.length || error?.status === 404 ? undefined : 2000)}).data);
+
+/** @param {Api.Tables | undefined} data */
+const published = (data) => data?.tables.filter((other) => other.published);
+
+/** @param {string} stream */
+export const useTableNames = (stream) => useTables(stream)?.map(({name}) => name);

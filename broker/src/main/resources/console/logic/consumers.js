@@ -12,9 +12,22 @@ const kindOf = (group) => (group.queue ? 'Queue' : KINDS[group.delivery ?? 'pull
 /** The messages that wait for their first or next delivery. @param {Api.Group} group */
 export const waiting = (group) => (group.backlog === undefined ? undefined : group.backlog + (group.ready ?? 0));
 
-/** @param {Api.Group} group @param {number} nowMillis @returns {Status} */
-export function groupStatus(group, nowMillis) {
+/** @param {Api.Group} group @param {Api.Alert} alert */
+export const isAbout = ({name}, {subject, subject_kind: kind}) => subject === name && ['group', 'webhook', 'sink'].includes(kind);
+
+/** @type {Record<string, string>} by the code of the alert. The figures of a group do not show these. */
+const FAULTS = {
+    webhook_disabled: 'Disabled', sink_disabled: 'Disabled', webhook_failing: 'Failing', sink_failing: 'Failing', sink_hanging: 'Hanging',
+    sink_gap: 'Has a gap', messages_lost: 'Lost messages',
+};
+
+/** @param {Api.Group} group @param {number} nowMillis @param {Api.Alert[]} [alerts] @returns {Status} */
+export function groupStatus(group, nowMillis, alerts = []) {
     const {activity} = group;
+    const fault = alerts.filter((alert) => isAbout(group, alert)).map(({code}) => FAULTS[code]).find(Boolean);
+    if (fault) {
+        return {tone: 'bad', word: fault};
+    }
     if (group.state === 'paused') {
         return {tone: 'idle', word: 'Paused'};
     }

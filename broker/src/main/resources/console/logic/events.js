@@ -32,3 +32,9 @@ export function withPage(/** @type {Api.Version[]} */ versions, /** @type {Api.H
     const revised = new Map(page.revised?.map((revision) => [revision.offset, revision]));
     return [...versions.map((version) => ({...version, ...revised.get(version.event.offset)})), ...page.versions];
 }
+
+/** Undefined if a transform has given the message another format. @param {Api.Message['event']} message */
+export function nativeEvent(message) {
+    const event = /** @type {Api.Event | undefined} */ (message);
+    return typeof event?.metadata?.stream === 'string' && event.changes && Array.isArray(event.unchanged) ? event : undefined;
+}

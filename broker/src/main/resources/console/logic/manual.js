@@ -25,6 +25,12 @@ export const TOPICS = {
 
 /** @typedef {keyof typeof TOPICS} Topic */
 
+/** @type {Record<string, Topic>} */
+const BY_DELIVERY = {webhook: 'webhooks', sink: 'sinks', pulse: 'pulse'};
+
+/** @param {{delivery?: string, queue?: object}} [group] */
+export const topicOf = (group) => (group?.queue ? 'queues' : BY_DELIVERY[group?.delivery ?? ''] ?? 'groups');
+
 /** @param {string} place a file of the folder docs, with or without an anchor */
 export const manualHref = (place) => `manual/${place.replace('.md', '.html')}`;
 

@@ -3,7 +3,7 @@
 /** @typedef {'admin' | 'view' | 'monitor' | 'consume' | 'read'} Scope */
 
 /** @param {string} pattern @param {string} name */
-const matches = (pattern, name) => new RegExp(`^${pattern.replace(/[^\w*]/g, '\\$&').replace(/\*+/g, '.*')}$`).test(name);
+export const matches = (pattern, name) => new RegExp(`^${pattern.replace(/[^\w*]/g, '\\$&').replace(/\*+/g, '.*')}$`).test(name);
 
 /** @param {string[]} held @param {Scope} scope @param {string} [name] of the group or stream; without it any will do */
 export function allows(held, scope, name) {

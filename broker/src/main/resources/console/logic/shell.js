@@ -31,12 +31,13 @@ export function words(name, operands, values = {}) {
 }
 
 /** @param {string[]} command */
-export const commandLine = (command) => ['penstock', ...command].map(quote).join(' ');
+export const commandLine = (command, program = 'penstock') => [program, ...command].map(quote).join(' ');
 
-/** @param {Pick<Api.Action<unknown>, 'method' | 'path' | 'body' | 'shown'>} action @param {string} base of the API, without a last slash */
-export function curl({method, path, body, shown = body}, base) {
+/** @param {Omit<Api.Action<unknown>, 'command'>} action @param {string} base of the API, without a last slash */
+export function curl({method, path, headers = {}, body, shown = body}, base) {
+    const fields = Object.entries(headers).map((field) => ` \\\n  -H ${quote(field.join(': '))}`).join('');
     const data = shown === undefined ? '' : ` \\\n  -d ${quote(JSON.stringify(shown))}`;
-    return `curl -X ${method} ${quote(`${base}/${path}`)} \\\n  -H "Authorization: Bearer $PENSTOCK_TOKEN"${data}`;
+    return `curl -X ${method} ${quote(`${base}/${path}`)} \\\n  -H "Authorization: Bearer $PENSTOCK_TOKEN"${fields}${data}`;
 }
 
 /** A connection string without its password, for a command that others may see. @param {string} pasted */

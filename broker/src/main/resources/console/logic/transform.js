@@ -57,3 +57,6 @@ export function transformText(transform) {
     const shape = format === 'native' ? [] : [format === 'body' ? 'builds the message with an expression' : `writes the format ${format}`];
     return [...columns, ...shape].join('; ');
 }
+
+/** The format of the group's messages, or `body`. Those of a queue are never transformed. @param {Api.Group} group */
+export const formatOf = ({queue, transform}) => (queue ? 'native' : fieldsOf(transform).format);

@@ -72,7 +72,7 @@ const Backlogs = component(() => {
                 adminButton({label: 'Create a group', look: 'primary', href: '#/new-consumer'}))
             : table('Largest backlogs', groups, ({name}) => name, [
                 {title: 'Group', cell: ({name}) => nameLink(href(['consumers', name]), name)},
-                {title: 'State', cell: (group) => mark(groupStatus(group, Date.now()))},
+                {title: 'State', cell: (group) => mark(groupStatus(group, Date.now(), watched.get().alerts))},
                 {title: 'Waiting', kind: 'number', cell: (group) => count(waiting(group))},
                 {title: 'Oldest', kind: 'number', cell: (group) => seconds(group.oldest_unsettled_age)},
             ]))));

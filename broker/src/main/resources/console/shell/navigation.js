@@ -15,7 +15,7 @@ const SECTIONS = [
     ['Sources', 'source', ['sources', 'connect']],
     ['Events', 'events', ['events']],
     ['Row history', 'history', ['history']],
-    ['Groups', 'consumer', ['consumers', 'new-consumer', 'try']],
+    ['Groups', 'consumer', ['consumers', 'new-consumer', 'new-queue', 'try']],
     ['Cluster', 'cluster', ['cluster']],
     ['Backups', 'backup', ['backups']],
     ['Keys', 'key', ['keys']],

@@ -12,6 +12,7 @@ const PAGES = {
     'consumers': () => import('../consumers/list.js'),
     'consumers/*': () => import('../consumers/consumer.js'),
     'new-consumer': () => import('../walk/new-consumer.js'),
+    'new-queue': () => import('../consumers/new-queue.js'),
     'try/*': () => import('../walk/try.js'),
     'cluster': () => import('../cluster/cluster.js'),
     'backups': () => import('../backups/backups.js'),

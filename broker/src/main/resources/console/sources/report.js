@@ -13,7 +13,7 @@ import {badge, isolated, mono, prose} from '../ui/text.js';
 
 /** @type {Record<Api.Finding['status'], Status>} */
 const STATUSES = {
-    fail: {tone: 'bad', word: 'Missing'},
+    fail: {tone: 'bad', word: 'Failed'},
     warn: {tone: 'warn', word: 'Advice'},
     ok: {tone: 'good', word: 'Passed'},
     skipped: {tone: 'idle', word: 'Skipped'},
@@ -31,7 +31,7 @@ export function useOtherRole() {
 }
 
 /** @param {string[]} statements */
-const script = (statements) => statements.map((statement) => statement.replace(/;?$/, ';')).join('\n');
+export const script = (statements) => statements.map((statement) => statement.replace(/;?$/, ';')).join('\n');
 
 /** @type {Component<{fix: NonNullable<Api.Finding['fix']>, fixer: Fixer}>} */
 const RunFix = component(({fix, fixer}) => {
@@ -48,6 +48,11 @@ const RunFix = component(({fix, fixer}) => {
     !fix.safe && notice('warn', 'This changes more than Penstock’s own objects. Read it before you run it.'), roleFields);
 });
 
+/** @param {string} title @param {NonNullable<Api.Finding['fix']>} fix @param {Fixer} fixer */
+const fixButton = (title, fix, fixer) => (script(fix.sql).includes('pg_replication_slot_advance')
+    ? dialogButton({label: 'Move the slot to the present', look: 'primary'}, 'Give up the changes of the slot?', RunFix({fix, fixer}))
+    : dialogButton({label: 'Let Penstock run it', about: `for ${title}`, small: true}, 'Run this in your database?', RunFix({fix, fixer})));
+
 /** @param {Api.Finding[]} findings @param {Fixer} fixer */
 const list = (findings, fixer) => h('ul.findings', findings.map(({status, title, found, why, fix}) => h('li',
     badge(STATUSES[status]),
@@ -56,8 +61,7 @@ const list = (findings, fixer) => h('ul.findings', findings.map(({status, title,
         status !== 'ok' && why && h('p.muted', prose(sentence(why))),
         fix?.text && h('p', prose(sentence(fix.text))),
         fix && fix.sql.length > 0 && Code({label: 'SQL', text: script(fix.sql)}),
-        fix?.runnable && h('div.actions', dialogButton({label: 'Let Penstock run it', about: `for ${title}`, small: true},
-            'Run this in your database?', RunFix({fix, fixer})))))));
+        fix?.runnable && h('div.actions', fixButton(title, fix, fixer))))));
 
 /** What is missing comes first; advice and passed checks are folded. @param {Api.Report} report @param {Fixer} fixer */
 export function reportView({database, server, findings, notes = []}, fixer) {

@@ -22,10 +22,15 @@ import {card, disclosure, empty, facts, figures, loaded, PageHead, tabs} from '.
 import {rangeOf, rangeSwitch} from '../ui/range.js';
 import {badge, isolated, mono} from '../ui/text.js';
 import {Backfills} from './backfills.js';
+import {Edit} from './edit.js';
+import {warningsOf} from './old-values.js';
 import {reportView} from './report.js';
 import {retentionButton} from './retention.js';
 import {addressOf, lagOf, trouble, walMeter} from './state.js';
 import {Tables} from './tables.js';
+
+/** The notice at the top of the page says what these alerts say. */
+const IN_TROUBLE = ['source_stopped', 'source_retrying', 'source_paused'];
 
 /** @type {Component<{source: Api.Source}>} */
 const Delete = component(({source: {name, slot, publication}}) => {
@@ -41,6 +46,7 @@ const Delete = component(({source: {name, slot, publication}}) => {
 /** @param {Api.Source} source */
 function buttons(source) {
     const {name, state, origin} = source;
+    const configured = origin === 'configuration' ? 'This source is set in penstock.yaml.' : undefined;
     return [
         button({label: 'Events', href: href(['events'], {stream: source.stream})}),
         state === 'paused'
@@ -50,9 +56,8 @@ function buttons(source) {
                 question: `Pause ${name}?`, action: actions.controlSource(name, 'pause'), done: () => `${name} is paused.`,
                 consequence: 'No changes arrive until you resume it. Postgres keeps them as WAL meanwhile, which takes space on its disk.',
             }),
-        dialogButton({label: 'Delete', look: 'danger',
-            refusal: origin === 'configuration' ? 'This source is set in penstock.yaml.' : undefined},
-            `Delete the source ${name}?`, Delete({source})),
+        dialogButton({label: 'Edit', about: 'the source', refusal: configured}, `Edit the source ${name}`, Edit({source})),
+        dialogButton({label: 'Delete', look: 'danger', refusal: configured}, `Delete the source ${name}?`, Delete({source})),
     ];
 }
 
@@ -102,8 +107,9 @@ export const page = component(({route}) => {
             lead: state.data && isolated(addressOf(state.data)), actions: state.data && buttons(state.data)}),
         loaded(state, (source) => [
             trouble(source),
+            warningsOf(source.stream, source),
             Alerts({about: ({code, subject, subject_kind: kind}) =>
-                (kind === 'stream' ? subject === source.stream : kind === 'source' && subject === name && !code.startsWith('source_'))}),
+                (kind === 'stream' ? subject === source.stream : kind === 'source' && subject === name && !IN_TROUBLE.includes(code))}),
             figures([['Lag', lagOf(source)], ['Retained WAL', bytes(source.retained_wal_bytes), walMeter(source)],
                 ['Stored events', count(stream?.events)], ['Size on each node', bytes(stream?.bytes)]]),
             h('div.tab-row', tabs('Views of the source', links), tab === '' && rangeSwitch(route)),

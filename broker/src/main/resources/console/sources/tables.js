@@ -9,11 +9,13 @@ import {compact, count, listed, sentence} from '../logic/format.js';
 import {refusal} from '../logic/scopes.js';
 import {amend} from '../shell/router.js';
 import {actionForm, dialogButton} from '../ui/action.js';
+import {closeDialog} from '../ui/dialog.js';
 import {Field, Select} from '../ui/form.js';
 import {component, h} from '../ui/h.js';
 import {card, empty, loaded, notice} from '../ui/layout.js';
 import {pager, table} from '../ui/table.js';
 import {isolated, mark, mono, muted, nameLink, prose} from '../ui/text.js';
+import {FullIdentity} from './old-values.js';
 import {useOtherRole} from './report.js';
 
 const LISTED = 50;
@@ -76,8 +78,10 @@ export const Tables = component(({route, source}) => {
             ({name, published}) => (published ? nameLink(href(['events'], {stream: source.stream, tables: name}), name) : isolated(name)),
             {title: 'State', cell: (row) =>
                 mark(row.published ? {tone: 'good', word: 'Published'} : {tone: 'idle', word: 'Not published'})},
-            {title: 'Actions', kind: 'buttons', cell: ({name, published}) => (published
-                ? dialogButton({label: 'Backfill', about: name, small: true}, `Copy the rows of ${name}?`, Backfill({source, name}))
+            {title: 'Actions', kind: 'buttons', cell: ({name, published, replica_identity: identity}) => (published
+                ? [identity !== 'full' && dialogButton({label: 'Old values', about: `of ${name}`, small: true},
+                    `Capture the old values of ${name}?`, FullIdentity({source: source.name, tables: [name], onClose: closeDialog})),
+                dialogButton({label: 'Backfill', about: name, small: true}, `Copy the rows of ${name}?`, Backfill({source, name}))]
                 : dialogButton({label: 'Add', about: name, small: true, icon: 'plus'}, `Publish ${name}?`,
                     Publish({source: source.name, name})))}),
     ]));

@@ -20,7 +20,7 @@ export const adminButton = (props) => button({...props, refusal: refusal(me(), [
 
 /** Says that an action is done, and has the page show its effect. @param {Api.Action<unknown>} action @param {string} text */
 export function announce(action, text) {
-    toast('good', text, Code({label: 'Command line', text: commandLine(action.command)}));
+    toast('good', text, Code({label: 'Command line', text: commandLine(action.command, action.program)}));
     refresh();
 }
 

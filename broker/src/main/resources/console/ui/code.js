@@ -33,22 +33,17 @@ export const Code = component(({text, label, head}) => {
 
 /**
  * Several texts, of which a person picks one.
- * @type {Component<{label: string, texts: Record<string, string>, onChoose?: (name: string) => void}>}
+ * @type {Component<{label: string, texts: Record<string, string>}>}
  */
-export const CodeChoice = component(({label, texts, onChoose}) => {
+export const CodeChoice = component(({label, texts}) => {
     const [chosen, setChosen] = useState(Object.keys(texts)[0] ?? '');
-    /** @param {string} name */
-    function choose(name) {
-        setChosen(name);
-        onChoose?.(name);
-    }
     const head = h('div.switch', {'role': 'group', 'aria-label': label}, Object.keys(texts).map((name) =>
-        h('button', {'type': 'button', 'aria-pressed': name === chosen, 'onClick': () => choose(name)}, name)));
+        h('button', {'type': 'button', 'aria-pressed': name === chosen, 'onClick': () => setChosen(name)}, name)));
     return Code({text: texts[chosen] ?? '', label, head});
 });
 
 /** How to do the same without the console. @param {Pick<Api.Action<unknown>, 'path' | 'command'> & Partial<Api.Action<unknown>>} action */
 export const equivalent = (action) => CodeChoice({
     label: 'the equivalent command',
-    texts: {'Command line': commandLine(action.command), 'curl': curl({method: 'GET', ...action}, base)},
+    texts: {'Command line': commandLine(action.command, action.program), 'curl': curl({method: 'GET', ...action}, base)},
 });

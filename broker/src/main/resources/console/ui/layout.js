@@ -87,6 +87,9 @@ export const tabs = (label, links, look = 'tabs') => h('nav', {'class': look, 'a
 /** @param {string} title @param {...Child} content */
 export const disclosure = (title, ...content) => h('details', h('summary', title), h('div.stack', ...content));
 
+/** Offsets jump at a restore, so a larger distance between two is no number of events. */
+const MAX_EVENTS = 1e12;
+
 /**
  * How far a long search has come.
  * @param {number} done
@@ -95,6 +98,6 @@ export const disclosure = (title, ...content) => h('details', h('summary', title
  * @param {(stop: boolean) => void} stop
  */
 export const searching = (done, all, stopped, stop) => h('div.searching',
-    h('div', `${stopped ? 'The search is stopped after' : 'Searching:'} ${count(done)} of ${count(all)} events`,
-        meter(done / all, 'Searched')),
+    h('div', stopped ? 'The search is stopped' : 'Searching',
+        all < MAX_EVENTS && [`: ${count(done)} of ${count(all)} events`, meter(done / all, 'Searched')]),
     button({label: stopped ? 'Continue' : 'Stop', small: true, onClick: () => stop(!stopped)}));

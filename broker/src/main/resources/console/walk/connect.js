@@ -15,7 +15,7 @@ import {equivalent} from '../ui/code.js';
 import {checkbox, Field, fieldRow, form, NAME_PATTERN, toggled} from '../ui/form.js';
 import {component, h} from '../ui/h.js';
 import {card, disclosure, empty, loaded, PageHead, problem, working} from '../ui/layout.js';
-import {isolated} from '../ui/text.js';
+import {helpLink, isolated} from '../ui/text.js';
 import {toast} from '../ui/toasts.js';
 import {stepper} from './steps.js';
 
@@ -44,7 +44,8 @@ const Connection = component(({first, onNext}) => {
                 hint: 'Paste it as your provider shows it, but not that of a pooler. Its password is stored encrypted.'}),
             Field({label: 'Name of the source', value: fields.name, onInput: (name) => set({name}), pattern: NAME_PATTERN,
                 required: taken.includes('main'), placeholder: taken.includes('main') ? '' : 'main',
-                hint: taken.includes(fields.name) ? 'A source has this name already.' : 'Its stream gets the same name.'}),
+                hint: taken.includes(fields.name) ? ['A source has this name already. You can edit it on ',
+                    h('a', {href: href(['sources', fields.name])}, 'its page'), '.'] : 'Its stream gets the same name.'}),
             problem(error),
             h('div.actions', adminButton({label: report ? 'Check again' : 'Check the database',
                 look: report?.server ? undefined : 'primary', busy}),
@@ -52,7 +53,8 @@ const Connection = component(({first, onNext}) => {
         report && card({title: 'The doctor’s checks'}, reportView(report, fixer(database, show)),
             disclosure('Show the equivalent command', equivalent(action)),
             report.server && h('div.actions',
-                button({label: 'Choose tables', look: 'primary', icon: 'arrow', onClick: () => onNext(database)}))),
+                button({label: 'Choose tables', look: 'primary', icon: 'arrow', onClick: () => onNext(database),
+                    refusal: taken.includes(database.name) ? 'Give the source a name that no other has.' : undefined}))),
     ];
 });
 
@@ -72,10 +74,16 @@ const Picker = component(({tables, chosen, onChange}) => {
     ];
 });
 
-/** Checks the choice while it is made. @type {Component<{database: Named, onFixed: () => void}>} */
-const Verdict = component(({database, onFixed}) => {
+/**
+ * Checks the choice while it is made. If the source was refused, it never says that the database is ready.
+ * @type {Component<{database: Named, refused: Loaded<unknown>['error'], onFixed: () => void}>}
+ */
+const Verdict = component(({database, refused, onFixed}) => {
     const settled = useSettled(database, 800);
     const state = useQuery(JSON.stringify(settled) === JSON.stringify(database) && actions.checkDatabase(database));
+    if (refused && !state.data?.failed) {
+        return problem(refused);
+    }
     return state.data || state.error ? loaded(state, (report) => reportView(report, fixer(database, onFixed))) : working('Checking…');
 });
 
@@ -98,19 +106,22 @@ const TableChoice = component(({database, onBack}) => {
     const source = {...own, tables};
     const {busy, error, run} = useRunner();
     const again = () => set({round: round + 1});
+    const [tried, setTried] = useState('');
+    const attempt = JSON.stringify([source, round]);
+    const refused = tried === attempt ? error : undefined;
+    const capture = () => run(() => add(source).finally(() => setTried(attempt)));
     return [
         card({flush: true}, loaded(state, (data) => (data.tables.length === 0
             ? empty('source', 'This database has no tables', 'Create one with a primary key, then go back and check again.')
             : Picker({tables: data.tables, chosen: tables, onChange: (chosen) => set({ticked: chosen})})))),
-        card({}, form(() => run(() => add(source)),
+        card({}, form(capture,
             disclosure('Use a slot or publication that I made myself', fieldRow(
                 Field({label: 'Slot', value: slot, onInput: (text) => set({slot: text}), code: true,
                     hint: 'It must use the plugin pgoutput.'}),
                 Field({label: 'Publication', value: publication, onInput: (text) => set({publication: text, ticked: undefined}), code: true,
-                    hint: 'Its tables are ticked for you.'}))),
-            tables.length > 0 && [Verdict({database: source, onFixed: again, key: String(round)}),
+                    hint: 'Its tables are ticked for you.'})), helpLink('slots', 'Help on slots')),
+            tables.length > 0 && [Verdict({database: source, refused, onFixed: again, key: `${round} ${refused}`}),
                 disclosure('Show the equivalent command', equivalent(actions.addSource(source)))],
-            problem(error),
             h('div.actions', button({label: 'Back', onClick: onBack}), tables.length > 0 && button({label: 'Check again', onClick: again}),
                 adminButton({label: `Capture ${counted(tables.length, 'table')}`, look: 'primary', icon: 'arrow', busy,
                     refusal: tables.length > 0 ? undefined : 'Tick at least one table first.'})))),

@@ -7,22 +7,26 @@ import {maxDeliveriesField} from '../consumers/dialogs.js';
 import {filterFields, FilterTrial, tidy} from '../consumers/filter.js';
 import {definitionsOf, sinkFields, sinkTest} from '../consumers/sink.js';
 import {TransformFields, TransformTrial} from '../consumers/transform.js';
-import {endpointFields, endpointOf, testRequest} from '../consumers/webhook.js';
-import {WithStream} from '../events/parts.js';
+import {endpointFields, testRequest} from '../consumers/webhook.js';
+import {useTables, WithStream} from '../events/parts.js';
 import {href} from '../logic/address.js';
+import {selectedTables} from '../logic/conditions.js';
+import {endpointFieldsOf, endpointOf, testedEndpointOf} from '../logic/endpoint.js';
+import {topicOf} from '../logic/manual.js';
 import {changesOf, titleOf} from '../logic/sinks.js';
 import {fieldsOf, transformOf} from '../logic/transform.js';
 import {go} from '../shell/router.js';
 import {adminButton, announce} from '../ui/action.js';
 import {equivalent} from '../ui/code.js';
-import {Choice, Field, fieldRow, form, NAME_PATTERN, Select} from '../ui/form.js';
+import {checkbox, Choice, Field, fieldRow, form, NAME_PATTERN, Select} from '../ui/form.js';
 import {component, h} from '../ui/h.js';
 import {card, loaded, PageHead, problem} from '../ui/layout.js';
+import {helpLink} from '../ui/text.js';
 import {issued, stepper} from './steps.js';
 
 const DEFAULTS = {
     name: '', filter: /** @type {Api.Filter} */ ({}), mode: 'changes', ordering: 'none', start: 'latest', delivery: 'pull',
-    visibility: '', most: '', url: '', timeout: '', headers: /** @type {{name: string, value: string}[]} */ ([]),
+    visibility: '', most: '', wantsOldValues: false, ...endpointFieldsOf(),
     shape: fieldsOf(), type: 'postgres', sink: /** @type {import('../logic/sinks.js').SinkFields} */ ({}),
 };
 
@@ -33,6 +37,11 @@ const orderingOf = (delivery) => (delivery === 'sink' ? 'key' : 'none');
 
 /** A copy is only right if the changes of each row arrive in order. @param {string} delivery */
 const chosen = (delivery) => (delivery === 'sink' ? {delivery, ordering: orderingOf(delivery)} : {delivery});
+
+/** The client of Prisma Pulse gets every new change as it is, so the other fields do not apply. @param {Fields} fields */
+const applicable = (fields) => (fields.delivery === 'pulse'
+    ? {...DEFAULTS, delivery: 'pulse', name: fields.name, filter: fields.filter, wantsOldValues: fields.wantsOldValues}
+    : fields);
 
 /** Existing rows have the action read, so a filter that asks for them has to let it pass. @param {Fields} fields */
 function filterOf({filter, start}) {
@@ -48,7 +57,7 @@ function actionOf(stream, fields, definitions) {
     const {name, mode, ordering, start, most} = fields;
     const consumer = {
         name: name || 'NAME', stream, filter: filterOf(fields), mode: mode === 'rows' ? mode : undefined,
-        ordering: ordering === orderingOf(fields.delivery) ? undefined : ordering, transform: transformOf(fields.shape),
+        ordering: ordering === orderingOf(fields.delivery) && mode !== 'rows' ? undefined : ordering, transform: transformOf(fields.shape),
         start: start === 'earliest' ? start : undefined, exclusive_backfill: start === 'rows' || undefined,
         max_deliveries: Number(most) || undefined,
     };
@@ -57,7 +66,8 @@ function actionOf(stream, fields, definitions) {
     }
     return fields.delivery === 'webhook'
         ? actions.createWebhook(consumer, endpointOf(fields))
-        : actions.createGroup({...consumer, visibility_timeout: fields.visibility || undefined});
+        : actions.createGroup({...consumer, visibility_timeout: fields.visibility || undefined,
+            delivery: fields.delivery === 'pulse' ? 'pulse' : undefined});
 }
 
 /** @param {Fields} fields @param {Setter} set */
@@ -67,10 +77,10 @@ const behaviour = ({mode, ordering, start}, set) => card({title: 'How it gets th
         ['rows', 'Existing rows', 'Each row of its tables, and then new changes.'],
         ['earliest', 'Stored events', 'All that the stream has kept.'],
     ]}),
-    Choice({label: 'If a row changes several times', value: mode, onChange: (value) => set({mode: value}), options: [
+    Choice({label: 'If a row changes several times', value: mode, options: [
         ['changes', 'Every change', 'For audits, mails and workflows.'],
-        ['rows', 'The newest version', 'Skips older versions that still wait. For caches and indexes.'],
-    ]}),
+        ['rows', 'The newest version', 'Skips older versions that still wait. It gets no deletes and no truncates.'],
+    ], onChange: (value) => set({mode: value, ordering: value === 'rows' ? 'key' : ordering})}),
     Choice({label: 'Order', value: ordering, onChange: (value) => set({ordering: value}), options: [
         ['none', 'Any order', 'A failing message holds up no other.'],
         ['key', 'In order for each row', 'A change waits until the earlier ones of its row are acknowledged.'],
@@ -96,15 +106,16 @@ function destination(stream, {type, sink}, set, all) {
 }
 
 /** @param {string} stream @param {Fields} fields @param {Setter} set @param {Loaded<Api.SinkTypes>} sinkTypes */
-const delivery = (stream, fields, set, sinkTypes) => card({title: 'Where they go'},
+const delivery = (stream, fields, set, sinkTypes) => card({title: 'Where they go', actions: helpLink(topicOf(fields))},
     Choice({label: 'Delivery', value: fields.delivery, onChange: (value) => set(chosen(value)), options: [
         ['pull', 'Pull', 'Your program asks, with HTTP or any AWS SDK.'],
         ['webhook', 'Webhook', 'Penstock sends signed requests to your URL.'],
         ['sink', 'Sink', 'Penstock writes to Kafka, Postgres or a search engine.'],
+        ['pulse', 'Prisma Pulse', 'Your Prisma Client streams the changes of one table.'],
     ]}),
-    fields.delivery === 'webhook' && [endpointFields(fields, set), testRequest(actions.testEndpoint(endpointOf(fields)))],
+    fields.delivery === 'webhook' && [endpointFields(fields, set), testRequest(actions.testEndpoint(testedEndpointOf(fields)))],
     fields.delivery === 'sink' && loaded(sinkTypes, (all) => destination(stream, fields, set, all)),
-    fieldRow(
+    fields.delivery !== 'pulse' && fieldRow(
         fields.delivery === 'pull'
             && Field({label: 'Visibility timeout', value: fields.visibility, onInput: (visibility) => set({visibility}),
             placeholder: '30s', hint: 'A message that is not acknowledged in this time comes again.'}),
@@ -112,7 +123,12 @@ const delivery = (stream, fields, set, sinkTypes) => card({title: 'Where they go
 
 /** @type {Component<{stream: string, choice: Child}>} */
 const NewConsumer = component(({stream, choice}) => {
-    const [fields, set] = useForm(DEFAULTS);
+    const [typed, set] = useForm(DEFAULTS);
+    const fields = applicable(typed);
+    const published = useTables(stream) ?? [];
+    const selected = selectedTables(published, fields.filter.tables);
+    const lacking = selected.filter((table) => table.replica_identity !== 'full').map(({name}) => name);
+    const isPulse = fields.delivery === 'pulse';
     const {busy, error, run} = useRunner();
     const sinkTypes = useQuery(fields.delivery === 'sink' && queries.sinkTypes());
     const action = actionOf(stream, fields, sinkTypes.data ? definitionsOf(sinkTypes.data, fields.type) : []);
@@ -126,14 +142,19 @@ const NewConsumer = component(({stream, choice}) => {
         card({title: 'What it gets'},
             fieldRow(Field({label: 'Name', value: fields.name, onInput: (name) => set({name}), required: true, pattern: NAME_PATTERN,
                 placeholder: 'billing', hint: 'Letters, digits, - and _.'}), choice),
-            filterFields(stream, fields.filter, (filter) => set({filter}))),
-        h('aside', {'aria-label': 'Trial of the filter'}, h('div.sticky',
-            card({title: 'Your filter on real events'}, FilterTrial({stream, filter: filterOf(fields)})))),
-        behaviour(fields, set),
-        shape(stream, fields, set),
+            filterFields(published, fields.filter, (filter) => set({filter})),
+            checkbox('It needs old values', fields.wantsOldValues, (wantsOldValues) => set({wantsOldValues}),
+                selected.length > 0 && lacking.length === 0 ? 'The updates and deletes of these tables have them.'
+                    : 'Without them, an update does not say what has changed, and a delete has only the key.')),
+        h('aside', {'aria-label': 'Trial of the filter'}, h('div.sticky', {tabIndex: 0},
+            card({title: 'Your filter on real events'}, FilterTrial({stream, filter: filterOf(fields),
+                settings: fields.mode === 'rows' ? {mode: 'rows'} : {},
+                more: {needs_full_identity: fields.wantsOldValues ? lacking : []}})))),
         delivery(stream, fields, set, sinkTypes),
+        !isPulse && [behaviour(fields, set), shape(stream, fields, set)],
         card({}, equivalent(action), problem(error),
-            h('div.actions', adminButton({label: 'Create the group', look: 'primary', icon: 'arrow', busy})))));
+            h('div.actions', adminButton({label: 'Create the group', look: 'primary', icon: 'arrow', busy,
+                refusal: isPulse && fields.filter.tables?.length !== 1 ? 'Tick exactly one table for Prisma Pulse.' : undefined})))));
 });
 
 /** @type {Page} */

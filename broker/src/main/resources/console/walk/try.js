@@ -5,21 +5,23 @@ import {useForm, useQuery, useRunner, useStore} from '../api/hooks.js';
 import {send} from '../api/http.js';
 import * as queries from '../api/queries.js';
 import {base, me} from '../api/session.js';
+import {Trouble, useDestination} from '../consumers/trouble.js';
 import {signingSecret} from '../consumers/webhook.js';
 import {useListing} from '../events/listing.js';
 import {eventTable} from '../events/parts.js';
 import {href} from '../logic/address.js';
 import {filterText, messageStatus} from '../logic/consumers.js';
-import {counted, UNKNOWN} from '../logic/format.js';
+import {counted, shortened, UNKNOWN} from '../logic/format.js';
+import {topicOf} from '../logic/manual.js';
 import {refusal} from '../logic/scopes.js';
-import {consumerSnippets, endpointSnippets, PULSE, pulseName} from '../logic/snippets.js';
+import {consumerSnippets, endpointSnippets, modelOf, sendingSql} from '../logic/snippets.js';
 import {actionForm, adminButton, announce, dialogButton} from '../ui/action.js';
 import {button} from '../ui/button.js';
-import {CodeChoice} from '../ui/code.js';
+import {Code, CodeChoice} from '../ui/code.js';
 import {Field, fieldRow, form} from '../ui/form.js';
 import {component, h} from '../ui/h.js';
 import {card, empty, loaded, notice, PageHead, problem, working} from '../ui/layout.js';
-import {badge, isolated, mono} from '../ui/text.js';
+import {badge, helpLink, isolated, mono} from '../ui/text.js';
 import {issued, stepper} from './steps.js';
 
 const SHOWN = 5;
@@ -39,26 +41,37 @@ const NewKey = component(({id: suggested, scopes, onIssued}) => {
         problem(error));
 });
 
-/** Prisma Pulse's client reads the whole stream, so it gets a key of its own. @type {Component<{group: Api.Group, onKey: () => void}>} */
+/** The client of Prisma Pulse also needs to read the stream. @type {Component<{group: Api.Group, onKey: () => void}>} */
 const KeyAndCode = component(({group, onKey}) => {
-    const [{pulse, tokens}, set] = useForm({pulse: group.delivery === 'pulse', tokens: /** @type {Record<string, string>} */ ({})});
-    const name = pulse ? pulseName(group) : group.name.replace(/\.fifo$/, '');
-    const scopes = [`consume:${name}`, ...(pulse ? [`read:${group.stream}`] : [])];
-    const token = Object.hasOwn(tokens, name) ? tokens[name] : undefined;
+    const [{token, model}, set] = useForm({token: '', model: modelOf(group)});
+    const isPulse = group.delivery === 'pulse';
+    const name = group.name.replace(/\.(fifo|standard)$/, '');
+    const scopes = [`consume:${name}`, ...(isPulse ? [`read:${group.stream}`] : []), ...(group.queue ? [`send:${name}`] : [])];
     return card({title: 'Generate a key, and copy the code', lead: ['The key gets only ', mono(scopes.join(' ')), '.']},
         token
             ? notice('good', 'The code below contains your new key. Copy it now, because the key is not shown again.')
-            : NewKey({id: name.replace('.', '-').slice(0, 64), scopes, key: name, onIssued(issuedToken) {
-                set({tokens: {...tokens, [name]: issuedToken}});
+            : NewKey({id: name.slice(0, 64), scopes, onIssued(issuedToken) {
+                set({token: issuedToken});
                 onKey();
             }}),
-        CodeChoice({label: 'the code', texts: consumerSnippets({base, group, token: token ?? 'KEY_ID.SECRET'}),
-            onChoose: (language) => set({pulse: language === PULSE})}));
+        isPulse && h('div.narrow', Field({label: 'Prisma model', value: model, onInput: (text) => set({model: text}), code: true,
+            hint: isolated(`The model of ${group.filter.tables?.[0]} in your schema.prisma.`)})),
+        CodeChoice({label: 'the code', texts: consumerSnippets({base, group, token: token || 'KEY_ID.SECRET', model: model.trim()})}),
+        !isPulse && h('div.actions', helpLink('typeScript', 'TypeScript client'), helpLink('java', 'Java client'),
+            !group.queue && h('span.hint', 'For Prisma Pulse, ',
+                h('a', {href: href(['new-consumer'], {stream: group.stream})}, 'create a group'), ' with that delivery.')));
 });
 
-/** @param {string | undefined} secret */
-const endpointCode = (secret) => card({title: 'Check the signatures', lead: 'A webhook needs no key. Penstock signs its requests instead.'},
-    secret && signingSecret(secret), CodeChoice({label: 'the code', texts: endpointSnippets(secret ?? 'whsec_YOUR_SECRET')}));
+/** @param {string | undefined} secret @param {import('../consumers/trouble.js').Destination} webhook */
+const endpointCode = (secret, webhook) =>
+    card({title: 'Check the signatures', lead: 'A webhook needs no key. Penstock signs its requests instead.'},
+        secret && signingSecret(secret),
+        webhook && 'url' in webhook
+            && CodeChoice({label: 'the code', texts: endpointSnippets(secret ?? 'whsec_YOUR_SECRET', webhook.url)}));
+
+/** @param {Api.Group} queue */
+const sending = (queue) => card({title: 'Send a message', lead: 'Run this in your database, or call SendMessage with an AWS SDK.'},
+    Code({label: 'SQL', text: sendingSql(queue)}));
 
 /** @type {Component<{group: Api.Group, at: string, onSettled: () => void}>} */
 const Fate = component(({group, at, onSettled}) => {
@@ -71,7 +84,8 @@ const Fate = component(({group, at, onSettled}) => {
             onSettled();
         }
     }, [state]);
-    return state ? badge(messageStatus(state)) : UNKNOWN;
+    const error = data?.groups[0]?.last_error;
+    return state ? [badge(messageStatus(state)), error && h('span.error', isolated(shortened(error, 160)))] : UNKNOWN;
 });
 
 /** @param {string} name @param {() => void} onDone */
@@ -90,7 +104,9 @@ const consumeHere = (name, onDone) => dialogButton({label: 'Consume here', small
 const Arrivals = component(({group, isDone, onDone}) => {
     const {stream, filter} = group;
     const state = useListing({stream, filter, start: {}, keep: 'newest', live: true, once: true}, () => false);
-    const events = state.data?.events.filter((event) => Number(event.offset) >= Number(group.start_offset)).slice(0, SHOWN) ?? [];
+    // A stream of Prisma Pulse moves the start of its group as it reads.
+    const [start] = useState(Number(group.start_offset));
+    const events = state.data?.events.filter((event) => Number(event.offset) >= start).slice(0, SHOWN) ?? [];
     return card({
         title: 'Change a row', flush: true, lead: isolated(`${group.name} gets ${filterText(filter)}.`),
         actions: events.length > 0 && group.delivery === 'pull' && consumeHere(group.name, onDone),
@@ -105,22 +121,27 @@ const Arrivals = component(({group, isDone, onDone}) => {
 /** @type {Page} */
 export const page = component(({route}) => {
     const name = route.segments[1] ?? '';
-    const state = useQuery(queries.group(name));
+    const state = useQuery(queries.group(name), {everyMillis: 5000});
+    const destination = useDestination(state.data);
     const fresh = useStore(issued);
     const secret = fresh?.consumer === name ? fresh.secret : undefined;
     const [hasKey, setHasKey] = useState(false);
     const [isDone, setDone] = useState(false);
     const isSink = state.data?.delivery === 'sink';
+    const isQueue = state.data?.queue !== undefined;
+    const lead = `${isSink ? 'Change' : 'Run the code, change'} a row, and watch its event arrive.`;
     useLayoutEffect(() => () => issued.set(undefined), []);
     return h('div.walk.broad',
-        stepper(isDone ? 5 : hasKey || secret || isSink ? 4 : 3),
-        PageHead({title: `Try ${name}`, lead: `${isSink ? 'Change' : 'Run the code, change'} a row, and watch its event arrive.`,
+        !isQueue && stepper(isDone ? 5 : hasKey || secret || isSink ? 4 : 3),
+        PageHead({title: `Try ${name}`, help: topicOf(state.data), lead: isQueue ? 'Run the code, and send it a message.' : lead,
             actions: button({label: 'Open the group', look: isDone ? 'primary' : undefined, href: href(['consumers', name])})}),
         loaded(state, (group) => {
             const refused = refusal(me(), ['read'], group.stream);
             return [
-                group.delivery === 'webhook' ? endpointCode(secret) : !isSink && KeyAndCode({group, onKey: () => setHasKey(true)}),
-                refused ? notice('info', refused) : Arrivals({group, isDone, onDone: () => setDone(true)}),
+                group.delivery === 'webhook' ? endpointCode(secret, destination)
+                    : !isSink && KeyAndCode({group, onKey: () => setHasKey(true)}),
+                Trouble({group, destination}),
+                isQueue ? sending(group) : refused ? notice('info', refused) : Arrivals({group, isDone, onDone: () => setDone(true)}),
             ];
         }));
 });

@@ -24,6 +24,10 @@ class ConsoleIT {
 
     @Test
     void shouldWorkInChromium() throws Exception {
+        // The snippets of the console run with the libraries of these projects.
+        NpmProject.SQS_CLIENTS.install();
+        NpmProject.PULSE_CLIENT.install();
+
         NpmProject.runIn(PROJECT, "npm", "test");
     }
 }

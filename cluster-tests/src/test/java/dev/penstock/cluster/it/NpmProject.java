@@ -25,7 +25,7 @@ final class NpmProject {
 
     private static final Set<String> NOT_SOURCES = Set.of("node_modules", "build", "dist");
     private static final String LOCK = "package-lock.json";
-    private static final Duration PATIENCE = Duration.ofMinutes(10);
+    private static final Duration PATIENCE = Duration.ofMinutes(20);
 
     private final Path sources;
     private final Path directory;
