@@ -21,6 +21,15 @@ public interface Sink {
     CompletableFuture<Outcome> check() throws Exception;
 
     /**
+     * Like {@link #check()}, but also tests what these events would need at the destination, such as their tables. It writes none of them.
+     *
+     * @param samples an event without values for each table and action that the sink will get
+     */
+    default CompletableFuture<Outcome> check(List<SinkEvent> samples) throws Exception {
+        return check();
+    }
+
+    /**
      * Writes the events in their order, and returns an outcome for each. The list may end with the first event that is not
      * accepted, and the rest are then sent again. Only an event that the destination has confirmed may be accepted.
      */

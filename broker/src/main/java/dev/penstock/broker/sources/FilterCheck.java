@@ -114,6 +114,11 @@ public final class FilterCheck {
                 && found.kind() != PublicationFacts.Kind.BY_ROOT;
     }
 
+    /** Completes with the publication after a {@link #refresh}. */
+    public CompletableFuture<Published> fresh(String source) {
+        return refresh(source).thenApply(refreshed -> sources.published(source));
+    }
+
     public boolean knowsTables(String source) {
         return sources.published(source).known();
     }

@@ -240,7 +240,7 @@ class PostgresSinkIT {
         String own = url("postgres").replace("127.0.0.1", "localhost");
 
         assertThat(post("/v1/sinks/test", sink("own", own, ""), 200)).contains("\"ok\":false", "feed back");
-        assertThat(post("/v1/sinks/test", sink("own", own, "'target_schema':'copy'"), 200))
+        assertThat(post("/v1/sinks/test", sink("own", own, "'target_schema':'copy','create_tables':true"), 200))
                 .contains("\"ok\":true");
     }
 
@@ -263,7 +263,7 @@ class PostgresSinkIT {
     }
 
     private static String test(String url, String authorities) throws Exception {
-        ObjectNode sink = sink("tls", url, "");
+        ObjectNode sink = sink("tls", url, "'target_schema':'tls','create_tables':true");
         return post("/v1/sinks/test", authorities == null ? sink : sink.put("tls_ca", authorities), 200);
     }
 

@@ -195,4 +195,28 @@ class FirstSourceIT {
             assertThat(said("webhooks", "pause", "hook")).contains("exit 0");
         }
     }
+
+    @Test
+    void shouldFailTheTestOfASinkUntilItsTableCanBeWritten() throws SQLException {
+        node.sql("postgres", "create database reports owner app");
+        String test = "sinks add postgres copy --dry-run --table public.orders --database "
+                + url.replace("/shop", "/reports?sslmode=disable");
+        assertThat(said((test + " --create-tables").split(" "))).contains("exit 0");
+        assertThat(said((test + " --write-mode audit").split(" "))).contains("no table public.penstock_audit");
+        assertThat(said((test + " --target-table 'shop_'+metadata.table").split(" ")))
+                .contains("no table public.shop_orders");
+        assertThat(said((test + " --target-table record.amount").split(" "))).contains("exit 0");
+
+        for (List<String> faultAndFix : List.of(
+                List.of("no table public.orders", "create table orders(id bigint, note text not null)"),
+                List.of("no column \"amount\"", "alter table orders add amount numeric"),
+                List.of("grant it DELETE, INSERT, SELECT, UPDATE", "grant all on orders to app"),
+                List.of("needs a value for \"note\"", "alter table orders alter note set default ''"),
+                List.of("no unique index", "alter table orders add primary key (id)"))) {
+            assertThat(said(test.split(" "))).contains("exit 1", faultAndFix.get(0));
+            node.sql("reports", faultAndFix.get(1));
+        }
+
+        assertThat(said(test.split(" "))).contains("exit 0");
+    }
 }

@@ -105,7 +105,7 @@ final class EventRecords {
         return new Target(topic(event), key(event));
     }
 
-    private String topic(SinkEvent event) {
+    String topic(SinkEvent event) {
         if (rules.topic().isPresent()) {
             return TopicNames.ofText(rules.topic().get().apply(event));
         }

@@ -6,9 +6,12 @@ import dev.penstock.sinks.SinkEvent;
 import dev.penstock.storage.model.Action;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -57,6 +60,22 @@ final class KafkaConnection implements AutoCloseable {
             if (!(e.getCause() instanceof TransactionalIdNotFoundException
                     || e.getCause() instanceof UnsupportedVersionException)) {
                 throw e;
+            }
+        }
+    }
+
+    /** Tests that the topics of these events exist or would be created, as many as there is time for. */
+    void checkTopics(List<SinkEvent> samples) throws ExecutionException, InterruptedException {
+        long endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(settings.clientTimeoutMillis());
+        Set<String> checked = new HashSet<>();
+        for (SinkEvent sample : samples) {
+            try {
+                String topic = records.topic(sample);
+                if (checked.add(topic) && endNanos - System.nanoTime() > 0) {
+                    topics.check(topic);
+                }
+            } catch (InvalidEventException needsValues) {
+                // Only a real event tells which topic it goes to.
             }
         }
     }

@@ -59,9 +59,15 @@ public final class KafkaSink implements Sink {
 
     @Override
     public CompletableFuture<Outcome> check() {
+        return check(List.of());
+    }
+
+    @Override
+    public CompletableFuture<Outcome> check(List<SinkEvent> samples) {
         Outcome outcome = Outcome.ACCEPTED;
         try (KafkaConnection checked = new KafkaConnection(settings)) {
             checked.check();
+            checked.checkTopics(samples);
         } catch (ExecutionException | InterruptedException | RuntimeException e) {
             outcome = Failures.outcomeOf(e, settings);
         }

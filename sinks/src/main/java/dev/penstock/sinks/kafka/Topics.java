@@ -10,6 +10,7 @@ import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.CreateTopicsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -82,18 +83,51 @@ final class Topics {
 
     private void ensureExists(String topic, boolean hasKeys) throws ExecutionException, InterruptedException {
         if (newTopics.isPresent() && !exists(topic)) {
-            create(topic, newTopics.get(), hasKeys);
+            create(topic, newTopics.get(), hasKeys, false);
         }
         try {
             // This request lets a broker create the topic, if its auto.create.topics.enable says so.
             producer.partitionsFor(topic);
         } catch (TimeoutException e) {
             if (newTopics.isEmpty() && !exists(topic)) {
-                throw KnownFailure.misconfigured("the topic " + topic
-                        + " does not exist, and Kafka does not create it; create it, or set 'create_topics'");
+                throw missing(topic);
             }
             throw e;
         }
+    }
+
+    /** Fails as the first record of the topic would, but creates nothing. */
+    void check(String topic) throws ExecutionException, InterruptedException {
+        if (exists(topic)) {
+            return;
+        }
+        if (newTopics.isPresent()) {
+            create(topic, newTopics.get(), true, true);
+        } else if (!mayBeCreatedByBrokers()) {
+            throw missing(topic);
+        }
+    }
+
+    private boolean mayBeCreatedByBrokers() throws ExecutionException, InterruptedException {
+        String id =
+                clients.await(admin.describeCluster().nodes()).iterator().next().idString();
+        try {
+            return clients
+                    .await(admin.describeConfigs(List.of(new ConfigResource(ConfigResource.Type.BROKER, id)))
+                            .all())
+                    .values()
+                    .stream()
+                    .noneMatch(config ->
+                            valueOf(config, "auto.create.topics.enable").equals(Optional.of("false")));
+        } catch (ExecutionException hidden) {
+            // Many users may not read the settings of brokers.
+            return true;
+        }
+    }
+
+    private static KnownFailure missing(String topic) {
+        return KnownFailure.misconfigured("the topic " + topic
+                + " does not exist, and Kafka does not create it; create it, or set 'create_topics'");
     }
 
     private boolean exists(String topic) throws ExecutionException, InterruptedException {
@@ -112,7 +146,7 @@ final class Topics {
         }
     }
 
-    private void create(String topic, NewTopics rules, boolean hasKeys)
+    private void create(String topic, NewTopics rules, boolean hasKeys, boolean onlyValidates)
             throws ExecutionException, InterruptedException {
         NewTopic request = new NewTopic(
                 topic,
@@ -122,7 +156,8 @@ final class Topics {
             request.configs(Map.of("cleanup.policy", "compact"));
         }
         try {
-            clients.await(admin.createTopics(List.of(request)).all());
+            clients.await(admin.createTopics(List.of(request), new CreateTopicsOptions().validateOnly(onlyValidates))
+                    .all());
         } catch (ExecutionException e) {
             if (e.getCause() instanceof AuthorizationException) {
                 throw KnownFailure.misconfigured("Kafka does not let this user create the topic " + topic

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** Makes the row of an audit table for an event, and finds it again. */
 final class AuditRows {
 
-    private static final Source.Table TABLE = new Source.Table(
+    static final Source.Table TABLE = new Source.Table(
             List.of(
                     new Source.Column("event_id", "text", "text"),
                     new Source.Column("event_offset", "bigint", "bigint"),

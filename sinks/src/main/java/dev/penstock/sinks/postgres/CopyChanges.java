@@ -121,15 +121,14 @@ final class CopyChanges {
             return withoutKey(event.action(), parts, new Change(Kind.APPEND, table, from, Map.of(), row, unchanged));
         }
         // If the replica identity is an index, an event does not show the old value of the primary key.
-        boolean byIndex = !table.identityIndex().isEmpty() && row.keySet().containsAll(table.identityIndex());
+        boolean byIndex = usesIdentityIndex(table, row.keySet());
         Collection<String> key = byIndex ? table.identityIndex() : eventKey;
         Map<String, @Nullable Value> match = parts.values(table, key, true);
         if (event.action() == Action.DELETE) {
             return new Change(Kind.DELETE, table, from, match, Map.of(), List.of());
         }
-        if (!byIndex && !table.uniqueKeys().contains(eventKey)) {
-            throw NotWritten.misconfigured("the table " + table.name().text() + " of the destination has no unique"
-                    + " index on (" + Statements.names(key) + "); add one that is not deferrable or partial");
+        if (!byIndex) {
+            requireIndex(table, eventKey);
         }
         refuseOmitted(parts, key);
         Kind whole = event.action() == Action.UPDATE ? Kind.UPSERT : Kind.INSERT;
@@ -137,6 +136,17 @@ final class CopyChanges {
         boolean moved = !parts.changes.isEmpty()
                 && !Change.identity(table, match).equals(Change.identity(table, change.newKey()));
         return moved ? change.as(Kind.MOVE) : change;
+    }
+
+    static boolean usesIdentityIndex(TargetTable table, Set<String> columns) {
+        return !table.identityIndex().isEmpty() && columns.containsAll(table.identityIndex());
+    }
+
+    static void requireIndex(TargetTable table, Set<String> key) throws NotWritten {
+        if (!table.uniqueKeys().contains(key)) {
+            throw NotWritten.misconfigured("the table " + table.name().text() + " of the destination has no unique"
+                    + " index on (" + Statements.names(key) + "); add one that is not deferrable or partial");
+        }
     }
 
     /** Such a table has REPLICA IDENTITY FULL, or Postgres would not have allowed the update or the delete. */
@@ -167,7 +177,7 @@ final class CopyChanges {
                 + " columns at the destination, or leave its events out with the filter"));
     }
 
-    private static void refuseHiddenKey(TableName from, Optional<Source.Table> table) throws NotWritten {
+    static void refuseHiddenKey(TableName from, Optional<Source.Table> table) throws NotWritten {
         if (table.filter(Source.Table::hidesKey).isPresent()) {
             throw NotWritten.misconfigured("a copy of " + from.text() + " needs its key, but the transform excludes or"
                     + " masks a column of that key; change the transform");

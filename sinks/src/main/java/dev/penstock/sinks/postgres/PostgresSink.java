@@ -4,6 +4,7 @@ import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.Outcome.Fault;
 import dev.penstock.sinks.Sink;
 import dev.penstock.sinks.SinkBatch;
+import dev.penstock.sinks.SinkEvent;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -15,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  * takes one batch at a time.
  */
 public final class PostgresSink implements Sink {
+
+    /** With thousands of tables a test looks at the first ones, and does not time out. */
+    private static final long MAX_TRIAL_MILLIS = 30_000;
 
     private record Open(Session session, BatchWriter writer) {}
 
@@ -40,7 +44,17 @@ public final class PostgresSink implements Sink {
     /** Does all that {@link #open} does, and rolls it back. */
     @Override
     public CompletableFuture<Outcome> check() {
+        return check(List.of());
+    }
+
+    @Override
+    public CompletableFuture<Outcome> check(List<SinkEvent> samples) {
+        long endMillis = clockMillis.getAsLong() + Math.min(MAX_TRIAL_MILLIS, settings.timeoutMillis() / 2);
         Outcome outcome = connect(false);
+        if (open != null) {
+            outcome = new TableTrial(open.session, settings, source)
+                    .run(samples, () -> clockMillis.getAsLong() < endMillis);
+        }
         close();
         return CompletableFuture.completedFuture(outcome);
     }

@@ -32,11 +32,18 @@ final class Tables {
     private final Session session;
     private final PostgresSettings settings;
     private final Feedback feedback;
+    private final boolean isTrial;
     private final TableCatalog catalog;
     private final TableDefinitions definitions;
     private final Map<TableName, TargetTable> known = new HashMap<>();
 
     Tables(Session session, PostgresSettings settings, Feedback feedback) {
+        this(session, settings, feedback, false);
+    }
+
+    /** @param isTrial true to roll back what it creates */
+    Tables(Session session, PostgresSettings settings, Feedback feedback, boolean isTrial) {
+        this.isTrial = isTrial;
         this.session = session;
         this.settings = settings;
         this.feedback = feedback;
@@ -74,9 +81,7 @@ final class Tables {
     private TargetTable create(TableName name, Source.Table model) throws SQLException, NotWritten {
         session.begin();
         definitions.create(name, model);
-        TargetTable table = commit(name);
-        LOG.info("Sink {} has created the table {}", settings.name(), name.text());
-        return table;
+        return commit(name, "created");
     }
 
     private TargetTable extend(TargetTable table, Set<String> columns, Model model) throws SQLException, NotWritten {
@@ -97,19 +102,18 @@ final class Tables {
                     .orElse(new Source.Column(name, "text", "text"));
             definitions.add(table.name(), column);
         }
-        TargetTable extended = commit(table.name());
-        LOG.info(
-                "Sink {} has added {} to the table {}",
-                settings.name(),
-                Statements.names(missing),
-                table.name().text());
-        return extended;
+        return commit(table.name(), "added " + Statements.names(missing) + " to");
     }
 
-    private TargetTable commit(TableName name) throws SQLException, NotWritten {
+    private TargetTable commit(TableName name, String done) throws SQLException, NotWritten {
         feedback.refusePublished(List.of(name));
         TargetTable table = catalog.find(name).orElseThrow();
-        session.commit();
+        if (isTrial) {
+            session.rollback();
+        } else {
+            session.commit();
+            LOG.info("Sink {} has {} the table {}", settings.name(), done, name.text());
+        }
         return remember(table);
     }
 

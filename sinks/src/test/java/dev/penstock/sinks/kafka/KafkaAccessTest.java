@@ -153,9 +153,11 @@ class KafkaAccessTest {
     @Test
     void shouldStopAtATopicThatNobodyCreates() throws Exception {
         TestSettings settings = new TestSettings(kafka.plainPort).withDefaultTimeout();
+        assertThat(settings.newSink().check(List.of(order)).join()).isEqualTo(Outcome.ACCEPTED);
         settings.newTopics = null;
 
         assertStops(settings.send(order).get(0), settings.topicOf("orders") + " does not exist", "create_topics");
+        assertStops(settings.newSink().check(List.of(order)).join(), settings.topicOf("orders") + " does not exist");
     }
 
     @Test

@@ -138,15 +138,25 @@ final class SinkApi {
     /** {@code POST /v1/sinks/{sink}/test}, with changes that are not saved. */
     CompletableFuture<Response> test(Exchange exchange) {
         GroupState sink = service.named(name(exchange));
-        return service.test(sink, members.change(exchange.request().json(), sink))
+        SinkService.Change change = members.change(exchange.request().json(), sink);
+        return readers.read(() -> groups.describe(sink.name()).stream())
+                .thenCompose(stream -> backfills
+                        .filterCheck()
+                        .fresh(stream)
+                        .thenComposeAsync(
+                                published -> service.test(sink, change, stream, published), exchange.executor()))
                 .thenApply(SinkResponses::tested);
     }
 
     /** {@code POST /v1/sinks/test}: the same for a sink that is not saved. */
     CompletableFuture<Response> testUnsaved(Exchange exchange) {
         exchange.request().onlyQuery();
-        return service.test(members.creation(exchange.request().json(), Optional.of("test"))
-                        .sink())
+        SinkService.Wanted sink =
+                members.creation(exchange.request().json(), Optional.of("test")).sink();
+        return backfills
+                .filterCheck()
+                .fresh(sink.stream())
+                .thenComposeAsync(published -> service.test(sink, published), exchange.executor())
                 .thenApply(SinkResponses::tested);
     }
 

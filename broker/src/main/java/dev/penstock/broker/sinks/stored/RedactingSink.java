@@ -4,6 +4,7 @@ import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.Restore;
 import dev.penstock.sinks.Sink;
 import dev.penstock.sinks.SinkBatch;
+import dev.penstock.sinks.SinkEvent;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -46,6 +47,11 @@ final class RedactingSink implements Sink {
     @Override
     public CompletableFuture<Outcome> check() {
         return redacted(call(secrets, sink::check), this::redacted);
+    }
+
+    @Override
+    public CompletableFuture<Outcome> check(List<SinkEvent> samples) {
+        return redacted(call(secrets, () -> sink.check(samples)), this::redacted);
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.penstock.broker.ports.CommandExecutor;
 import dev.penstock.broker.ports.ErrorCode;
 import dev.penstock.broker.ports.GroupCommandExecutor;
 import dev.penstock.broker.ports.Refused;
+import dev.penstock.broker.ports.SourceView.Published;
 import dev.penstock.broker.settings.SettingValues;
 import dev.penstock.broker.settings.SinkFields;
 import dev.penstock.broker.settings.SinkSettings;
@@ -176,13 +177,15 @@ public final class SinkService {
     }
 
     /** Tests the destination of a sink that is not saved. */
-    public CompletableFuture<SinkTester.Tested> test(Wanted sink) {
-        return tester.test(destination(sink));
+    public CompletableFuture<SinkTester.Tested> test(Wanted sink, Published published) {
+        return tester.test(destination(sink), SampleEvents.of(sink.stream, sink.group, published));
     }
 
     /** Tests the destination that a sink would have after the change, which is not saved. */
-    public CompletableFuture<SinkTester.Tested> test(GroupState sink, Change change) {
-        return tester.test(destination(sink, change));
+    public CompletableFuture<SinkTester.Tested> test(
+            GroupState sink, Change change, String stream, Published published) {
+        return tester.test(
+                destination(sink, change), SampleEvents.of(stream, change.group.applyTo(sink.config()), published));
     }
 
     CompletableFuture<Long> write(String name, int groupId, Function<GroupState, GroupChange> change) {

@@ -6,7 +6,9 @@ import dev.penstock.broker.ports.Refused;
 import dev.penstock.broker.sinks.types.Destination;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.Sink;
+import dev.penstock.sinks.SinkEvent;
 import dev.penstock.storage.model.ForeignText;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
@@ -30,7 +32,7 @@ public final class SinkTester {
 
     private final Semaphore room = new Semaphore(MAX_TESTS);
 
-    CompletableFuture<Tested> test(Destination destination) {
+    CompletableFuture<Tested> test(Destination destination, List<SinkEvent> samples) {
         if (!room.tryAcquire()) {
             return CompletableFuture.failedFuture(new Refused(
                     ErrorCode.OVERLOADED, MAX_TESTS + " tests of sinks are waiting for their destinations; try again"));
@@ -40,7 +42,7 @@ public final class SinkTester {
         Outcome late =
                 Outcome.unavailable("the destination did not respond within " + DurationText.ofMillis(limitMillis));
         CompletableFuture<Outcome> checked = new CompletableFuture<>();
-        Thread thread = new Thread(() -> check(destination, checked), "penstock-sink-test");
+        Thread thread = new Thread(() -> check(destination, samples, checked), "penstock-sink-test");
         thread.setDaemon(true);
         thread.start();
         return checked.completeOnTimeout(late, limitMillis, TimeUnit.MILLISECONDS)
@@ -52,11 +54,11 @@ public final class SinkTester {
                 });
     }
 
-    private void check(Destination destination, CompletableFuture<Outcome> checked) {
+    private void check(Destination destination, List<SinkEvent> samples, CompletableFuture<Outcome> checked) {
         try {
             Sink sink = destination.sinks().get();
             try {
-                checked.complete(sink.check().get());
+                checked.complete(sink.check(samples).get());
             } catch (ExecutionException e) {
                 checked.complete(Outcome.unavailable(String.valueOf(e.getCause())));
             } finally {
