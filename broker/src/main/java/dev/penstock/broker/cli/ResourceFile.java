@@ -38,6 +38,9 @@ final class ResourceFile {
 
     private static final String REFERENCE = "{env: NAME} or {file: PATH}";
 
+    /** Stands for any variable while the file is searched for secrets that it has itself. */
+    private static final String VARIABLE = "penstock-variable";
+
     private final Path path;
     private final YamlFile yaml;
     private final Map<String, String> environment;
@@ -47,6 +50,8 @@ final class ResourceFile {
 
     /** Each key has at most one problem, because a further one would follow from the first. */
     private final Set<String> reported = new HashSet<>();
+
+    private final List<ConfigProblem> warnings = new ArrayList<>();
 
     private ResourceFile(Path path, Map<String, String> environment) {
         this.path = path;
@@ -80,6 +85,10 @@ final class ResourceFile {
     /** Returns the document for the HTTP API, which has the secrets. */
     ObjectNode document() {
         return yaml.content();
+    }
+
+    List<ConfigProblem> warnings() {
+        return List.copyOf(warnings);
     }
 
     Optional<String> referenceAt(String key) {
@@ -131,19 +140,28 @@ final class ResourceFile {
     }
 
     private void resolve(Kind kind, ObjectNode resource, String resourceKey) {
+        ObjectNode written = DEFINITIONS.normalized(
+                kind, (ObjectNode) TextVariables.replaced(resource, resourceKey, reference -> VARIABLE));
         if (resource.get("transform") instanceof ObjectNode transform && transform.hasNonNull("allow_unknown")) {
             // It is the only flag within a setting, and YAML also has True and TRUE.
             String word = transform.path("allow_unknown").asText();
             transform.set("allow_unknown", YamlFile.typed(word.toLowerCase(Locale.ROOT)));
         }
-        ObjectNode written = DEFINITIONS.normalized(kind, resource);
+
         for (Setting<?> setting : DEFINITIONS.of(kind, resource)) {
             String name = setting.name();
             String key = resourceKey + "." + name;
             ValueSource source = ValueSource.of(setting);
+            if (source == ValueSource.LITERAL) {
+                warnOfVariables(resource.path(name), key);
+            } else if (resource.has(name)) {
+                resource.set(
+                        name, TextVariables.replaced(resource.path(name), key, reference -> valueOf(reference, key)));
+            }
             if (source == ValueSource.REFERENCE
                     && written.hasNonNull(name)
-                    && !written.path(name).isObject()) {
+                    && !written.path(name).isObject()
+                    && !written.path(name).asText().contains(VARIABLE)) {
                 report(
                         key,
                         "expected " + REFERENCE + ", because a secret must not be in the file"
@@ -156,6 +174,22 @@ final class ResourceFile {
                 resource.set(name, value(setting, resource.path(name), key));
             }
         }
+    }
+
+    private void warnOfVariables(JsonNode literal, String key) {
+        if (!TextVariables.escaped(literal).equals(literal)) {
+            warnings.add(yaml.locate(
+                    key,
+                    "${...} stays as it is written, because only single values and headers can refer to variables"));
+        }
+    }
+
+    /** @param memberKey of the resource's member that has the text, and that a plan must therefore hide */
+    private String valueOf(TextVariables.Reference reference, String memberKey) {
+        references.put(memberKey, "the variable " + Excerpt.of(reference.name()));
+        return variable(reference.name(), reference.key(), reference.fallback().isPresent())
+                .or(reference::fallback)
+                .orElse(VARIABLE);
     }
 
     private JsonNode value(Setting<?> setting, JsonNode written, String key) {

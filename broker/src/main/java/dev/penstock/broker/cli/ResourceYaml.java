@@ -5,8 +5,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
+import dev.penstock.broker.http.resources.ValueSource;
 import dev.penstock.broker.resources.Kind;
 import dev.penstock.broker.resources.VariableNames;
+import dev.penstock.broker.settings.Setting;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
@@ -29,9 +31,14 @@ final class ResourceYaml {
             for (JsonNode resource : document.path(kind.section())) {
                 String owner =
                         kind.word() + "_" + resource.path(kind.identifier()).asText();
-                ResourceFile.DEFINITIONS.of(kind, resource).stream()
-                        .filter(setting -> setting.isSecret() && resource.has(setting.name()))
-                        .forEach(setting -> refer((ObjectNode) resource, setting.name(), owner, variables));
+                for (Setting<?> setting : ResourceFile.DEFINITIONS.of(kind, resource)) {
+                    String name = setting.name();
+                    if (resource.has(name) && setting.isSecret()) {
+                        refer((ObjectNode) resource, name, owner, variables);
+                    } else if (resource.has(name) && ValueSource.of(setting) != ValueSource.LITERAL) {
+                        ((ObjectNode) resource).set(name, TextVariables.escaped(resource.path(name)));
+                    }
+                }
             }
         }
         return document;

@@ -352,4 +352,27 @@ class ResourceCommandsTest {
 
         assertThat(plan.out()).as(plan.err()).contains("7 changes planned.");
     }
+
+    @Test
+    void shouldReplaceVariablesInsideTextsAndShowNoValue() throws IOException {
+        String file = """
+                keys: [{id: app, scopes: [monitor], secret: '${APP}'}]
+                groups: [{name: g, tags: {a: '${APP}'}}]
+                webhooks:
+                  - name: w
+                    url: http://127.0.0.1:${PORT:-%d}/
+                    path: '"/" + lower("$${PLAIN}")'
+                    headers:
+                      authorization: Bearer ${TOKEN}
+                """.formatted(cluster.node.uri().getPort());
+        assertThat(cluster.with(file, "apply").err()).contains("TOKEN");
+        cluster.environment.putAll(Map.of("TOKEN", "s3$1${APP}", "WHOLE", "Bearer s3$1${APP}"));
+
+        assertThat(cluster.apply(file)).doesNotContain("s3$", SECRET);
+
+        CliRun same = cluster.with(file.replace("Bearer ${TOKEN}", "{env: WHOLE}"), "plan");
+        assertThat(same.out()).contains("No changes.");
+        assertThat(same.err()).contains("warning", "groups[0].tags");
+        assertThat(cluster.apply(cluster.run("export").out())).contains("No changes.");
+    }
 }

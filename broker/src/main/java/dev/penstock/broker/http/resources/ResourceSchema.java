@@ -90,7 +90,7 @@ public final class ResourceSchema {
         String value = "{ " + setting.type().requestSchema() + " }";
         return switch (ValueSource.of(setting)) {
             case LITERAL -> value;
-            case REFERENCE -> "allOf: [" + REFERENCE + "]";
+            case REFERENCE -> "anyOf: [{ type: string, pattern: '[$][{]' }, " + REFERENCE + "]";
             case EITHER -> "anyOf: [" + value + ", " + REFERENCE + "]";
             case EITHER_FOR_EACH ->
                 "{ type: object, additionalProperties: { anyOf: [{ type: [string, number, boolean] }, " + REFERENCE
