@@ -19,7 +19,7 @@ public enum Format implements MessageShape {
 
     /** Returns whether those who read this format expect the old values of all columns. */
     public boolean promisesOldValues() {
-        return this == DEBEZIUM;
+        return this == DEBEZIUM || this == SEQUIN;
     }
 
     public static Optional<Format> named(String word) {
