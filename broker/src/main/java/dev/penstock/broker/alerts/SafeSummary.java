@@ -24,7 +24,7 @@ public final class SafeSummary {
     private static String of(AlertCode code, String summary) {
         return switch (code) {
             case SOURCE_STOPPED, SOURCE_RETRYING, SOURCE_STALLED -> Words.ending(ForeignText.beforeQuote(summary));
-            case BACKFILL_FAILED, SINK_DISABLED, SINK_FAILING -> withKnownWordsOfCause(summary);
+            case BACKFILL_FAILED, BACKFILL_FAILING, SINK_DISABLED, SINK_FAILING -> withKnownWordsOfCause(summary);
             case NO_LEADER,
                     NO_MAJORITY,
                     LOGS_DIFFER,

@@ -220,8 +220,20 @@ final class SourceRules {
     /** One finding for each source, which names its first table. */
     private static Collection<Finding> failedBackfills(ClusterView view, StateSurvey state) {
         Map<String, Finding> bySource = new TreeMap<>();
+        Map<String, Finding> failing = new TreeMap<>();
         for (StateSurvey.FailedBackfill one : state.failedBackfills()) {
-            if (view.wallMillis() - one.failedWallMillis() < BACKFILL_SHOWN_MILLIS) {
+            if (one.isRetried()) {
+                failing.putIfAbsent(
+                        one.source(),
+                        new Finding(
+                                AlertCode.BACKFILL_FAILING,
+                                Subject.source(one.source()),
+                                "The backfill of " + one.table()
+                                        + " makes no progress, because its last attempt has failed: "
+                                        + Words.ending(one.reason()),
+                                "Fix the cause, and it continues by itself. `penstock backfill ls --source "
+                                        + one.source() + "` shows it."));
+            } else if (view.wallMillis() - one.failedWallMillis() < BACKFILL_SHOWN_MILLIS) {
                 bySource.putIfAbsent(
                         one.source(),
                         new Finding(
@@ -234,7 +246,8 @@ final class SourceRules {
                                 one.failedWallMillis()));
             }
         }
-        return bySource.values();
+        return Stream.concat(bySource.values().stream(), failing.values().stream())
+                .toList();
     }
 
     private static Finding clusterPaused(ClusterView view) {

@@ -45,7 +45,9 @@ public record StateSurvey(
         return new StateSurvey(unlimitedStreams, failedBackfills, groups, backups, isPaused);
     }
 
-    public record FailedBackfill(String source, String table, String reason, long failedWallMillis) {}
+    /** @param isRetried true if it still runs, and only its last attempt has failed */
+    public record FailedBackfill(
+            String source, String table, String reason, long failedWallMillis, boolean isRetried) {}
 
     /**
      * @param lost messages that retention has deleted since an operator last accepted the loss, at most

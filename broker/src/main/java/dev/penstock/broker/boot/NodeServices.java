@@ -172,7 +172,8 @@ final class NodeServices {
                 groups::filterFailures,
                 webhooks.sinks()::attempts,
                 webhooks.service()::isUnreadable,
-                sinks.stored()::seen);
+                sinks.stored()::seen,
+                backfills::wait);
         StateSurveyor surveyor = new StateSurveyor(ports, leader, Clock.systemUTC(), OwnStatus::nowMillis);
         return new OwnStatus(
                 config,

@@ -45,7 +45,7 @@ public final class StateSurveyor {
     private static final long RECENT_SUCCESS_MILLIS = 3_000;
 
     /**
-     * What only the leader knows of a group. On other nodes there is nothing.
+     * What only the leader knows of a group or a backfill. On other nodes there is nothing.
      *
      * @param missing tables and columns that a group needs and the source of this name does not publish
      * @param filterFailures by group id, since this node's start
@@ -57,7 +57,8 @@ public final class StateSurveyor {
             IntToLongFunction filterFailures,
             Function<String, List<Attempt>> attempts,
             Predicate<String> cannotSend,
-            Function<GroupState, SinkStatus> sinks) {}
+            Function<GroupState, SinkStatus> sinks,
+            BiFunction<String, BackfillState, Optional<String>> backfillWaits) {}
 
     private final AppliedState state;
     private final LeaderKnowledge leader;
@@ -96,7 +97,7 @@ public final class StateSurveyor {
                 .toList();
     }
 
-    private static List<StateSurvey.FailedBackfill> failedBackfills(MachineView view) {
+    private List<StateSurvey.FailedBackfill> failedBackfills(MachineView view) {
         List<StateSurvey.FailedBackfill> failed = new ArrayList<>();
         for (StreamState stream : view.streams()) {
             Map<String, BackfillState> newest = new TreeMap<>();
@@ -105,8 +106,13 @@ public final class StateSurveyor {
             newest.forEach((table, one) -> {
                 if (one.phase() == BackfillState.Phase.FAILED) {
                     failed.add(new StateSurvey.FailedBackfill(
-                            stream.name(), table, one.reason(), one.changedWallMillis()));
+                            stream.name(), table, one.reason(), one.changedWallMillis(), false));
                 }
+                leader.backfillWaits()
+                        .apply(stream.name(), one)
+                        .filter(wait -> wait.startsWith(BackfillState.RETRYING))
+                        .ifPresent(wait -> failed.add(new StateSurvey.FailedBackfill(
+                                stream.name(), table, wait.substring(BackfillState.RETRYING.length()), 0, true)));
             });
         }
         return failed;

@@ -71,10 +71,11 @@ public final class Scenes {
             case SLOT_NEAR_LIMIT -> measured(0, new SourceMeasures(0, 2 * GIB, GIB, 0, 0));
             case EVENT_NEAR_LIMIT -> measured(0, new SourceMeasures(0, 0, -1, 0, 13 << 20));
             case TABLES_UNPUBLISHED -> uncovered("public.items");
-            case BACKFILL_FAILED ->
+            case BACKFILL_FAILED, BACKFILL_FAILING ->
                 well.state(new StateSurvey(
                         List.of(),
-                        List.of(new StateSurvey.FailedBackfill("shop", "public.a", "denied", NOW_MILLIS)),
+                        List.of(new StateSurvey.FailedBackfill(
+                                "shop", "public.a", "denied", NOW_MILLIS, code == AlertCode.BACKFILL_FAILING)),
                         List.of()));
             case NO_SOURCE -> well.with("n1", leader().withoutSources());
             case BACKUP_FOREIGN -> stoppedBackups(well, BackupStatus.Obstacle.Kind.FOREIGN);

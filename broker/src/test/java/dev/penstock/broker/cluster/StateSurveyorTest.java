@@ -53,7 +53,8 @@ class StateSurveyorTest {
                 served.groups::filterFailures,
                 attempts,
                 served.service::isUnreadable,
-                sink -> new SinkStatus("", "", "it is down", false, 0));
+                sink -> new SinkStatus("", "", "it is down", false, 0),
+                (source, backfill) -> Optional.empty());
         return new StateSurveyor(served.log, leader, clock, () -> 0).survey();
     }
 

@@ -1,10 +1,12 @@
 package dev.penstock.replicator.backfill;
 
+import dev.penstock.storage.model.BackfillState;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Causes for which running backfills wait. Reports only long waits: each chunk waits for moments. One thread. */
 final class BackfillWaits {
@@ -14,6 +16,8 @@ final class BackfillWaits {
     private record Wait(String reason, long sinceNanos) {}
 
     private final Map<Long, Wait> byBackfill = new HashMap<>();
+    /** A failure outlasts the steps of the next attempt that succeed. */
+    private final Map<Long, Wait> failures = new HashMap<>();
 
     void begin(long backfill, String reason, long nowNanos) {
         Wait before = byBackfill.get(backfill);
@@ -24,18 +28,31 @@ final class BackfillWaits {
         byBackfill.remove(backfill);
     }
 
+    void failed(long backfill, String problem, long nowNanos) {
+        failures.merge(
+                backfill,
+                new Wait(BackfillState.RETRYING + problem, nowNanos),
+                (first, last) -> new Wait(last.reason(), first.sinceNanos()));
+    }
+
+    void stored(long backfill) {
+        end(backfill);
+        failures.remove(backfill);
+    }
+
     /** Removes finished backfills. */
     void keepOnly(Collection<Long> running) {
         byBackfill.keySet().retainAll(running);
+        failures.keySet().retainAll(running);
     }
 
     /** Causes of long waits, by number of the backfill. */
     Map<Long, String> shown(long nowNanos) {
-        return byBackfill.isEmpty()
+        return byBackfill.isEmpty() && failures.isEmpty()
                 ? Map.of()
-                : byBackfill.entrySet().stream()
+                : Stream.concat(byBackfill.entrySet().stream(), failures.entrySet().stream())
                         .filter(wait -> nowNanos - wait.getValue().sinceNanos() >= SHOWN_AFTER_NANOS)
                         .collect(Collectors.toUnmodifiableMap(
-                                Map.Entry::getKey, wait -> wait.getValue().reason()));
+                                Map.Entry::getKey, wait -> wait.getValue().reason(), (wait, failure) -> failure));
     }
 }

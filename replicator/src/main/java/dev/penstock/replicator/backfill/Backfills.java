@@ -412,7 +412,7 @@ public final class Backfills implements AutoCloseable {
             return;
         }
         lastProblem = "";
-        waits.end(now.of.id());
+        waits.stored(now.of.id());
         long rows = now.rows.join().events().size();
         end(now, nowNanos);
         turns.took(now.of, rows, now.begunNanos);
@@ -433,7 +433,7 @@ public final class Backfills implements AutoCloseable {
             return;
         }
         String problem = cause instanceof SourceFault ? String.valueOf(cause.getMessage()) : cause.toString();
-        waits.begin(now.of.id(), "is tried again: " + problem, nowNanos);
+        waits.failed(now.of.id(), problem, nowNanos);
         if (!problem.equals(lastProblem)) {
             LOG.warn(
                     "backfill {} of {}.{} is tried again: {}",

@@ -391,6 +391,12 @@ final class PgRowReader implements RowReader {
         if (state.equals("42P01") || state.equals("3F000")) {
             throw new BackfillRefused("table " + table + " does not exist any more (" + reported + ")");
         }
+        // Postgres has no state of its own for a transaction id on a standby, but does not translate that message.
+        if (reported.contains("during recovery")) {
+            throw new BackfillRefused(
+                    "the source reads a standby, where a backfill cannot write its markers to the WAL: connect the source to the primary ("
+                            + reported + ")");
+        }
         if (state.equals("42809")) {
             throw new BackfillRefused(table + " is no table: only tables have changes that follow (" + reported + ")");
         }

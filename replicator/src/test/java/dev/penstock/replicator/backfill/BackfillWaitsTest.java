@@ -27,4 +27,15 @@ class BackfillWaitsTest {
         waits.keepOnly(List.of(7L));
         assertThat(waits.shown(2 * SECOND)).isEmpty();
     }
+
+    @Test
+    void shouldShowAFailureUntilRowsAreStored() {
+        waits.failed(7, "read-only", 0);
+        waits.end(7);
+        waits.failed(7, "read-only", SECOND);
+        assertThat(waits.shown(SECOND)).containsValue("is tried again: read-only");
+
+        waits.stored(7);
+        assertThat(waits.shown(2 * SECOND)).isEmpty();
+    }
 }

@@ -1,10 +1,14 @@
 package dev.penstock.replicator.flow;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.penstock.replicator.SourceConfig;
+import dev.penstock.replicator.feed.BackfillRefused;
+import dev.penstock.replicator.feed.RowReader;
 import dev.penstock.replicator.log.ReplicatedLog;
+import dev.penstock.replicator.postgres.PgServer;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.Lsn;
@@ -353,5 +357,22 @@ class FailoverIT {
     private void insertAndAwait(int port) throws SQLException {
         insert(port);
         await().atMost(Duration.ofSeconds(60)).until(() -> stored().contains(ids.toString()));
+    }
+
+    @Test
+    void shouldRefuseABackfillOnAStandby() throws Exception {
+        startAll(false).close();
+        SourceConfig standby = config().withAccount(
+                        "jdbc:postgresql://localhost:" + standbyPort + "/postgres?targetServerType=any",
+                        "postgres",
+                        () -> "");
+        RowReader.Request request = new RowReader.Request("public", "t", "", "", 10);
+
+        try (RowReader rows = new PgServer(Replicator.settings(standby, 1)).rows()) {
+            assertThatThrownBy(() -> rows.mark(
+                            request, rows.read(request, snapshot -> true).shape(), "marker"))
+                    .isInstanceOf(BackfillRefused.class)
+                    .hasMessageContaining("standby");
+        }
     }
 }

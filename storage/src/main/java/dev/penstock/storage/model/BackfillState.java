@@ -35,6 +35,9 @@ public record BackfillState(
         String reason,
         int groupId) {
 
+    /** Precedes the error in the reason that is shown for a running backfill whose last attempt has failed. */
+    public static final String RETRYING = "is tried again: ";
+
     /** Backfill for all groups. */
     public BackfillState(
             int streamId,
