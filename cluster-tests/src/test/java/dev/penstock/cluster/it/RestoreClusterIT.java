@@ -90,6 +90,27 @@ class RestoreClusterIT extends OnBackedUpCluster {
         assertThat(consumer.sawGap && reader.sawGap).isTrue();
     }
 
+    @Test
+    void shouldLeaveTheSlotAloneAfterAStartWithEmptyDisksUntilAnOperatorStartsOver() throws Exception {
+        startCluster();
+        postgres.execute("insert into customers (name) values ('lost')");
+        await().atMost(TIMEOUT)
+                .until(() -> isTrue("exists (select from pg_stat_replication_slots where total_txns > 0)"));
+        loseAll();
+        postgres.execute("insert into customers (name) values ('kept')");
+
+        rig.configure(rig.plan().nodes().subList(0, 1));
+        rig.cluster().startAll();
+        rig.cluster().awaitReady(TIMEOUT);
+
+        awaitAlerts(alerts -> alerts.contains("source_stopped") && alerts.contains("backup restore"));
+        assertThat(client().streams()).isEmpty();
+        assertThat(client().sources().takeSlot(STREAM).name()).isEqualTo(STREAM);
+        rig.awaitReady();
+        await().atMost(TIMEOUT)
+                .until(() -> client().json("/v1/streams/main/events?offset=0").contains("kept"));
+    }
+
     /** Returns the changes that the lost cluster had stored, but neither application had read. */
     private List<String> loseAllAheadOfTheBackup(boolean noGap) throws Exception {
         start(noGap);

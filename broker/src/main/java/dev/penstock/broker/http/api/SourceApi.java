@@ -21,13 +21,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Sources: their state, and commands of operators. Thread-safe. */
 final class SourceApi {
+
+    private static final Set<String> HELD_BACK = Set.of("slot_exists", "backup_foreign");
 
     private final AppliedState state;
     private final ClusterReport cluster;
@@ -90,10 +94,22 @@ final class SourceApi {
         var live = report.sources().stream()
                 .collect(Collectors.toMap(ClusterReport.Source::name, Function.identity(), (one, other) -> one));
         try (MachineView view = state.openView()) {
-            return known(view).stream()
+            return Stream.concat(known(view).stream(), heldBack(view, report))
                     .map(known -> new Source(known, Optional.ofNullable(live.get(known.name()))))
                     .toList();
         }
+    }
+
+    /** The log does not know the source of the configuration while it waits for an operator's decision about its slot. */
+    private Stream<SourceState> heldBack(MachineView view, ClusterReport.Cluster report) {
+        Stream<String> waiting = report.sources().stream()
+                .filter(source -> HELD_BACK.contains(source.code()))
+                .map(ClusterReport.Source::name);
+        return Stream.concat(waiting, view.takeover().slots().keySet().stream())
+                .distinct()
+                .filter(name ->
+                        known(view).stream().noneMatch(source -> source.name().equals(name)))
+                .flatMap(name -> figures.described(name).stream());
     }
 
     /** Sources that were added and not reached yet have a description only. */

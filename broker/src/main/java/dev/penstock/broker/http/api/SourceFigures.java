@@ -9,6 +9,7 @@ import dev.penstock.broker.sources.SourceService;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.flow.SourceStatus;
 import dev.penstock.storage.model.SourceSetup;
+import dev.penstock.storage.model.SourceState;
 import dev.penstock.storage.model.TaggedFields;
 import java.io.IOException;
 import java.time.Clock;
@@ -28,6 +29,12 @@ final class SourceFigures {
         this.service = service;
         this.statuses = statuses;
         this.clock = clock;
+    }
+
+    /** The source as its settings describe it. */
+    Optional<SourceState> described(String source) {
+        return service.configOf(source)
+                .map(config -> SourceState.intended(source, 0, config.database(), config.slot(), config.publication()));
     }
 
     void write(JsonGenerator out, String source) throws IOException {
