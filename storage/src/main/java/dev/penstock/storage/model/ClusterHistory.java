@@ -51,10 +51,6 @@ public record ClusterHistory(
         return ancestors.stream().findFirst();
     }
 
-    public boolean descendsFrom(UUID other) {
-        return ancestors.stream().anyMatch(ancestor -> ancestor.id().equals(Optional.of(other)));
-    }
-
     public ClusterHistory begunAt(long wallMillis) {
         return new ClusterHistory(id, cluster, kind, index, wallMillis, ancestors);
     }
