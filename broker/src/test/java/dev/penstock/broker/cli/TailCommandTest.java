@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.penstock.broker.events.Events;
+import dev.penstock.broker.events.Restores;
 import dev.penstock.broker.http.TestNode;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -11,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -43,6 +45,20 @@ class TailCommandTest extends OnFakeApi {
                 .lines()
                 .map(line -> Integer.valueOf(line.substring(0, line.indexOf(' '))))
                 .toList();
+    }
+
+    @Test
+    void shouldBeginAtATimeInAStreamWhoseOffsetsHaveJumped() throws IOException {
+        try (TestNode node = nodeWithTwoTables()) {
+            node.readsStored = true;
+            node.log.viewed = Optional.of(node.stored);
+            Restores.diverge(node.stored);
+            node.groups.insert(1);
+
+            CliRun run = tail(node, "--from 2023-01-01T00:00:00Z --limit 6");
+
+            assertThat(run.out()).as(run.err()).hasLineCount(6).contains(Long.toString(Restores.JUMP));
+        }
     }
 
     @Test
