@@ -33,6 +33,18 @@ public record Event(ObjectNode json) {
         return json.size() == 1 && (value.isArray() || (value.isValueNode() && !value.isNull())) ? value : json;
     }
 
+    /** Maps the message of a format or a body, as {@link #row(Class)} maps a row. */
+    public <T extends Record> T body(Class<T> type) {
+        return new RowMapping(this, RowMapping.Part.BODY).map(body(), type);
+    }
+
+    /** In any other message, {@code id} may be a column. */
+    boolean isNative() {
+        return json.path("id").isTextual()
+                && json.path("offset").isTextual()
+                && metadata().path("commit_lsn").isTextual();
+    }
+
     public String id() {
         return json.path("id").asText();
     }
@@ -52,9 +64,24 @@ public record Event(ObjectNode json) {
         return json.path("record");
     }
 
+    /**
+     * Maps the row to a record, with exact numbers and times. The component {@code createdAt} takes the column of that name,
+     * or {@code created_at}. Columns without a component are ignored.
+     *
+     * @throws RowMappingException if a value does not fit, or if the event lacks a column whose component is no {@link Column}
+     */
+    public <T extends Record> T row(Class<T> type) {
+        return new RowMapping(this, RowMapping.Part.ROW).map(row(), type);
+    }
+
     /** Old values of changed columns, as far as Postgres sends them. */
     public JsonNode changes() {
         return json.path("changes");
+    }
+
+    /** Maps the old values as {@link #row(Class)} does. A column that may not have changed needs a {@link Column}. */
+    public <T extends Record> T changes(Class<T> type) {
+        return new RowMapping(this, RowMapping.Part.CHANGES).map(changes(), type);
     }
 
     /** Why the transform of a reader has failed, in an item with the action {@code error}; else empty. */
@@ -83,6 +110,11 @@ public record Event(ObjectNode json) {
     /** Columns of the primary key; a null node if there is none. */
     public JsonNode key() {
         return metadata().path("key");
+    }
+
+    /** Maps the key as {@link #row(Class)} does. */
+    public <T extends Record> T key(Class<T> type) {
+        return new RowMapping(this, RowMapping.Part.KEY).map(key(), type);
     }
 
     public String commitLsn() {
