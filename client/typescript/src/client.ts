@@ -1,5 +1,6 @@
 import {consume, messages, type ConsumeOptions, type Handler, type ReceiveOptions} from './consume.js';
 import type {Action, ChangeEvent, EventOf, Row, TablePattern} from './events.js';
+import {ExactlyOnce, type ExactlyOnceOptions, type SqlConnection, type SqlPool} from './exactly-once.js';
 import {follow, type FollowOptions} from './follow.js';
 import {GroupRequests, type Duration, type Filter, type Group, type GroupSettings} from './groups.js';
 import type {Message} from './leases.js';
@@ -123,6 +124,14 @@ export class PenstockClient<T extends object = Record<string, Row>> {
         options: ConsumeOptions<EventOf<T, P>> = {},
     ): Promise<void> {
         return consume(this.#group(group), handler, options);
+    }
+
+    /**
+     * Prepares handlers whose work in Postgres takes effect once for each event of the group. Creates the table `penstock_processed`
+     * if it is missing. Give `once.handler(work)` to `consume`.
+     */
+    exactlyOnce<C extends SqlConnection>(group: string, pool: SqlPool<C>, options: ExactlyOnceOptions = {}): Promise<ExactlyOnce<EventOf<T>, C>> {
+        return ExactlyOnce.open(this.#group(group), RETRY, pool, options);
     }
 
     /** The messages of a group. One is acknowledged when the loop asks for the next; `break` counts as its failure. */

@@ -48,6 +48,8 @@ export interface Group extends Omit<GroupSettings, 'backfill'> {
     created_at: string;
     /** Who gets its events: consumers that receive them, the endpoint of a webhook, or a client of Prisma Pulse. */
     delivery?: 'pull' | 'webhook' | 'sink' | 'pulse';
+    /** The age in seconds of the oldest event that is not acknowledged. */
+    oldest_unsettled_age?: number;
     /** Reasons why its filter may select less than expected, such as a misspelt column. */
     warnings?: string[];
 }
@@ -83,16 +85,30 @@ export interface Outcome {
 
 /** The requests of a consumer. */
 export class GroupRequests {
+    readonly name: string;
     readonly #transport: Transport;
     readonly #path: string;
 
     constructor(transport: Transport, group: string) {
+        this.name = group;
         this.#transport = transport;
         this.#path = `/v1/groups/${encodeURIComponent(group)}`;
     }
 
     describe(options: RequestOptions): Promise<Group> {
         return this.#transport.json({method: 'GET', path: this.#path}, options);
+    }
+
+    /** Yields the ids of the events of these messages, a page at a time. */
+    async *eventIds(state: 'dead' | 'unacknowledged', options: RequestOptions): AsyncGenerator<string[], void, undefined> {
+        const path = `${this.#path}/messages?limit=1000${state === 'dead' ? '&state=dead' : ''}`;
+        let next: string | null = null;
+        do {
+            const page: {messages: {id: string}[]; next: string | null} =
+                await this.#transport.json({method: 'GET', path: next === null ? path : `${path}&offset=${next}`}, options);
+            yield page.messages.map(({id}) => id);
+            next = page.next;
+        } while (next !== null);
     }
 
     receive<E>(wanted: Wanted, options: RequestOptions): Promise<Received<E>> {

@@ -2,6 +2,7 @@ export {PenstockClient, type ClientOptions, type DeadLetter, type Shaped, type S
 export type {ConsumeOptions, Handler, ReceiveOptions} from './consume.js';
 export {PenstockError} from './errors.js';
 export type {Action, ChangeEvent, EventOf, Metadata, Records, Row} from './events.js';
+export type {ExactlyOnce, ExactlyOnceOptions, SqlConnection, SqlPool, TransactionHandler} from './exactly-once.js';
 export type {Duration, Filter, Group, GroupSettings} from './groups.js';
 export type {Message} from './leases.js';
 export {bodyOf, type SendOptions} from './queues.js';
