@@ -20,6 +20,9 @@ final class NpmProject {
     static final NpmProject TYPESCRIPT_CLIENT =
             new NpmProject(Path.of("../client/typescript"), Path.of("target/typescript"), "npm", "run", "compile");
 
+    static final NpmProject TYPESCRIPT_EXAMPLE =
+            new NpmProject(Path.of("../examples/typescript"), Path.of("target/typescript-example"));
+
     static final NpmProject PULSE_CLIENT =
             new NpmProject(Path.of("src/test/pulse"), Path.of("target/pulse"), "npm", "run", "generate");
 
@@ -78,6 +81,18 @@ final class NpmProject {
         installed = true;
     }
 
+    /** Installs the project, and copies our client into it. */
+    synchronized void installWithClient() throws IOException, InterruptedException {
+        if (installed) {
+            return;
+        }
+        TYPESCRIPT_CLIENT.install();
+        install();
+        Path copy = Files.createDirectories(directory.resolve("node_modules/penstock-client"));
+        TYPESCRIPT_CLIENT.runAlone(
+                "cp", "-R", "package.json", "dist", copy.toAbsolutePath().toString());
+    }
+
     /** Files that were deleted from the sources go too. */
     private void copySources() throws IOException {
         Files.createDirectories(directory);
@@ -104,6 +119,11 @@ final class NpmProject {
     /** Runs a command in the project. Throws with its output if it fails. */
     void run(String... command) throws IOException, InterruptedException {
         runIn(directory, command);
+    }
+
+    /** For commands that copy the built files or write them again, as {@code npm pack} does. */
+    synchronized void runAlone(String... command) throws IOException, InterruptedException {
+        run(command);
     }
 
     /** Runs a command in any directory. Throws with its output if it fails. */

@@ -53,8 +53,12 @@ class TypeScriptPackageIT {
 
     @Test
     void shouldWorkFromAPackedArchive() throws Exception {
-        NpmProject.runIn(
-                scratch, "sh", "-c", "npm pack \"$0\" && mv penstock-client-*.tgz client.tgz", CLIENT.toString());
+        NpmProject.TYPESCRIPT_CLIENT.runAlone(
+                "sh",
+                "-c",
+                "cd \"$1\" && npm pack \"$0\" && mv penstock-client-*.tgz client.tgz",
+                CLIENT.toString(),
+                scratch.toAbsolutePath().toString());
 
         installAndUse(scratch.resolve("client.tgz").toString());
     }

@@ -1,0 +1,306 @@
+package dev.penstock.cluster.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.fail;
+
+import dev.penstock.client.DeadLetters;
+import dev.penstock.client.ExactlyOnce;
+import dev.penstock.client.GroupSpec;
+import dev.penstock.client.Message;
+import dev.penstock.client.PenstockClient;
+import dev.penstock.client.ReceiveOptions;
+import dev.penstock.client.StartAt;
+import dev.penstock.client.Transform;
+import dev.penstock.cluster.rig.ClusterRig;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.OffsetTime;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.FutureTask;
+import javax.sql.DataSource;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Exactly-once processing with both clients, and the typed rows that it works on. */
+@OnOwnCluster
+@Tag("slow")
+class ExactlyOnceClusterIT {
+
+    private final TestPostgres postgres;
+    private final ClusterRig rig;
+    private final PenstockClient client;
+    private final DataSource database;
+
+    ExactlyOnceClusterIT(TestPostgres postgres, ClusterRig rig) {
+        this.postgres = postgres;
+        this.rig = rig;
+        client = Application.admin(rig);
+        database = Balances.database(postgres.server().jdbcUrl());
+    }
+
+    @BeforeAll
+    static void install() throws Exception {
+        NpmProject.missing().ifPresent(reason -> Assumptions.abort(reason));
+        NpmProject.TYPESCRIPT_EXAMPLE.installWithClient();
+        NpmProject.TYPESCRIPT_EXAMPLE.run("npm", "run", "build");
+    }
+
+    @Test
+    void shouldAddUpBalancesExactlyWhileConsumersAndTheLeaderAreKilled() throws Exception {
+        postgres.execute("create table balances (customer_id bigint primary key, total numeric not null)");
+        client.createGroup(ofOrders(Balances.GROUP).visibleAfter(Duration.ofSeconds(5)));
+        Map<String, String> variables = Application.variables(rig, "consume:" + Balances.GROUP);
+
+        order(100);
+        try (Application java = java(variables, 25)) {
+            java.awaitExit(Balances.CRASHED);
+        }
+        try (Application typescript = typescript(variables)) {
+            awaitBookings(typescript);
+        }
+        try (Application java = java(variables, -1);
+                Application typescript = typescript(variables)) {
+            awaitBookings(java, typescript);
+            String leader = rig.leader();
+            order(100);
+            rig.process(leader).kill();
+            awaitBookings(java, typescript);
+        }
+        rig.start();
+        try (Application typescript = typescript(variables)) {
+            String orders = postgres.query("select count(*) from orders where note = 'example-balances'")
+                    .get(0);
+            typescript.runUntil(() -> processed(Balances.GROUP) == Integer.parseInt(orders));
+            client.seek(Balances.GROUP, StartAt.earliest(), false);
+            typescript.runUntil(() -> Application.isFinished(client.group(Balances.GROUP)));
+            typescript.process().destroy();
+            typescript.awaitExit(0);
+        }
+
+        assertThat(postgres.query("select total from balances order by customer_id"))
+                .hasSize(5)
+                .isEqualTo(
+                        postgres.query(
+                                "select sum(amount) from orders where note = 'example-balances' group by customer_id order by customer_id"));
+    }
+
+    private Application java(Map<String, String> variables, int crashAfter) throws IOException {
+        return Application.start(
+                Path.of("."),
+                variables,
+                Application.JAVA,
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                Balances.class.getName(),
+                postgres.server().jdbcUrl(),
+                Integer.toString(crashAfter));
+    }
+
+    private static Application typescript(Map<String, String> variables) throws IOException {
+        return Application.start(NpmProject.TYPESCRIPT_EXAMPLE.directory(), variables, "node", "build/balances.js");
+    }
+
+    /** Writes orders until each consumer has booked some more. */
+    private void awaitBookings(Application... consumers) throws IOException {
+        for (Application consumer : consumers) {
+            long before = bookings(consumer);
+            consumer.runUntil(() -> {
+                if (client.group(Balances.GROUP).backlog() == 0) {
+                    order(40);
+                }
+                return bookings(consumer) > before + 20;
+            });
+        }
+    }
+
+    private static long bookings(Application consumer) throws IOException {
+        return consumer.printed()
+                .lines()
+                .filter(line -> line.startsWith("booking"))
+                .count();
+    }
+
+    private void order(int count) throws SQLException {
+        postgres.execute("insert into orders (customer_id, amount, note) select n % 5, n + 0.01, 'example-balances'"
+                + " from generate_series(1, " + count + ") n");
+    }
+
+    @Test
+    void shouldPassTheTestsOfTypeScript() throws Exception {
+        try (Application tests = Application.start(
+                NpmProject.TYPESCRIPT_CLIENT.directory(),
+                Application.variables(rig, "admin"),
+                "node",
+                "build/test/exactly-once.cluster.js")) {
+            tests.awaitExit(0);
+        }
+    }
+
+    @Test
+    void shouldUndoWorkThatFailsInAnyWayAndThenDoItOnce() throws Exception {
+        Message message = firstOf(ofOrders("once"), "once");
+        ExactlyOnce once = ExactlyOnce.open(client, "once", database);
+        postgres.execute("create table work (n int)");
+        ExactlyOnce.Handler work = (same, transaction) -> execute(transaction, "insert into work values (1)");
+        List<ExactlyOnce.Handler> failures = List.of(
+                (same, transaction) -> fail("thrown"),
+                (same, transaction) -> transaction.rollback(),
+                (same, transaction) -> assertThatThrownBy(() -> execute(transaction, "select 1 / 0")));
+
+        for (ExactlyOnce.Handler failure : failures) {
+            ExactlyOnce.Handler failing = (same, transaction) -> {
+                work.handle(same, transaction);
+                failure.handle(same, transaction);
+            };
+            assertThatThrownBy(() -> once.handler(failing).handle(message)).isNotNull();
+        }
+        FutureTask<Boolean> second = new FutureTask<>(() -> {
+            once.handler(work).handle(message);
+            return true;
+        });
+        ExactlyOnce.Handler overtaken = (same, transaction) -> {
+            work.handle(same, transaction);
+            new Thread(second).start();
+            Awaitility.await()
+                    .atMost(Application.TIMEOUT)
+                    .until(() -> !postgres.query("select 1 from pg_locks where not granted")
+                            .isEmpty());
+        };
+        once.handler(overtaken).handle(message);
+
+        assertThat(second).succeedsWithin(Application.TIMEOUT);
+        assertThat(postgres.query("table work")).hasSize(1);
+    }
+
+    @Test
+    void shouldKeepAnIdUntilItsMessageIsAcknowledged() throws Exception {
+        Message message = firstOf(ofOrders("clean").atMostDelivered(1), "clean");
+        ExactlyOnce once = ExactlyOnce.open(client, "clean", database, Duration.ofMillis(1));
+        postgres.execute("insert into penstock_processed select name, n, now() - interval '1 day'"
+                + " from generate_series(1, 10001) n, unnest(array['clean', 'other']) name");
+
+        once.handler((same, transaction) -> {}).handle(message);
+        assertThat(processed("clean")).as("in flight").isOne();
+
+        client.nack("clean", List.of(message.receipt()), Duration.ZERO);
+        Awaitility.await()
+                .atMost(Application.TIMEOUT)
+                .until(() -> client.group("clean").deadLetters() == 1);
+        assertThat(once.cleanUp()).as("dead").isZero();
+
+        client.deadLetters("clean").redrive(DeadLetters.Selection.ALL);
+        Message again = receive("clean");
+        assertThat(once.cleanUp()).as("redriven").isZero();
+
+        client.ack("clean", List.of(again.receipt()));
+        Awaitility.await().atMost(Application.TIMEOUT).until(() -> once.cleanUp() == 1);
+        assertThat(processed("other")).isEqualTo(10_001);
+    }
+
+    @Test
+    void shouldTakeNoColumnForAnIdAndNotFeedOnItsOwnTable() throws Exception {
+        Message row = firstOf(ofOrders("rows").transformedBy(Transform.none().format("row")), "rows");
+        client.createGroup(GroupSpec.named("all").matching("metadata.table != 'orders'"));
+        ExactlyOnce once = ExactlyOnce.open(client, "all", database);
+        String publication = "alter publication " + rig.names().publication();
+        postgres.execute(publication + " add table penstock_processed");
+        postgres.execute("insert into penstock_processed values ('published', '1')");
+        Message own = receive("all");
+        postgres.execute(publication + " drop table penstock_processed");
+        ExactlyOnce.Handler never = (message, transaction) -> fail("handled");
+
+        once.handler(never).handle(own);
+
+        assertThat(processed("all")).isZero();
+        assertThatThrownBy(() -> ExactlyOnce.open(client, "rows", database)).hasMessageContaining("a format or a body");
+        assertThatThrownBy(() -> once.handler(never).handle(row)).hasMessageContaining("a format or a body");
+    }
+
+    @Test
+    void shouldMapTheValuesThatPostgresWrites() throws Exception {
+        record Price(BigDecimal net) {}
+        record Kinds(
+                long id,
+                List<BigDecimal> amounts,
+                float small,
+                double large,
+                Instant at,
+                LocalDateTime local,
+                LocalDate date,
+                OffsetTime opens,
+                UUID token,
+                byte[] bytes,
+                Price price) {}
+        postgres.execute(
+                "create table kinds (id bigint primary key, amounts numeric[], small real, large float8,"
+                        + " at timestamptz, local timestamp, date date, opens timetz, token uuid, bytes bytea, price jsonb)",
+                "alter publication " + rig.names().publication() + " add table kinds");
+        client.createGroup(GroupSpec.named("kinds").matching("metadata.table == 'kinds'"));
+
+        postgres.execute("""
+                insert into kinds values (9223372036854775807, '{19.90}', 0.1, 1e23, '2026-11-21 12:00:00.123456+02', '2026-11-21 10:00',
+                  '2026-11-21', '10:00+02', '00000000-0000-0001-0000-000000000002', '\\x01ff', '{"net":1.10}')""");
+
+        assertThat(receive("kinds").event().row(Kinds.class))
+                .usingRecursiveComparison()
+                .isEqualTo(new Kinds(
+                        Long.MAX_VALUE,
+                        List.of(new BigDecimal("19.90")),
+                        0.1f,
+                        Double.parseDouble("1e23"),
+                        Instant.parse("2026-11-21T10:00:00.123456Z"),
+                        LocalDateTime.parse("2026-11-21T10:00"),
+                        LocalDate.parse("2026-11-21"),
+                        OffsetTime.parse("10:00+02:00"),
+                        new UUID(1, 2),
+                        new byte[] {1, -1},
+                        new Price(new BigDecimal("1.10"))));
+    }
+
+    /** The group gets the orders that have its name as their note. */
+    private static GroupSpec ofOrders(String name) {
+        return GroupSpec.named(name).ofTables(List.of("public.orders")).matching("record.note == '" + name + "'");
+    }
+
+    private Message firstOf(GroupSpec group, String name) throws SQLException {
+        client.createGroup(group);
+        postgres.execute("insert into orders (note) values ('" + name + "')");
+        return receive(name);
+    }
+
+    private Message receive(String group) {
+        ReceiveOptions one =
+                ReceiveOptions.upTo(1).waiting(Duration.ofSeconds(5)).visibleAfter(Application.TIMEOUT);
+        return Awaitility.await()
+                .atMost(Application.TIMEOUT)
+                .until(() -> client.receive(group, one).messages(), found -> !found.isEmpty())
+                .get(0);
+    }
+
+    private int processed(String group) throws SQLException {
+        return Integer.parseInt(
+                postgres.query("select count(*) from penstock_processed where group_name = '" + group + "'")
+                        .get(0));
+    }
+
+    private static void execute(Connection connection, String sql) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute(sql);
+        }
+    }
+}

@@ -1,0 +1,28 @@
+package dev.penstock.cluster.it;
+
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The linters and type checkers of {@code examples}. Those of the compilers run when a cluster test builds an example. */
+@Tag("slow")
+class ExamplesIT {
+
+    @Test
+    void shouldPassRuffAndMypy() throws Exception {
+        Assumptions.assumeTrue(
+                NpmProject.isInstalled("ruff") && NpmProject.isInstalled("mypy"), "not installed: ruff, mypy");
+
+        NpmProject.runIn(ExamplesClusterIT.PYTHON, "ruff", "check", "--no-cache");
+        NpmProject.runIn(ExamplesClusterIT.PYTHON, "ruff", "format", "--no-cache", "--diff");
+        NpmProject.runIn(ExamplesClusterIT.PYTHON, "mypy", "--cache-dir=/dev/null", ".");
+    }
+
+    @Test
+    void shouldPassEslint() throws Exception {
+        NpmProject.missing().ifPresent(reason -> Assumptions.abort(reason));
+        NpmProject.TYPESCRIPT_EXAMPLE.installWithClient();
+
+        NpmProject.TYPESCRIPT_EXAMPLE.run("npm", "run", "lint");
+    }
+}
