@@ -144,14 +144,7 @@ final class NodeRules {
                             + " cannot use the changed files in http.tls, and continues with the previous certificate.",
                     "Correct the files before the node restarts; its log has the cause."));
         }
-        if (!http.limitsReached().isEmpty()) {
-            findings.add(new Finding(
-                    AlertCode.LIMIT_REACHED,
-                    Subject.node(id),
-                    "Node " + id + " refuses clients that reach these limits: " + Words.names(http.limitsReached())
-                            + ".",
-                    "Change the clients, or raise the limit in the node's configuration."));
-        }
+        findings.addAll(limits(id, http));
         if (http.denied() > MANY_DENIED) {
             findings.add(new Finding(
                     AlertCode.REQUESTS_DENIED,
@@ -169,5 +162,27 @@ final class NodeRules {
                 Subject.node(id),
                 "Node " + id + " cannot open the cluster's keys, so it refuses the clients that use them.",
                 "Give it the `cluster.master_key` of the other nodes, and restart it.");
+    }
+
+    private static List<Finding> limits(String id, HttpReport http) {
+        List<Finding> findings = new ArrayList<>();
+        List<String> limits = new ArrayList<>(http.limitsReached());
+        if (limits.remove("pulse_message")) {
+            findings.add(new Finding(
+                    AlertCode.PULSE_MESSAGE_TOO_LARGE,
+                    Subject.node(id),
+                    "Node " + id
+                            + " cannot send an event to a client of Prisma Pulse, because the message exceeds an eighth of its heap.",
+                    "A named stream waits before this event; the node's log has the name and the offset. Omit the large field"
+                            + " in the client, give the nodes a larger heap, or seek past the event."));
+        }
+        if (!limits.isEmpty()) {
+            findings.add(new Finding(
+                    AlertCode.LIMIT_REACHED,
+                    Subject.node(id),
+                    "Node " + id + " refuses clients that reach these limits: " + Words.names(limits) + ".",
+                    "Change the clients, or raise the limit in the node's configuration."));
+        }
+        return findings;
     }
 }

@@ -46,6 +46,7 @@ public final class SafeSummary {
                     CERTIFICATE_EXPIRING,
                     CERTIFICATE_UNUSABLE,
                     MASTER_KEY_WRONG,
+                    PULSE_MESSAGE_TOO_LARGE,
                     LIMIT_REACHED,
                     REQUESTS_DENIED,
                     SOURCE_LAGGING,

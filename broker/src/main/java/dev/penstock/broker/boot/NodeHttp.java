@@ -210,7 +210,8 @@ final class NodeHttp implements AutoCloseable {
         Cursors cursors = new Cursors(
                 groups, services.backfills, cluster, new SourceTables(services.sources)::find, services.audit);
         network.handlers().add(Cursors.PATH, cursors::respond);
-        routes.addAll(PulseRoutes.of(services.events::read, services.ports, readers, cursors, stream));
+        routes.addAll(
+                PulseRoutes.of(services.events::read, services.ports, readers, cursors, network.counters(), stream));
         return routes;
     }
 

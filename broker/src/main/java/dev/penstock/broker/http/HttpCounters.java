@@ -29,6 +29,7 @@ public final class HttpCounters {
         IDLE,
         WRITE_STALL,
         READER_QUEUE,
+        PULSE_MESSAGE,
         /** Connections to a TLS port that ended before a request. No limit. */
         TLS_HANDSHAKE,
         /** Requests that are not well-formed HTTP. No limit. */

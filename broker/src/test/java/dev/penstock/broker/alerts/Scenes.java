@@ -60,6 +60,8 @@ public final class Scenes {
             case CERTIFICATE_UNUSABLE -> third(follower().http(new HttpReport(0, true, List.of(), 0)));
             case MASTER_KEY_WRONG -> third(follower().wrongMasterKey());
             case LIMIT_REACHED -> third(follower().http(new HttpReport(0, false, List.of("connections"), 0)));
+            case PULSE_MESSAGE_TOO_LARGE ->
+                third(follower().http(new HttpReport(0, false, List.of("pulse_message"), 0)));
             case REQUESTS_DENIED -> third(follower().http(new HttpReport(0, false, List.of(), 11)));
             case SOURCE_STOPPED -> well.with("n1", leader().source("shop", "stopped", "slot_missing"));
             case SOURCE_RETRYING -> well.with("n1", leader().source("shop", "retrying", "unreachable"));

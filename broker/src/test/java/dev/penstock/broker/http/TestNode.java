@@ -341,7 +341,7 @@ public final class TestNode implements AutoCloseable {
                 new LeaderCall.Ports(stored, stored, node -> Optional.empty(), peerClient),
                 (source, schema, table) -> Optional.empty(),
                 trail);
-        routes.addAll(PulseRoutes.of(storedEvents::read, stored, readers, cursors, main));
+        routes.addAll(PulseRoutes.of(storedEvents::read, stored, readers, cursors, counters, main));
         LeaderForward forward = new LeaderForward(
                 id,
                 leader,

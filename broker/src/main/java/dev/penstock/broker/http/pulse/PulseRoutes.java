@@ -1,6 +1,7 @@
 package dev.penstock.broker.http.pulse;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.broker.http.HttpCounters;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.Response;
@@ -42,9 +43,22 @@ public final class PulseRoutes {
 
     /** @param defaultStream for keys that may read several */
     public static List<Route> of(
-            EventPages pages, AppliedState state, ReaderPool readers, Cursors cursors, DefaultStream defaultStream) {
+            EventPages pages,
+            AppliedState state,
+            ReaderPool readers,
+            Cursors cursors,
+            HttpCounters counters,
+            DefaultStream defaultStream) {
         PulseRoutes routes = new PulseRoutes(
-                new PulseStream.Ports(pages, state, new StreamGrowth(state), readers, cursors), defaultStream);
+                new PulseStream.Ports(
+                        pages,
+                        state,
+                        new StreamGrowth(state),
+                        readers,
+                        cursors,
+                        counters,
+                        PulseStream.MAX_MESSAGE_BYTES),
+                defaultStream);
         PulseForm form = new PulseForm();
         Access access = Access.any(READABLE, Scope.READ);
         return List.of(

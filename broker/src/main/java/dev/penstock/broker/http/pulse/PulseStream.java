@@ -5,6 +5,7 @@ import dev.penstock.broker.events.EventId;
 import dev.penstock.broker.events.EventReader.Page;
 import dev.penstock.broker.events.EventSelector;
 import dev.penstock.broker.events.RenderedEvent;
+import dev.penstock.broker.http.HttpCounters;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.Pieces;
@@ -48,7 +49,7 @@ final class PulseStream implements Response.Feed, Response.Listener {
     private static final long MAX_PIECE_BYTES = 64 * 1024;
 
     /** Prisma's form of a list can have fifteen times the size of its event. */
-    private static final long MAX_MESSAGE_BYTES = Runtime.getRuntime().maxMemory() / 8;
+    static final long MAX_MESSAGE_BYTES = Runtime.getRuntime().maxMemory() / 8;
 
     /** The key is checked whenever {@link #next} completes, so a revoked one ends an idle stream within this time. */
     static final long IDLE_MILLIS = 150;
@@ -59,7 +60,14 @@ final class PulseStream implements Response.Feed, Response.Listener {
     private static final long GATHER_MILLIS = 20;
 
     /** What the streams of a node share. */
-    record Ports(EventPages pages, AppliedState state, StreamGrowth growth, ReaderPool readers, Cursors cursors) {}
+    record Ports(
+            EventPages pages,
+            AppliedState state,
+            StreamGrowth growth,
+            ReaderPool readers,
+            Cursors cursors,
+            HttpCounters counters,
+            long maxMessageBytes) {}
 
     /** @param name empty: without a cursor */
     record Subscription(String name, String stream, PrismaModel model, JsonNode arguments, Cursors.Caller caller) {}
@@ -293,10 +301,13 @@ final class PulseStream implements Response.Feed, Response.Listener {
     /** A message that is too large ends the connection, because the client has no dead letters and must not miss it. */
     private Optional<byte[]> message(RenderedEvent event) {
         try {
-            return PrismaRows.event(event, Objects.requireNonNull(filter), afterGap, MAX_MESSAGE_BYTES);
+            return PrismaRows.event(event, Objects.requireNonNull(filter), afterGap, ports.maxMessageBytes());
         } catch (Pieces.TooLarge large) {
+            ports.counters().hit(HttpCounters.Limit.PULSE_MESSAGE);
             throw new IllegalStateException(
-                    "cannot send offset " + event.offset() + " to a client of Prisma Pulse: " + large.getMessage()
+                    "cannot send offset " + event.offset() + " to a client of Prisma Pulse"
+                            + (cursor.isEmpty() ? "" : " with the stream " + subscription.name()) + ": "
+                            + large.getMessage()
                             + ", an eighth of the heap; omit the large field, or give the node a larger heap",
                     large);
         }

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.penstock.broker.events.Restores;
+import dev.penstock.broker.http.HttpCounters;
 import dev.penstock.broker.http.HttpLimits;
 import dev.penstock.broker.http.OnTestNode;
 import dev.penstock.broker.http.RawClient;
@@ -177,14 +178,15 @@ class PulseStreamTest extends OnTestNode {
         assertThat(client.next().at("/created/id").asInt()).isEqualTo(sent + 1);
     }
 
-    @Test
-    void shouldGoOnAfterASnapshotThoughTheClientHasAcknowledgedNothing() {
+    private PulseStream opened(long maxMessageBytes) {
         PulseStream.Ports ports = new PulseStream.Ports(
                 node.storedEvents::read,
                 node.groups.log,
                 new StreamGrowth(node.groups.log),
                 node.readers,
-                node.cursors);
+                node.cursors,
+                node.counters,
+                maxMessageBytes);
         PulseStream stream = new PulseStream(
                 ports,
                 new PulseStream.Subscription(
@@ -196,6 +198,24 @@ class PulseStreamTest extends OnTestNode {
                 executor);
         stream.begin();
         stream.open().join();
+        return stream;
+    }
+
+    @Test
+    void shouldReportAMessageThatIsTooLarge() {
+        PulseStream stream = opened(10);
+        insert(1, 1);
+
+        assertThat(stream.next())
+                .failsWithin(1, TimeUnit.MINUTES)
+                .withThrowableThat()
+                .withMessageContaining("with the stream behind");
+        assertThat(node.counters.hits(HttpCounters.Limit.PULSE_MESSAGE)).isOne();
+    }
+
+    @Test
+    void shouldGoOnAfterASnapshotThoughTheClientHasAcknowledgedNothing() {
+        PulseStream stream = opened(PulseStream.MAX_MESSAGE_BYTES);
         insert(1, 1_000);
         for (int sent = 0; sent <= 900; ) {
             sent += stream.next().join().size();
