@@ -20,13 +20,16 @@ const EXAMPLE = 'backup:\n  target: /mnt/backups\n  interval: 1h\n  keep: 24\n  
 /** @param {Api.Alert} alert */
 const isOfBackups = ({code}) => code.startsWith('backup_');
 
-/** A paused cluster reports no schedule, even if it has one. @param {Api.Alert} alert */
+/** @param {Api.Alert} alert */
 const isPause = ({code}) => code === 'cluster_paused';
 
 /** @param {Api.Backups} backups @param {Api.Alert[]} alerts @returns {Status} */
 function stateOf({target, obstacle, failure, newest}, alerts) {
     if (target === null) {
-        return {tone: 'idle', word: alerts.some(isPause) ? 'Paused' : 'Not scheduled'};
+        return {tone: 'idle', word: 'Not scheduled'};
+    }
+    if (alerts.some(isPause)) {
+        return {tone: 'idle', word: 'Paused'};
     }
     if (obstacle) {
         return {tone: 'bad', word: 'Stopped'};
@@ -87,7 +90,8 @@ const listCard = (backups) => card({title: 'In the target', lead: 'Backups share
 
 /** @param {Api.Backups} status */
 const cards = (status) => (status.target === null ? setupCard()
-    : [Alerts({about: isOfBackups}), scheduleCard(status, status.target), slotsCard(status), status.backups && listCard(status.backups)]);
+    : [Alerts({about: (alert) => isOfBackups(alert) || isPause(alert)}),
+        scheduleCard(status, status.target), slotsCard(status), status.backups && listCard(status.backups)]);
 
 /** @type {Page} */
 export const page = component(() => {
@@ -97,7 +101,6 @@ export const page = component(() => {
     return [
         PageHead({title: 'Backups', help: 'backups', status: state.data && badge(stateOf(state.data, alerts)),
             actions: state.data?.obstacle && startOver()}),
-        refused ? card({}, empty('lock', 'Your key cannot see the backups', refused))
-            : alerts.some(isPause) ? Alerts({about: isPause}) : loaded(state, cards),
+        refused ? card({}, empty('lock', 'Your key cannot see the backups', refused)) : loaded(state, cards),
     ];
 });
