@@ -107,7 +107,7 @@ class SinkRecipesClusterIT {
                             .executeQuery("select string_agg(concat_ws(' ', action, record->>'status'), ', '"
                                     + " order by event_offset) from penstock_audit")) {
                 assertThat(rows.next()).isTrue();
-                assertThat(rows.getString(1)).isEqualTo("insert new, update paid, delete");
+                assertThat(rows.getString(1)).isEqualTo("insert new, update paid, delete paid");
             }
         });
         client.sinks().delete("history");
