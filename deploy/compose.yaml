@@ -8,12 +8,10 @@
 # For production give each node a machine of its own: docs/production/install.md
 name: penstock
 
-x-image: &image
-  image: penstock:0.3.0
-  build: .
-
 x-node: &node
-  <<: *image
+  image: penstock:0.3.0
+  # The service init builds it.
+  pull_policy: never
   restart: on-failure
   stop_grace_period: 30s
   depends_on:
@@ -65,7 +63,9 @@ services:
 
   # Writes the configurations, once: secrets are made here and stay in the volume.
   init:
-    <<: *image
+    image: penstock:0.3.0
+    build: .
+    pull_policy: build
     entrypoint:
       - /bin/sh
       - -c

@@ -2,7 +2,7 @@
 apiVersion: v1
 kind: Service
 metadata:
-  name: {{ .Release.Name }}-nodes
+  name: {{ include "penstock.name" . }}-nodes
   labels: {{- include "penstock.labels" . | nindent 4 }}
 spec:
   clusterIP: None
@@ -13,13 +13,24 @@ spec:
     - {name: http, port: 7800}
     - {name: raft, port: 7900}
 ---
+{{- $service := .Values.service | default dict }}
 # For clients: any node that is ready.
 apiVersion: v1
 kind: Service
 metadata:
-  name: {{ .Release.Name }}
+  name: {{ include "penstock.name" . }}
   labels: {{- include "penstock.labels" . | nindent 4 }}
+  annotations: {{ include "penstock.texts" $service.annotations }}
 spec:
+  type: {{ $service.type | default "ClusterIP" }}
+  {{- range $key, $value := pick $service "externalTrafficPolicy" "loadBalancerClass" "loadBalancerSourceRanges" }}
+  {{ $key }}: {{ toJson $value }}
+  {{- end }}
   selector: {{- include "penstock.selector" . | nindent 4 }}
   ports:
-    - {name: http, port: 7800}
+    - name: http
+      port: {{ $service.port | default 7800 }}
+      targetPort: http
+      {{- with $service.nodePort }}
+      nodePort: {{ . }}
+      {{- end }}

@@ -1,12 +1,18 @@
-{{- $ordinals := untilStep 1 (int (add1 .Values.replicas)) 1 }}
+{{- $name := include "penstock.name" . }}
+{{- $restore := .Values.restore | default dict }}
+{{- if and (not $restore.target) (or $restore.backup $restore.paused) }}
+{{- fail "set restore.target to the bucket or directory that has the backups, or leave out all values of restore" }}
+{{- end }}
+{{- $grace := .Values.terminationGracePeriodSeconds | default 3600 | int }}
+{{- $files := concat (list "penstock.yaml" "raft.crt" "raft.key" "raft-ca.crt" "source.password") (.Values.nodeFiles | default list) | uniq }}
 {{- $scheme := ternary "HTTPS" "HTTP" .Values.https }}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
-  name: {{ .Release.Name }}
+  name: {{ $name }}
   labels: {{- include "penstock.labels" . | nindent 4 }}
 spec:
-  serviceName: {{ .Release.Name }}-nodes
+  serviceName: {{ $name }}-nodes
   replicas: {{ .Values.replicas }}
   ordinals:
     start: 1
@@ -14,27 +20,36 @@ spec:
   podManagementPolicy: Parallel
   updateStrategy:
     type: {{ .Values.updateStrategy }}
+    {{- if eq .Values.updateStrategy "RollingUpdate" }}
+    # Without it, a broken pod that is deleted during a rollout comes back with the old template.
+    rollingUpdate: {partition: 0}
+    {{- end }}
   selector:
     matchLabels: {{- include "penstock.selector" . | nindent 6 }}
   template:
     metadata:
-      labels: {{- include "penstock.labels" . | nindent 8 }}
-      annotations: {{ toJson .Values.podAnnotations }}
+      labels: {{ merge (include "penstock.labels" . | fromYaml) (include "penstock.texts" .Values.podLabels | fromJson) | toJson }}
+      annotations: {{ include "penstock.texts" .Values.podAnnotations }}
     spec:
-      automountServiceAccountToken: false
+      serviceAccountName: {{ include "penstock.account" . }}
+      automountServiceAccountToken: {{ (.Values.serviceAccount).automount | default false }}
+      terminationGracePeriodSeconds: {{ $grace }}
+      {{- with .Values.priorityClassName }}
+      priorityClassName: {{ quote . }}
+      {{- end }}
       # Their variables would begin with PENSTOCK_, like those of the configuration.
       enableServiceLinks: false
       imagePullSecrets: {{ toJson .Values.image.pullSecrets }}
-      nodeSelector: {{ toJson .Values.nodeSelector }}
+      nodeSelector: {{ include "penstock.texts" .Values.nodeSelector }}
       tolerations: {{ toJson .Values.tolerations }}
+      {{- $affinity := .Values.affinity | default dict | deepCopy }}
       {{- if .Values.onePodPerMachine }}
-      affinity:
-        podAntiAffinity:
-          requiredDuringSchedulingIgnoredDuringExecution:
-            - topologyKey: kubernetes.io/hostname
-              labelSelector:
-                matchLabels: {{- include "penstock.selector" . | nindent 18 }}
+      {{- $required := "requiredDuringSchedulingIgnoredDuringExecution" }}
+      {{- $pods := dict "matchLabels" (include "penstock.selector" . | fromYaml) }}
+      {{- $terms := append (dig "podAntiAffinity" $required list $affinity) (dict "topologyKey" "kubernetes.io/hostname" "labelSelector" $pods) }}
+      {{- $affinity = mergeOverwrite $affinity (dict "podAntiAffinity" (dict $required $terms)) }}
       {{- end }}
+      affinity: {{ toJson $affinity }}
       topologySpreadConstraints:
         - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
@@ -42,36 +57,62 @@ spec:
           labelSelector:
             matchLabels: {{- include "penstock.selector" . | nindent 14 }}
       securityContext:
+        {{- with .Values.podSecurityContext }} {{ toJson . }}
+        {{- else }}
         runAsNonRoot: true
         runAsUser: 10001
         runAsGroup: 10001
         fsGroup: 10001
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile: {type: RuntimeDefault}
+        {{- end }}
       initContainers:
         # All pods of a StatefulSet have the same volumes, so this container mounts only the directory of its own pod. It
         # copies the files, because a mounted subdirectory does not follow a change of the Secrets.
         - name: configuration
           {{- include "penstock.container" . | nindent 10 }}
-          command: [sh, -ec, 'install -m 0600 /secrets/* /etc/penstock']
+          command:
+            - sh
+            - -ec
+            - |
+              test -f /secrets/penstock.yaml || { echo "Create the Secret $POD, with the entry penstock.yaml." >&2; exit 1; }
+              install -m 0600 /secrets/* /etc/penstock
           env:
             - name: POD
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
           volumeMounts:
             - {name: configuration, mountPath: /etc/penstock}
             - {name: secrets, mountPath: /secrets, subPathExpr: $(POD), readOnly: true}
+        {{- range .Values.initContainers }}
+        - {{ toJson . }}
+        {{- end }}
+        {{- if and $restore.target (not (has "--join" .Values.extraArgs)) }}
+        - name: restore
+          {{- include "penstock.nodeContainer" . | nindent 10 }}
+          command: [sh, /chart/restore.sh, penstock]
+          args:
+            - backup
+            - restore
+            - {{ quote $restore.target }}
+            - --config=/etc/penstock/penstock.yaml
+            {{- with $restore.backup }}
+            - {{ print "--backup=" . | quote }}
+            {{- end }}
+            {{- if $restore.paused }}
+            - --paused
+            {{- end }}
+            {{- range $restore.extraArgs }}
+            - {{ quote . }}
+            {{- end }}
+        {{- end }}
       containers:
         - name: penstock
-          {{- include "penstock.container" . | nindent 10 }}
+          {{- include "penstock.nodeContainer" . | nindent 10 }}
           args: {{ concat (list "start" "--config" "/etc/penstock/penstock.yaml") .Values.extraArgs | toJson }}
-          env:
-            # A directory of its own in the volume, which only the node can read.
-            - {name: PENSTOCK_NODE__DATA_DIR, value: /var/lib/penstock/data}
-            {{- range $name, $value := .Values.env }}
-            - {name: {{ quote $name }}, value: {{ quote $value }}}
-            {{- end }}
-          envFrom:
-            - secretRef: {name: {{ .Release.Name }}-environment, optional: true}
+          lifecycle:
+            preStop:
+              # The node has the last 30 seconds for its own stop.
+              exec: {command: [sh, /chart/before-stop.sh, "{{ sub $grace 30 }}"]}
           ports:
             - {name: http, containerPort: 7800}
             - {name: raft, containerPort: 7900}
@@ -79,6 +120,7 @@ spec:
             httpGet: {path: /health/live, port: http, scheme: {{ $scheme }}}
             periodSeconds: 2
             failureThreshold: 300
+            terminationGracePeriodSeconds: 60
           readinessProbe:
             httpGet: {path: /health/ready, port: http, scheme: {{ $scheme }}}
             periodSeconds: 2
@@ -87,26 +129,29 @@ spec:
             httpGet: {path: /health/live, port: http, scheme: {{ $scheme }}}
             timeoutSeconds: 3
             failureThreshold: 6
-          volumeMounts:
-            - {name: data, mountPath: /var/lib/penstock}
-            - {name: configuration, mountPath: /etc/penstock, readOnly: true}
-            - {name: tmp, mountPath: /tmp}
-            {{- range .Values.extraVolumeMounts }}
-            - {{ toJson . }}
-            {{- end }}
+            terminationGracePeriodSeconds: 60
+        {{- range .Values.sidecars }}
+        - {{ toJson . }}
+        {{- end }}
       volumes:
+        - {name: chart, configMap: {name: {{ $name }}-chart}}
         - {name: configuration, emptyDir: {medium: Memory}}
         - {name: tmp, emptyDir: {}}
         - name: secrets
           projected:
             defaultMode: 0440
+            # For as many pods as a cluster can have, so that a change of replicas restarts none.
             sources:
-              {{- range $ordinals }}
-              {{- $pod := printf "%s-%d" $.Release.Name . }}
+              {{- range untilStep 1 8 1 }}
+              {{- $pod := printf "%s-%d" $name . }}
+              {{- /* Without a file in it, the kubelet would create the directory in a way that hides a Secret which comes late. */}}
+              - downwardAPI:
+                  items: [{path: {{ $pod }}/.pod, fieldRef: {fieldPath: metadata.name}}]
               - secret:
                   name: {{ $pod }}
+                  optional: true
                   items:
-                    {{- range $.Values.nodeFiles }}
+                    {{- range $files }}
                     - {key: {{ quote . }}, path: "{{ $pod }}/{{ . }}"}
                     {{- end }}
               {{- end }}
@@ -123,4 +168,4 @@ spec:
         {{- end }}
         resources:
           requests:
-            storage: {{ .Values.storage.size }}
+            storage: {{ include "penstock.text" .Values.storage.size | quote }}

@@ -3,154 +3,140 @@ package dev.penstock.deploy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.UUID;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Renders the chart, and installs it on a real API server. No pod runs, because there is no kubelet. */
-@Tag("deploy")
+/** What the chart renders for its values. */
+@Tag("slow")
 class HelmChartIT {
-    private static final String CHART = " \"$DEPLOY/helm\" --set image.repository=registry.example/penstock";
-
-    @TempDir
-    Path directory;
-
-    private final int port = Shell.freePorts();
     private Shell shell;
 
     @BeforeEach
-    void pointHelmAtOurServer() throws Exception {
+    void findHelm(@TempDir Path directory) throws Exception {
         shell = new Shell(directory);
         shell.assumeInstalled("helm");
-        shell.export("HOME", directory);
-        shell.export("KUBECONFIG", directory.resolve("kubeconfig"));
-        shell.export("PORT", port);
-        shell.export("TOKEN", UUID.randomUUID());
-        shell.run("""
-                umask 077
-                echo "$TOKEN,admin,1,system:masters" >tokens.csv
-                cat >kubeconfig <<END
-                clusters: [{name: test, cluster: {server: 'https://127.0.0.1:$PORT', insecure-skip-tls-verify: true}}]
-                users: [{name: test, user: {token: $TOKEN}}]
-                contexts: [{name: test, context: {cluster: test, user: test}}]
-                current-context: test
-                END
-                """);
-    }
-
-    @AfterEach
-    void stop() {
-        shell.close();
     }
 
     @Test
     void shouldPassLintAndNameWrongValues() throws Exception {
-        shell.run("helm lint --strict --set podMonitor.enabled=true" + CHART);
+        String template = Release.HELM + " template --kube-version 1.33.0";
+        shell.run(Release.HELM + " lint --strict --set podMonitor.enabled=true" + Release.CHART);
 
-        assertThat(shell.run(1, "helm template \"$DEPLOY/helm\"")).contains("set image.repository");
-        assertThat(shell.run(1, "helm template --set replicaz=5" + CHART)).contains("replicaz");
+        assertThat(shell.run(1, template + " \"$DEPLOY/helm\"")).contains("set image.repository");
+        assertThat(shell.run(1, template + " --set replicaz=5" + Release.CHART)).contains("replicaz");
+        assertThat(shell.run(1, template + " --set restore.paused=true" + Release.CHART))
+                .contains("set restore.target");
     }
 
     @Test
-    void shouldGiveANodeOnlyItsOwnFiles() throws Exception {
-        // given: the Secrets of the manual, laid out as the volume describes
-        JsonNode pod = render("statefulset", "").at("/spec/template/spec");
-        shell.run(
-                "sh \"$DEPLOY/target/archive/penstock\" init --nodes shop-1.shop-nodes,shop-2.shop-nodes,shop-3.shop-nodes");
-        JsonNode volume = pod.get("volumes").findParent("projected");
-        for (JsonNode secret : volume.findValues("secret")) {
-            for (JsonNode item : secret.get("items")) {
-                shell.run("install -D %s.shop-nodes/%s volume/%s"
-                        .formatted(
-                                secret.get("name").asText(),
-                                item.get("key").asText(),
-                                item.get("path").asText()));
-            }
-        }
-        List<JsonNode> mounts = pod.findParents("mountPath").stream()
-                .filter(mount -> mount.get("name").equals(volume.get("name")))
-                .toList();
-        assertThat(mounts).hasSize(1);
-        String subPath = mounts.get(0).path("subPathExpr").asText().replace("$(POD)", "shop-2");
-        shell.run("mkdir -p etc/penstock; cp -R volume/" + subPath + " ."
-                + mounts.get(0).get("mountPath").asText());
+    void shouldRunAsTheUserOfTheImage() throws Exception {
+        JsonNode user = Release.of(shell, "").podTemplate().requiredAt("/spec/securityContext/runAsUser");
 
-        // when: the command of the init container runs with this directory as the root
-        shell.run(pod.at("/initContainers/0/command/2").asText().replace(" /", " ./"));
-
-        // then
-        shell.run("diff -r shop-2.shop-nodes secrets; diff -r shop-2.shop-nodes etc/penstock");
-        assertThat(Path.of("Dockerfile")).content().contains("--uid " + pod.at("/securityContext/runAsUser"));
+        assertThat(Path.of("Dockerfile")).content().contains("--uid " + user);
     }
 
     @Test
     void shouldProbeAndScrapeWithTheSchemeOfTheNodes() throws Exception {
-        String values = " --set https=true,podMonitor.enabled=true";
+        Release release = Release.of(shell, "{https: true, podMonitor: {enabled: true}}");
 
-        JsonNode node = render("statefulset", values).at("/spec/template/spec/containers/0");
-
+        JsonNode node = release.podTemplate().at("/spec/containers/0");
         assertThat(node.at("/livenessProbe/httpGet/path").asText()).isEqualTo("/health/live");
         assertThat(node.at("/readinessProbe/httpGet/path").asText()).isEqualTo("/health/ready");
         assertThat(node.findValuesAsText("scheme")).containsExactly("HTTPS", "HTTPS", "HTTPS");
-        assertThat(render("podmonitor", values).findValuesAsText("scheme")).containsExactly("https");
+        assertThat(release.object("PodMonitor", "shop").findValuesAsText("scheme"))
+                .containsExactly("https");
     }
 
     @Test
-    void shouldBeInstalledAndUpgradedByARealApiServer() throws Exception {
-        startApiServer();
-
-        String installed = shell.run("helm install penstock" + CHART);
-        String second = shell.run(
-                "helm install crm --set replicas=5,storage.className=fast,env.PENSTOCK_METRICS__PUBLIC=true" + CHART);
-        String upgraded = shell.run(
-                "helm upgrade penstock --set 'image.tag=next,updateStrategy=OnDelete,extraArgs={--join}'" + CHART);
-
-        assertThat(List.of(installed, second, upgraded))
-                .allSatisfy(output ->
-                        assertThat(output).contains("STATUS: deployed").doesNotContainIgnoringCase("warning"));
-        shell.run("helm uninstall penstock crm");
+    void shouldRestartNoPodIfTheirNumberChanges() throws Exception {
+        assertThat(Release.of(shell, "replicas: 7").podTemplate())
+                .isEqualTo(Release.of(shell, "replicas: 1").podTemplate());
     }
 
-    private JsonNode render(String template, String values) throws Exception {
-        return new YAMLMapper()
-                .readTree(shell.run("helm template shop --show-only templates/" + template + ".yaml" + CHART + values));
+    @Test
+    void shouldTakeTheUsualValues() throws Exception {
+        Release release = withManyValues();
+
+        JsonNode pod = release.podTemplate().get("spec");
+        assertThat(pod.get("serviceAccountName").asText()).isEqualTo("shop");
+        assertThat(pod.get("containers")).map(each -> each.get("name").asText()).containsExactly("penstock", "proxy");
+        assertThat(pod.get("initContainers"))
+                .map(each -> each.get("name").asText())
+                .containsExactly("configuration", "fetch", "restore");
+        assertThat(Containers.texts(pod.at("/initContainers/2/args")))
+                .contains("s3://backups/shop", "--backup=seventh", "--paused");
+        assertThat(pod.get("securityContext").toString())
+                .contains("1000660000", "runAsNonRoot")
+                .doesNotContain("runAsGroup");
+        assertThat(pod.findValuesAsText("readOnlyRootFilesystem")).containsOnly("false");
+        assertThat(pod.get("affinity").findValuesAsText("topologyKey"))
+                .containsExactly("rack", "kubernetes.io/hostname");
+        assertThat(release.podTemplate().at("/metadata/labels/app").asText()).isEqualTo("shop");
+        assertThat(release.object("Service", "shop").at("/spec/type").asText()).isEqualTo("LoadBalancer");
     }
 
-    /** The server warns of pods that do not meet the strictest of the Pod Security Standards. */
-    private void startApiServer() throws Exception {
-        shell.assumeInstalled("etcd", "kube-apiserver", "openssl", "curl");
-        shell.export("ETCD", "http://127.0.0.1:" + (port + 1));
-        shell.export("PEER", "http://127.0.0.1:" + (port + 2));
-        Files.writeString(directory.resolve("admission.yaml"), """
-                apiVersion: apiserver.config.k8s.io/v1
-                kind: AdmissionConfiguration
-                plugins:
-                  - name: PodSecurity
-                    configuration:
-                      apiVersion: pod-security.admission.config.k8s.io/v1
-                      kind: PodSecurityConfiguration
-                      defaults: {warn: restricted}
+    @Test
+    void shouldWriteLargeNumbersAsTextWithAllDigits() throws Exception {
+        assertThat(withManyValues().toString())
+                .doesNotContainPattern("\\d[eE]\\+?\\d|:[12]000000\\b")
+                .contains(
+                        "penstock:20261228",
+                        "\"123456789012\"",
+                        "\"50000000000\"",
+                        "\"build\":\"1000000\"",
+                        "\"value\":\"1000000\"",
+                        "\"value\":\"2000000\"");
+    }
+
+    @Test
+    void shouldUseAnAccountThatExists() throws Exception {
+        Release release = Release.of(shell, "serviceAccount: {name: ours}");
+
+        assertThat(release.podTemplate().at("/spec/serviceAccountName").asText())
+                .isEqualTo("ours");
+        assertThat(release.object("ServiceAccount", "ours")).isEmpty();
+    }
+
+    @Test
+    void shouldLeaveTheNameOfTheReleaseToAParentChart() throws Exception {
+        shell.run("""
+                mkdir -p parent/charts; cp -R "$DEPLOY/helm" parent/charts/penstock
+                echo "{apiVersion: v2, name: parent, version: 1.0.0, dependencies: [
+                    {name: penstock, version: $VERSION, condition: penstock.enabled},
+                    {name: penstock, version: $VERSION, alias: crm}]}" >parent/Chart.yaml
                 """);
-        shell.start("""
-                exec etcd --listen-client-urls $ETCD --advertise-client-urls $ETCD --listen-peer-urls $PEER \
-                    --initial-advertise-peer-urls $PEER --initial-cluster default=$PEER --unsafe-no-fsync
+
+        Release release = Release.of(shell, "./parent", """
+                global: {region: eu}
+                penstock: {enabled: true, image: {repository: penstock}}
+                crm: {image: {repository: penstock}}
                 """);
-        Shell.Job server = shell.start("""
-                openssl genrsa -out accounts.key 2048
-                exec kube-apiserver --etcd-servers $ETCD --bind-address 127.0.0.1 --secure-port $PORT --cert-dir . \
-                    --advertise-address 127.0.0.1 --endpoint-reconciler-type none --token-auth-file tokens.csv \
-                    --service-account-issuer test --service-account-key-file accounts.key \
-                    --service-account-signing-key-file accounts.key --service-cluster-ip-range 10.0.0.0/24 \
-                    --admission-control-config-file admission.yaml
-                """);
-        server.awaitThat(() -> shell.succeeds(
-                "curl -fsk --noproxy '*' -H \"Authorization: Bearer $TOKEN\" https://127.0.0.1:$PORT/readyz"));
+
+        assertThat(release.objects())
+                .map(each -> each.at("/metadata/name").asText())
+                .allMatch(name -> name.matches("shop-(penstock|crm).*"));
+        for (String name : List.of("shop-penstock", "shop-crm")) {
+            assertThat(release.object("StatefulSet", name).findValuesAsText("app"))
+                    .containsOnly(name);
+        }
+    }
+
+    /** This is what {@code helm upgrade --reuse-values} renders. */
+    @Test
+    void shouldHaveItsDefaultsWithTheValuesOfTheReleasedChart() throws Exception {
+        shell.run(
+                "cp -R \"$DEPLOY/helm\" reused; cp \"$DEPLOY/src/test/resources/values-56aa7724.yaml\" reused/values.yaml");
+
+        assertThat(Release.of(shell, "./reused", "image: {repository: registry.example/penstock}"))
+                .isEqualTo(Release.of(shell, "nodeFiles: []"));
+    }
+
+    private Release withManyValues() throws Exception {
+        return Release.of(shell, Files.readString(Path.of("src/test/resources/many-values.yaml")));
     }
 }

@@ -26,6 +26,9 @@ final class Shell implements AutoCloseable {
     static final String VERSION = Objects.requireNonNull(System.getProperty("penstock.version"));
     static final Duration TIMEOUT = Duration.ofMinutes(4);
 
+    /** The files of the archive. */
+    static final Path STAGED = Path.of("target/archive").toAbsolutePath();
+
     /** Below the ports of outgoing connections. */
     private static final int LOWEST_PORT = 10_000;
 
@@ -84,6 +87,10 @@ final class Shell implements AutoCloseable {
         } catch (IOException e) {
             return false;
         }
+    }
+
+    static String quoted(Object word) {
+        return "'" + word.toString().replace("'", "'\\''") + "'";
     }
 
     void export(String name, Object value) {

@@ -161,7 +161,7 @@ class DeployFilesTest {
                 .contains("pg_isready");
         for (String node : List.of("n1", "n2", "n3")) {
             Map<String, Object> service = map(services.getOrDefault(node, Map.of()));
-            assertThat(service).containsEntry("build", ".").containsEntry("restart", "on-failure");
+            assertThat(service).doesNotContainKey("build").containsEntry("restart", "on-failure");
             List<String> command = strings(service.getOrDefault("command", List.of()));
             assertThat(started(parsed(command))).isEqualTo("start");
             assertThat(command).contains("/etc/penstock/" + node + "/penstock.yaml");
