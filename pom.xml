@@ -107,6 +107,7 @@
     -->
     <rocksdb.classifier/>
     <postgres.platform>linux-amd64</postgres.platform>
+    <archive.platform>${os.name}-${os.arch}</archive.platform>
     <debian.architecture>amd64</debian.architecture>
 
     <!-- NullAway refuses JSpecify mode on JDK 17; the profile jdk25 turns it on. -->
@@ -1054,6 +1055,7 @@
         </os>
       </activation>
       <properties>
+        <archive.platform>linux-amd64</archive.platform>
         <postgres.platform>linux-amd64</postgres.platform>
         <rocksdb.classifier>linux64</rocksdb.classifier>
       </properties>
@@ -1067,6 +1069,7 @@
         </os>
       </activation>
       <properties>
+        <archive.platform>linux-arm64</archive.platform>
         <postgres.platform>linux-arm64v8</postgres.platform>
         <debian.architecture>arm64</debian.architecture>
       </properties>
@@ -1080,6 +1083,7 @@
         </os>
       </activation>
       <properties>
+        <archive.platform>macos-amd64</archive.platform>
         <postgres.platform>darwin-amd64</postgres.platform>
         <jdeb.skip>true</jdeb.skip>
       </properties>
@@ -1093,6 +1097,7 @@
         </os>
       </activation>
       <properties>
+        <archive.platform>macos-arm64</archive.platform>
         <postgres.platform>darwin-arm64v8</postgres.platform>
         <jdeb.skip>true</jdeb.skip>
       </properties>

@@ -2,6 +2,7 @@
 #   mvn -DskipTests package && docker build -t penstock:0.3.0 deploy
 FROM eclipse-temurin:25-jre-noble
 ARG VERSION=0.3.0
+ARG TARGETARCH
 LABEL org.opencontainers.image.title=Penstock \
       org.opencontainers.image.version=$VERSION \
       org.opencontainers.image.licenses=Apache-2.0
@@ -15,7 +16,7 @@ RUN apt-get update \
  && chown penstock:penstock /etc/penstock /var/lib/penstock \
  && chmod 700 /etc/penstock /var/lib/penstock
 
-ADD target/penstock-$VERSION.tar.gz /opt/
+ADD target/penstock-$VERSION-linux-$TARGETARCH.tar.gz /opt/
 RUN ln -s penstock-$VERSION /opt/penstock \
  && ln -s /opt/penstock/penstock /usr/local/bin/penstock \
  && cp /opt/penstock/deploy/single-node.yaml /etc/penstock/penstock.yaml

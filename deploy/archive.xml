@@ -5,6 +5,7 @@
   <formats>
     <format>tar.gz</format>
   </formats>
+  <baseDirectory>penstock-${project.version}</baseDirectory>
   <files>
     <file>
       <source>${project.build.directory}/archive/penstock</source>

@@ -69,14 +69,18 @@
   </dependencies>
 
   <build>
-    <finalName>penstock-${project.version}</finalName>
+    <finalName>penstock-${project.version}-${archive.platform}</finalName>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <skipIfEmpty>true</skipIfEmpty>
-        </configuration>
+        <executions>
+          <!-- The classes serve stage.sh only. -->
+          <execution>
+            <id>default-jar</id>
+            <phase>none</phase>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
@@ -96,6 +100,7 @@
                 <argument>${project.version}</argument>
                 <argument>${penstock.email}</argument>
                 <argument>${project.build.outputTimestamp}</argument>
+                <argument>${archive.platform}</argument>
               </arguments>
               <environmentVariables>
                 <JAVA_HOME>${java.home}</JAVA_HOME>
@@ -184,6 +189,7 @@
         <configuration>
           <systemPropertyVariables>
             <penstock.version>${project.version}</penstock.version>
+            <penstock.archive>${project.build.directory}/${project.build.finalName}.tar.gz</penstock.archive>
           </systemPropertyVariables>
         </configuration>
       </plugin>

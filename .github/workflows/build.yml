@@ -53,7 +53,7 @@ jobs:
           out=$RUNNER_TEMP/packages
           mkdir "$out"
           mvn -DskipTests -Dcyclonedx.skip=false -Dpenstock.url="$url" -Dpenstock.email="${EMAIL:?set the variable MAINTAINER_EMAIL}" package
-          cp "deploy/target/penstock-$version.tar.gz" deploy/target/*.deb target/penstock-sbom.json "$out"
+          cp "deploy/target/penstock-$version-linux-amd64.tar.gz" deploy/target/*.deb target/penstock-sbom.json "$out"
           mvn -Prelease -pl client,client/testcontainers -Dpenstock.url="$url" -DaltDeploymentRepository="out::file://$out/maven" deploy
           (cd client/typescript && npm ci && npm pkg set repository.url="git+$url.git" && npm pack --pack-destination "$out")
           helm package deploy/helm --destination "$out/helm"
@@ -71,3 +71,41 @@ jobs:
         with:
           name: packages
           path: ${{ runner.temp }}/packages
+
+  # A package has the native libraries of the machine that builds it.
+  other-platforms:
+    if: github.ref_type == 'tag'
+    needs: test
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - {platform: linux-arm64, runner: ubuntu-24.04-arm}
+          - {platform: macos-arm64, runner: macos-15}
+          - {platform: macos-amd64, runner: macos-15-intel}
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+      - name: Build the packages, and run the demo from the archive
+        env:
+          EMAIL: ${{ vars.MAINTAINER_EMAIL }}
+          PLATFORM: ${{ matrix.platform }}
+        run: |
+          version=${GITHUB_REF_NAME#v}
+          url=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY
+          mvn -DskipTests -Dpenstock.url="$url" -Dpenstock.email="${EMAIL:?set the variable MAINTAINER_EMAIL}" package
+          tar xzf "deploy/target/penstock-$version-$PLATFORM.tar.gz" -C "$RUNNER_TEMP"
+          cd "$RUNNER_TEMP/penstock-$version"
+          test -s "client/penstock-client-$version.tgz"
+          ./penstock demo --scenario failover --duration 30s
+      - uses: actions/upload-artifact@v4
+        with:
+          name: packages-${{ matrix.platform }}
+          path: |
+            deploy/target/*.tar.gz
+            deploy/target/*.deb

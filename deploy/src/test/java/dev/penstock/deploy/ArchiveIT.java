@@ -49,7 +49,7 @@ class ArchiveIT {
         shell.export("XDG_STATE_HOME", directory.resolve("state"));
         shell.export("XDG_CACHE_HOME", Path.of("target/cache").toAbsolutePath());
         shell.export("PENSTOCK_NO_RECORDING", 1);
-        shell.run("tar xzf \"$DEPLOY/target/penstock-$VERSION.tar.gz\" --strip-components 1");
+        shell.run("tar xzf \"$ARCHIVE\" --strip-components 1");
     }
 
     @AfterEach

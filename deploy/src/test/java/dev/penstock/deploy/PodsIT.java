@@ -123,7 +123,8 @@ class PodsIT {
         assertThat(pod(RESTORE, 1).initialize()).contains("the cluster is running");
         assertThat(directory.resolve("claims/data-shop-1")).isEmptyDirectory();
 
-        pod(RESTORE + "extraArgs: [--join]", 1).start().awaitReady();
+        Shell.Job node = pod(RESTORE + "extraArgs: [--join]", 1).start().node();
+        node.awaitThat(() -> node.output().contains("Joined the cluster"));
         assertThat(hook.exitCode()).isZero();
         awaitTheOrderOn(1);
     }

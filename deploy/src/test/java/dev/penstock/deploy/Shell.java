@@ -63,10 +63,11 @@ final class Shell implements AutoCloseable {
         }
     }
 
-    /** Commands find this module in {@code $DEPLOY}, and its version in {@code $VERSION}. */
+    /** Commands find this module in {@code $DEPLOY}, the archive in {@code $ARCHIVE}, and its version in {@code $VERSION}. */
     Shell(Path directory) {
         this.directory = directory;
         export("DEPLOY", Path.of("").toAbsolutePath());
+        export("ARCHIVE", System.getProperty("penstock.archive"));
         export("VERSION", VERSION);
         export("JAVA_HOME", System.getProperty("java.home"));
     }

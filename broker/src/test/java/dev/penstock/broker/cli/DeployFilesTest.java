@@ -134,7 +134,7 @@ class DeployFilesTest {
 
     @Test
     void shouldBuildTheImageFromTheArchive() throws IOException {
-        assertThat(dockerfile("ADD")).containsExactly("target/penstock-$VERSION.tar.gz /opt/");
+        assertThat(dockerfile("ADD")).containsExactly("target/penstock-$VERSION-linux-$TARGETARCH.tar.gz /opt/");
         assertThat(Files.readAllLines(DEPLOY.resolve("Dockerfile.dockerignore")))
                 .contains("!target/penstock-*.tar.gz");
     }
