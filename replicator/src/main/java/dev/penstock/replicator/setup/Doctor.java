@@ -94,6 +94,8 @@ public final class Doctor {
             } else if (ending == Ending.NOTHING) {
                 findings.add(Examination.noDryRun(
                         "a source reads this database, and the test message would become one of its events"));
+            } else if (config.adoptsSlot() && database.get().slot().isPresent()) {
+                findings.add(Examination.noDryRun("the slot would keep the test message, which would become an event"));
             } else {
                 findings.add(dryRun(settings, target, database.get(), findings));
             }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.postgres.Removal.Kept;
+import dev.penstock.replicator.setup.Doctor;
 import dev.penstock.replicator.setup.SetupProblem;
 import dev.penstock.replicator.setup.SourcePreflight;
 import dev.penstock.replicator.setup.SourceRemoval;
@@ -188,5 +189,16 @@ class AdoptionAndRemovalIT extends PostgresTestBase {
         SourceConfig admin = source.config().withAccount(source.config().jdbcUrl(), "postgres", () -> "");
 
         assertThat(SourceRemoval.identify(source.config())).isPresent().isEqualTo(SourceRemoval.identify(admin));
+    }
+
+    @Test
+    void shouldLeaveNoTestMessageInASlotThatIsToBeAdopted() throws SQLException {
+        source.sql(PUBLISH, slot(source.slot));
+
+        Doctor.examine(adopting());
+        source.sql("insert into t values (1)");
+        source.start(adopting(), source.log, 1);
+
+        assertThat(source.events(1)).extracting(ChangeEvent::action).containsExactly(Action.INSERT);
     }
 }
