@@ -13,7 +13,7 @@ const LANGUAGES = ['curl', 'Python', 'JavaScript', 'TypeScript', 'Java'];
 /** @type {Record<string, RegExp>} what a program prints of the row, by format */
 const PRINTED = {
     native: /insert.*pasted/s, row: /status.*pasted/s, cloudevents: /row\.insert\.v1.*pasted/s, debezium: /^(?=.*\bc\b).*pasted/s,
-    sequin: /insert.*pasted/s, body: /is pasted/,
+    sequin: /^(?=.*insert).*pasted/s, body: /is pasted/,
 };
 
 /** @param {Tab} tab @param {string} name */

@@ -107,6 +107,9 @@ async function copyTable(tab, copy) {
     await press(tab, 'Test the connection');
     await sees(tab, /does not exist/);
     await type(tab, 'Database', copy);
+    await press(tab, 'Test the connection');
+    await sees(tab.getByRole('alert'), 'people');
+    assert.doesNotMatch(await tab.getByRole('alert').innerText(), /invoices/);
     await tab.getByText('More settings').press('Enter');
     await tick(tab, /^Create tables/);
     await press(tab, 'Test the connection');

@@ -155,12 +155,12 @@ export const createSink = (consumer, type, settings, definitions) => ({
     shown: {...consumer, type, ...withoutSecrets(definitions, settings)},
 });
 
-/** @type {(stream: string, type: string, settings: Api.SinkSettings, definitions: Api.SinkSetting[]) => Api.Action<Api.TestResult>} */
-export const testDestination = (stream, type, settings, definitions) => ({
-    ...post(['sinks', 'test'], words(`sinks add ${type}`, ['NAME'], {...sinkOptions(definitions, settings), stream, 'dry-run': true}),
-        {stream, type, ...settings}),
-    shown: {stream, type, ...withoutSecrets(definitions, settings)},
-});
+/**
+ * It has the whole body of the creation, because filter and transform decide which tables and columns the destination needs.
+ * @type {(creation: Api.Action<unknown>) => Api.Action<Api.TestResult>}
+ */
+export const testDestination = ({command, body, shown}) =>
+    ({...post(['sinks', 'test'], command.toSpliced(3, 0, '--dry-run'), body), shown});
 
 /** @type {(sink: string) => Api.Action<Api.TestResult>} */
 export const testSink = (sink) => post(['sinks', sink, 'test'], words('sinks test', [sink]));

@@ -95,13 +95,14 @@ function shape(stream, fields, set) {
 }
 
 /** @param {string} stream @param {Fields} fields @param {Setter} set @param {Api.SinkTypes} all */
-function destination(stream, {type, sink}, set, all) {
+function destination(stream, fields, set, all) {
+    const {type, sink} = fields;
     const definitions = definitionsOf(all, type);
     return [
         Select({label: 'Type of the destination', value: type, onChange: (word) => set({type: word, sink: {}}),
             options: all.types.map(({name}) => [name, titleOf(name)]), hint: all.types.find(({name}) => name === type)?.description}),
         sinkFields(definitions, sink, (changed) => set({sink: changed})),
-        sinkTest(actions.testDestination(stream, type, changesOf(definitions, sink), definitions)),
+        sinkTest(actions.testDestination(actionOf(stream, fields, definitions))),
     ];
 }
 
