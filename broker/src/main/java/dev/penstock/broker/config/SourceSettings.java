@@ -68,7 +68,7 @@ public record SourceSettings(
 
         @Setting(
                 key = "bigint",
-                doc = "`text` writes strings, `safe` only [beyond 2^53](http-api.md#64-bit-numbers). For new events.",
+                doc = "`text` writes strings, `safe` only [beyond 2^53](events.md#64-bit-numbers). For new events.",
                 fallback = SourceSettings.BIGINT_USUALLY,
                 pattern = SourceSettings.BIGINT,
                 patternInWords = SourceSettings.BIGINT_IN_WORDS,

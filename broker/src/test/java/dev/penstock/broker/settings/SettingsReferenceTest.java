@@ -67,8 +67,8 @@ class SettingsReferenceTest {
     }
 
     private static List<Path> files() throws IOException {
-        List<Path> files = new ArrayList<>(List.of(DOCUMENT, PAGE));
-        try (Stream<Path> pages = Files.list(PAGE.getParent())) {
+        List<Path> files = new ArrayList<>(List.of(DOCUMENT, PAGE, Path.of("../docs/internals/stored-format.md")));
+        try (Stream<Path> pages = Files.list(Path.of("../docs/recipes"))) {
             pages.filter(page -> page.getFileName().toString().startsWith("sink"))
                     .forEach(files::add);
         }
@@ -109,8 +109,28 @@ class SettingsReferenceTest {
             case "source" -> AddedSourceSettings.ALL.stream().map(SettingsReferenceTest::response);
             case "groups" -> table(GroupSettings.ALL);
             case "sources" -> table(AddedSourceSettings.ALL);
+            case "tags" -> tags();
             default -> throw new IllegalArgumentException("expected a known part, but got " + part);
         };
+    }
+
+    private static Stream<String> tags() {
+        return Stream.concat(
+                Stream.of(
+                        "| Of | Settings |",
+                        "| --- | --- |",
+                        tags("groups", GroupSettings.ALL),
+                        tags("webhooks", RouteSettings.ALL),
+                        tags("sources", AddedSourceSettings.ALL),
+                        tags("all sinks", SinkSettings.SHARED)),
+                SinkTypes.ALL.stream().map(type -> tags(type.name(), type.settings())));
+    }
+
+    private static String tags(String of, List<Setting<?>> settings) {
+        return settings.stream()
+                .filter(Setting::isTagged)
+                .map(setting -> "`%s` %d (%d)".formatted(setting.name(), setting.tag(), setting.level()))
+                .collect(Collectors.joining(", ", "| " + of + " | ", " |"));
     }
 
     private static String schemaName(SinkType type) {
@@ -162,11 +182,9 @@ class SettingsReferenceTest {
 
     private static Stream<String> table(List<Setting<?>> settings) {
         return Stream.concat(
-                Stream.of(
-                        "| Member | Option | Default | Meaning | Tag | Level |",
-                        "| --- | --- | --- | --- | --- | --- |"),
+                Stream.of("| Member | Option | Default | Meaning |", "| --- | --- | --- | --- |"),
                 settings.stream()
-                        .map(setting -> "| `%s` | `%s %s` | %s | %s | %s | %d |"
+                        .map(setting -> "| `%s` | `%s %s` | %s | %s |"
                                 .formatted(
                                         setting.name(),
                                         setting.option(),
@@ -174,8 +192,6 @@ class SettingsReferenceTest {
                                                 ? "FILE"
                                                 : setting.type().label().replace("|", "\\|"),
                                         setting.defaultInWords(),
-                                        setting.description(),
-                                        setting.isTagged() ? String.valueOf(setting.tag()) : "none",
-                                        setting.level())));
+                                        setting.description())));
     }
 }
