@@ -14,6 +14,7 @@ import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import java.util.Set;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /** Dependencies between packages, and determinism of the machine. */
@@ -26,7 +27,6 @@ class LayersTest {
     /** Sources of differences between replicas: clocks, chance, threads, files, the environment, unordered maps. */
     private static final Set<String> NOT_DETERMINISTIC = Set.of(
             "java.util.Random",
-            "java.util.UUID",
             "java.util.HashMap",
             "java.util.HashSet",
             "java.util.LinkedHashMap",
@@ -62,6 +62,8 @@ class LayersTest {
                 .orShould()
                 .dependOnClassesThat()
                 .resideInAnyPackage("java.time..", "java.util.concurrent..", "java.net..", "java.util.random..")
+                .orShould()
+                .callMethod(UUID.class, "randomUUID")
                 .because("the same entries must give the same rows on every node")
                 .check(withoutBuilder);
     }

@@ -1,7 +1,8 @@
 package dev.penstock.storage.model;
 
-import java.util.HashMap;
+import java.util.Collections;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * What a restored or new cluster has not taken over yet, because another cluster may still use it.
@@ -14,7 +15,7 @@ public record Takeover(boolean paused, Map<String, SlotClaim> slots) {
     public static final Takeover COMPLETE = new Takeover(false, Map.of());
 
     public Takeover {
-        slots = Map.copyOf(slots);
+        slots = Collections.unmodifiableMap(new TreeMap<>(slots));
     }
 
     public SlotClaim claim(String source) {
@@ -22,7 +23,7 @@ public record Takeover(boolean paused, Map<String, SlotClaim> slots) {
     }
 
     public Takeover withClaim(String source, SlotClaim claim) {
-        Map<String, SlotClaim> changed = new HashMap<>(slots);
+        Map<String, SlotClaim> changed = new TreeMap<>(slots);
         changed.put(source, claim);
         changed.remove(source, SlotClaim.NONE);
         return new Takeover(paused, changed);

@@ -7,7 +7,6 @@ import dev.penstock.storage.kv.KeyReader;
 import dev.penstock.storage.kv.Transaction;
 import dev.penstock.storage.model.SlotClaim;
 import dev.penstock.storage.model.Takeover;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -23,7 +22,7 @@ public final class TakeoverTable {
         }
         ByteReader in = RowValue.read("takeover row", value);
         boolean paused = in.flag("pause of the cluster");
-        Map<String, SlotClaim> slots = new HashMap<>();
+        Map<String, SlotClaim> slots = new TreeMap<>();
         for (int left = in.count("claims to slots", 2); left > 0; left--) {
             slots.put(in.text(), in.coded("claim to a slot", SlotClaim.values()));
         }
