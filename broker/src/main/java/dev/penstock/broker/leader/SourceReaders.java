@@ -12,6 +12,8 @@ import dev.penstock.replicator.flow.PausedSlot;
 import dev.penstock.replicator.flow.Replicator;
 import dev.penstock.replicator.flow.SourceEmitter;
 import dev.penstock.replicator.flow.SourceStatus;
+import dev.penstock.storage.model.SlotClaim;
+import dev.penstock.storage.model.Takeover;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -120,14 +122,25 @@ public final class SourceReaders implements SourceView {
             throw new Refused(ErrorCode.NO_LEADER, "the leader tasks of this node do not run at the moment");
         }
         Optional<Reading> found = reading(source);
-        if (found.filter(one -> OF_ANOTHER_CLUSTER.contains(one.status().code()))
-                .isPresent()) {
+        if (found.filter(this::mayBeAnothers).isPresent()) {
             throw new Refused(
                     ErrorCode.SOURCE_UNAVAILABLE,
                     "the slot of source '" + source
                             + "' may belong to another cluster, which would get the messages; nothing was sent");
         }
         return found.map(Reading::emitter);
+    }
+
+    /** The status does not show the claim while the source is paused, stopped or connecting. A paused cluster refuses by itself. */
+    private boolean mayBeAnothers(Reading reading) {
+        SourceStatus status = reading.status();
+        if (status.state() == SourceStatus.State.STREAMING) {
+            return false;
+        }
+        Takeover takeover = state.takeover();
+        SlotClaim claim = takeover.claim(reading.source().name());
+        return OF_ANOTHER_CLUSTER.contains(status.code())
+                || (!takeover.paused() && (claim == SlotClaim.UNCHECKED || claim == SlotClaim.CONTESTED));
     }
 
     /** The address of the source's database, also while the source is paused. */
