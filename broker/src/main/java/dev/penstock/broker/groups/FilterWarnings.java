@@ -44,6 +44,7 @@ public final class FilterWarnings {
         if (published.known() && !isPlain) {
             Selection selection = new Selection(config.filter(), filter, published);
             Stream.of(
+                            ofQuotedNames(filter),
                             new TableWarnings(selection).all().map(Warning::new),
                             new ColumnWarnings(selection).all(),
                             new ActionWarnings(selection).all(),
@@ -67,6 +68,14 @@ public final class FilterWarnings {
                             "the mode rows gets no deletes and no truncates; the mode changes has them. If you need none, name the actions insert, update and read"));
         }
         return List.copyOf(warnings);
+    }
+
+    private static Stream<Warning> ofQuotedNames(GroupFilter filter) {
+        return filter.where().stream()
+                .flatMap(where -> where.quotedNames().stream())
+                .map(name -> new Warning(
+                        name + " is a text, so its test is the same for all events. For a column write record[" + name
+                                + "]"));
     }
 
     private static boolean neverMatches(Selection selection) {

@@ -99,6 +99,10 @@ class FilterWarningsTest {
             public.orders   | delete | record.stauts == 'paid' | did you mean status?
             public.users    | insert update | has(changes.name) | only an update has changes
             public.users    | truncate | ``                    | ALTER PUBLICATION "pub" SET (publish =
+            public.users    | `` | "name" != 'a'               | write record["name"]
+            public.users    | `` | "name" LIKE 'a%'            | write record["name"]
+            public.users    | `` | "name" not in ['a']         | write record["name"]
+            public.users    | `` | record.id = 1 OR "createdAt" > '2026-01-01' | write record["createdAt"]
             public.users    | insert | action == 'update'      | can never match
             """)
     void shouldWarnOnce(String tables, String actions, String where, String expected) {
@@ -115,6 +119,7 @@ class FilterWarningsTest {
             public.orders  | ``      | action == 'delete' or record.status == 'paid'
             public.orders  | ``      | has(changes.id)
             public.orders  | ``      | not has(record.deleted_at) or record.deleted_at == null
+            public.users   | ``      | "a" == record.name or record.name != "b" or "c" in record.name
             public.users   | delete  | record.name == 'a'
             public.users   | ``      | has(changes.name)
             public.users   | insert update | action == 'insert' or has(changes.name)

@@ -28,6 +28,13 @@ final class Hints {
         return otherwise;
     }
 
+    static String afterDot(Token token, SourceText source) {
+        return token.type() == Token.Type.STRING
+                ? "expected a name after the dot, or [" + source.text().substring(token.from(), token.to())
+                        + "] without the dot"
+                : "expected a name after the dot; another one as [\"odd name\"]";
+    }
+
     private static boolean isSqlTest(Token token) {
         return token.isSign("=") || token.isSign("<>") || token.isWord("is") || token.isWord("between");
     }

@@ -81,6 +81,10 @@ final class Parser {
         return sql.isUsed();
     }
 
+    List<String> quotedNames() {
+        return sql.quotedNames();
+    }
+
     int slots() {
         return slots;
     }
@@ -136,7 +140,7 @@ final class Parser {
         if (Comparisons.opOf(tokens.current()).isPresent()) {
             Token sign = tokens.advance();
             Part right = values.sum(this::unary);
-            return new Comparisons(source).compared(left, sign, right);
+            return sql.comparison(left, sign, right);
         }
         if (sql.follows(left, "=") || sql.follows(left, "<>")) {
             return sql.equality(left, () -> values.sum(this::unary));
@@ -193,6 +197,7 @@ final class Parser {
         } while (tokens.isSign(","));
         String close = open.isSign("[") ? "]" : ")";
         tokens.expect(close, "expected , or " + close + " after a value of the list");
+        sql.noteQuotedName(left);
         return new Comparisons(source).in(left, literals, tokens.end());
     }
 
@@ -218,6 +223,7 @@ final class Parser {
                     pattern.from(), pattern.to(), "expected a pattern in quotes after 'like', such as 'A-%'");
         }
         tokens.advance();
+        sql.noteQuotedName(left);
         new Comparisons(source).checkText(left);
         try {
             LikePattern compiled = new LikePattern(pattern.text());
@@ -379,8 +385,7 @@ final class Parser {
             }
             Token name = tokens.current();
             if (name.type() != Token.Type.NAME) {
-                throw source.refused(
-                        name.from(), name.to(), "expected a name after the dot; another one as [\"odd name\"]");
+                throw source.refused(name.from(), name.to(), Hints.afterDot(name, source));
             }
             tokens.advance();
             if (tokens.isSign("(")) {
@@ -428,6 +433,7 @@ final class Parser {
     }
 
     private Expression condition(Part part) {
+        sql.refuseQuotedName(part);
         Expression expression = part.expression();
         return switch (expression.kind()) {
             case BOOL -> expression;

@@ -1,7 +1,10 @@
 package dev.penstock.broker.plan.filter;
 
 import dev.penstock.broker.plan.filter.Parser.Part;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /** Reads the tests that a filter may write as SQL does: {@code =}, {@code <>}, {@code IS} and {@code BETWEEN}. One use. */
@@ -10,6 +13,7 @@ final class SqlSyntax {
     private final SourceText source;
     private final Tokens tokens;
     private final boolean allowed;
+    private final Set<String> quotedNames = new LinkedHashSet<>();
     private boolean used;
 
     SqlSyntax(SourceText source, Tokens tokens, Purpose purpose) {
@@ -27,16 +31,50 @@ final class SqlSyntax {
         if (!allowed || !(tokens.isSign(text) || tokens.isWord(text))) {
             return false;
         }
-        // In SQL this names a column. As a text it would make the test the same for all events.
-        if (operand.expression() instanceof Expression.Literal && source.text().charAt(operand.from()) == '"') {
+        refuseQuotedName(operand);
+        used = true;
+        return true;
+    }
+
+    void refuseQuotedName(Part operand) {
+        quotedName(operand).ifPresent(name -> {
             throw source.refused(
                     operand.from(),
                     operand.to(),
-                    "expected record[" + source.text().substring(operand.from(), operand.to())
-                            + "] for a column, or single quotes for a text");
+                    "expected record[" + name + "] for a column, or single quotes for a text");
+        });
+    }
+
+    /** Notes an operand that is tested against constants. The test is not refused, because a stored filter may have it. */
+    void noteQuotedName(Part operand) {
+        quotedName(operand).ifPresent(quotedNames::add);
+    }
+
+    List<String> quotedNames() {
+        return List.copyOf(quotedNames);
+    }
+
+    /** In SQL a text in double quotes names a column. As a text it makes a test the same for all events. */
+    private Optional<String> quotedName(Part operand) {
+        return allowed
+                        && operand.expression() instanceof Expression.Literal
+                        && source.text().charAt(operand.from()) == '"'
+                ? Optional.of(source.text().substring(operand.from(), operand.to()))
+                : Optional.empty();
+    }
+
+    Part comparison(Part left, Token sign, Part right) {
+        Comparisons comparisons = new Comparisons(source);
+        if (!(right.expression() instanceof Expression.Literal)) {
+            return comparisons.compared(left, sign, right);
         }
-        used = true;
-        return true;
+        noteQuotedName(left);
+        try {
+            return comparisons.compared(left, sign, right);
+        } catch (ExpressionRefused refused) {
+            refuseQuotedName(left);
+            throw refused;
+        }
     }
 
     Part equality(Part left, Supplier<Part> operand) {

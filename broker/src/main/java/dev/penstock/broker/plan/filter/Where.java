@@ -37,6 +37,7 @@ public final class Where {
     private final int slots;
     private final Set<String> columns;
     private final Set<String> oldValues;
+    private final List<String> quotedNames;
     private final boolean sqlSyntax;
 
     private Where(Expression expression, List<String> conditions, Parser parser) {
@@ -46,6 +47,7 @@ public final class Where {
         this.slots = parser.slots();
         this.columns = Set.copyOf(columns(parser));
         this.oldValues = Set.copyOf(names(parser, Fragment.CHANGES));
+        this.quotedNames = parser.quotedNames();
         this.sqlSyntax = parser.hasSqlSyntax();
     }
 
@@ -114,6 +116,11 @@ public final class Where {
     /** Whether the expression has {@code =}, {@code <>}, {@code IS}, {@code BETWEEN} or {@code IN (…)}. */
     public boolean hasSqlSyntax() {
         return sqlSyntax;
+    }
+
+    /** Returns the texts in double quotes, as they are written, that it tests against constants as if they were columns. */
+    public List<String> quotedNames() {
+        return quotedNames;
     }
 
     public AskedNames askedNames() {
