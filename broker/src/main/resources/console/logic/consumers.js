@@ -70,7 +70,7 @@ const STATES = {
     dying: {tone: 'bad', word: 'Failed', meaning: 'It failed for the last time, and is about to become a dead letter.'},
     dead: {tone: 'bad', word: 'Dead letter', meaning: 'It failed too often, and comes again only if you redrive it.'},
     not_matched: {tone: 'idle', word: 'Not selected', meaning: 'The present filter of the group does not select it.'},
-    before_start: {tone: 'idle', word: 'Before its start', meaning: 'The group started after this event. A seek delivers it.'},
+    before_start: {tone: 'idle', word: 'Before its start', meaning: 'The group started later. A seek delivers the event if it matches.'},
 };
 
 /** @param {string} state of a message in a group @returns {Status & {meaning: string}} */
