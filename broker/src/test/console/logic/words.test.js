@@ -26,13 +26,6 @@ it('should call a cluster well only if its alerts are known', () => {
     assert.deepEqual([health(whole, []).tone, health(whole, undefined).tone], ['good', 'info']);
 });
 
-it('should not call a cluster well while the rows of a failed backfill are missing', () => {
-    const failed = /** @type {Api.Alert} */ ({code: 'backfill_failed', severity: 'info'});
-    const {tone, headline} = health(cluster('n1', 'leader'), [failed]);
-    assert.equal(tone, 'warn');
-    assert.match(headline, /but a backfill has failed$/);
-});
-
 it('should report a change of the leader as two events', () => {
     const found = happenings(cluster('n1', 'leader', 'follower', 'follower'), cluster('n2', 'down', 'leader', 'follower'));
     assert.deepEqual(found.map(({text}) => text), ['n1, the leader, stopped answering.', 'n2 became the leader in term 2.']);

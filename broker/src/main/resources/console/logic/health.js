@@ -51,9 +51,6 @@ export function health(cluster, alerts) {
         return said('warn', `No changes arrive from ${listed(unwell)}`, 'The page of the source says why.');
     }
     const working = headline(cluster);
-    if (problems.length === 0 && alerts?.some((alert) => alert.code === 'backfill_failed')) {
-        return said('warn', `${working}, but a backfill has failed`, 'Existing rows are missing. The page of the source says why.');
-    }
     return problems.length > 0
         ? said('warn', `${working}, with ${counted(problems.length, 'warning')}`, nodesSentence(cluster, leader))
         : said(alerts ? 'good' : 'info', working, nodesSentence(cluster, leader));

@@ -49,6 +49,13 @@ class AlertRulesTest {
     }
 
     @Test
+    void shouldWarnWhileTheRowsOfAFailedBackfillAreMissing() {
+        assertThat(Scenes.of(AlertCode.BACKFILL_FAILED).findings())
+                .extracting(finding -> finding.code().severity())
+                .containsExactly(Severity.WARNING);
+    }
+
+    @Test
     void shouldOfferACheckOfTheSourceThatNeedsNoConfigurationFile() {
         assertThat(Scenes.of(AlertCode.SOURCE_RETRYING).findings())
                 .singleElement()

@@ -78,8 +78,9 @@ final class TableChecks {
                             + ListText.some(names(without)),
                     "once published, Postgres refuses the application's own UPDATEs and DELETEs of them",
                     Fix.onRequest(
-                            "give them a primary key; or, at the price of the whole old row in the WAL for each update and"
-                                    + " delete",
+                            "give them a primary key, or name a unique index with REPLICA IDENTITY USING INDEX, because a"
+                                    + " backfill needs one of these; or, at the price of the whole old row in the WAL for each"
+                                    + " update and delete",
                             alter(without, " REPLICA IDENTITY FULL"))));
         }
     }
