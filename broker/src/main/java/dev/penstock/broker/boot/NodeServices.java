@@ -59,7 +59,7 @@ import java.util.stream.Collectors;
  */
 final class NodeServices {
 
-    /** Decoded batches kept for readers at the end of the log; part of the 384 MiB heap that a node is started with. */
+    /** Decoded batches kept for readers at the end of the log; part of the 512 MiB heap that a node is started with. */
     private static final long BATCH_CACHE_BYTES = 48L << 20;
 
     /** Grants are read and rendered beside each other; reads of one batch are served from the cache. */

@@ -40,7 +40,7 @@ public final class ResponseMemory {
         this.refusal = refusal;
     }
 
-    /** A quarter of the heap: received bodies may take a third, the cache of batches an eighth. */
+    /** A quarter of the heap: received bodies may take a third, the cache of batches a tenth. */
     public static long ofHeap() {
         return Runtime.getRuntime().maxMemory() / 4;
     }
@@ -57,7 +57,7 @@ public final class ResponseMemory {
                     ErrorCode.OVERLOADED,
                     "too many bytes of answers wait to be taken by clients (the limit unsent_answers is "
                             + (maxBytes >> 20)
-                            + " MiB, and three quarters of that for events above 1 MiB); come again");
+                            + " MiB, and half of that for events above 1 MiB); come again");
         }
     }
 
@@ -66,11 +66,11 @@ public final class ResponseMemory {
     }
 
     /**
-     * Runs a task that reads events for a response. A large event is {@link Refused} while three quarters of the budget are
+     * Runs a task that reads events for a response. A large event is {@link Refused} while half of the budget is
      * used, because its response takes the rest. Sinks alone never use that much.
      */
     public void read(Runnable task) {
-        turn.run(() -> requireAtMost(maxBytes / 4 * 3), task);
+        turn.run(() -> requireAtMost(maxBytes / 2), task);
     }
 
     /**

@@ -157,7 +157,7 @@ class LauncherTest {
         assertThat(run.exitCode()).isZero();
         assertThat(run.javaArguments())
                 .contains(
-                        "-Xmx384m",
+                        "-Xmx512m",
                         "-XX:MaxDirectMemorySize=256m",
                         "-Djdk.nio.maxCachedBufferSize=2097152",
                         "-Dsun.net.inetaddr.ttl=5",
@@ -291,7 +291,7 @@ class LauncherTest {
         List<String> arguments = run("start").javaArguments();
 
         assertThat(arguments).doesNotContain("-XX:+UseG1GC").contains("-XX:+UseZGC");
-        assertThat(arguments.indexOf("-Xmx2g")).isGreaterThan(arguments.indexOf("-Xmx384m"));
+        assertThat(arguments.indexOf("-Xmx2g")).isGreaterThan(arguments.indexOf("-Xmx512m"));
     }
 
     /** Java reads arguments in the locale's encoding, which without a locale is ASCII. */

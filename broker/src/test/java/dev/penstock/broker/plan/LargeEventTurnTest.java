@@ -47,7 +47,7 @@ class LargeEventTurnTest {
     @Test
     void shouldRefuseALargeEventUntilClientsHaveTakenTheirResponses() {
         ResponseMemory memory = new ResponseMemory(96 << 20, () -> {});
-        memory.add(80 << 20);
+        memory.add(56 << 20);
 
         memory.read(reading("small", LARGE - 1));
         assertThatThrownBy(() -> memory.read(reading("refused", LARGE)))

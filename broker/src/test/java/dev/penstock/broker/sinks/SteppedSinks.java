@@ -25,7 +25,7 @@ import java.util.function.Function;
 public class SteppedSinks {
 
     public final LocalLog log = new LocalLog(new Machine(new InMemoryStore()));
-    /** This is the budget of a node with the default heap. */
+    /** This is the budget of a node with a heap of 384 MiB. */
     public final ResponseMemory memory = new ResponseMemory(96 << 20, () -> {});
 
     public final SteppedGroups groups;
