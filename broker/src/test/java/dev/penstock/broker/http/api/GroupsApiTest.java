@@ -82,7 +82,10 @@ class GroupsApiTest extends OnTestNode {
 
         assertThat(refused.status()).isEqualTo(409);
         assertThat(refused.text())
-                .contains("GROUP_EXISTS", "when a consumer starts before its group", "penstock groups delete early --yes");
+                .contains(
+                        "GROUP_EXISTS",
+                        "when a consumer starts before its group",
+                        "penstock groups delete early --yes");
         assertThat(refused.header("penstock-log-index")).matches("\\d+");
         client.call("DELETE", "/v1/groups/early", TestNode.ADMIN, "");
         assertThat(post("/v1/groups", "{\"name\":\"early\"}").status()).isEqualTo(201);
