@@ -124,9 +124,10 @@
 
       One JVM for all classes of a module, several at a time: each JVM of its own would be cold anew. The optimizing compiler
       would take more of two cores than it gives back: all tests, the simulators too, end sooner without it.
+      Without that compiler the JVM would reserve only 48 MiB for compiled code, which the tests of the broker fill.
       The longest classes have an @Order and begin first, so that none of them runs on alone.
     -->
-    <test.jvm.args>-Xmx2g -XX:+UseParallelGC -XX:TieredStopAtLevel=1 -Dfile.encoding=UTF-8 --enable-native-access=ALL-UNNAMED</test.jvm.args>
+    <test.jvm.args>-Xmx2g -XX:+UseParallelGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -Dfile.encoding=UTF-8 --enable-native-access=ALL-UNNAMED</test.jvm.args>
     <test.jvm.args.jdk/>
     <!-- Tests that only the profile of their tag runs. -->
     <test.excluded-tags>benchmarks, browser, deploy, faults, generated-client, peers, sinks, slow</test.excluded-tags>

@@ -18,7 +18,7 @@
     <!-- Three nodes and a Postgres each: they wait for elections, but not as long as other tests. -->
     <test.classes-at-once>3</test.classes-at-once>
     <!-- Nodes that live for seconds do not repay the optimizing compiler. -->
-    <test.node.jvm.args>-XX:TieredStopAtLevel=1</test.node.jvm.args>
+    <test.node.jvm.args>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.node.jvm.args>
   </properties>
 
   <dependencies>

@@ -98,6 +98,7 @@ final class TestKafka implements AutoCloseable {
                 "-Xmx320m",
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
+                "-XX:ReservedCodeCacheSize=240m",
                 "-cp",
                 SERVER.resolve("target/lib") + "/*",
                 SERVER.resolve("KafkaServer.java").toString(),

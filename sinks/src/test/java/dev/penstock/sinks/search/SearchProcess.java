@@ -48,6 +48,7 @@ public final class SearchProcess implements AutoCloseable {
                 "-Xmx384m",
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
+                "-XX:ReservedCodeCacheSize=240m",
                 "-cp",
                 module.resolve("target/lib") + File.separator + "*",
                 module.resolve("OpenSearchServer.java").toString(),
