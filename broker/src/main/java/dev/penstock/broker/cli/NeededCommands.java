@@ -1,5 +1,6 @@
 package dev.penstock.broker.cli;
 
+import dev.penstock.broker.cli.common.ParentCommand;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

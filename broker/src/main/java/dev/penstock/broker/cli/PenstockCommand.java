@@ -1,5 +1,43 @@
 package dev.penstock.broker.cli;
 
+import dev.penstock.broker.cli.backups.BackupCommand;
+import dev.penstock.broker.cli.common.CliEnvironment;
+import dev.penstock.broker.cli.common.CommandName;
+import dev.penstock.broker.cli.common.DurationOption;
+import dev.penstock.broker.cli.common.ExitCode;
+import dev.penstock.broker.cli.common.Failures;
+import dev.penstock.broker.cli.common.HelpPages;
+import dev.penstock.broker.cli.common.OutputPipe;
+import dev.penstock.broker.cli.common.ParentCommand;
+import dev.penstock.broker.cli.deadletters.DeadLettersCommand;
+import dev.penstock.broker.cli.destinations.SinksCommand;
+import dev.penstock.broker.cli.destinations.WebhooksCommand;
+import dev.penstock.broker.cli.groups.GroupsCommand;
+import dev.penstock.broker.cli.groups.ReceiveCommand;
+import dev.penstock.broker.cli.groups.ReplayCommand;
+import dev.penstock.broker.cli.groups.StatsCommand;
+import dev.penstock.broker.cli.groups.TraceCommand;
+import dev.penstock.broker.cli.health.StatusCommand;
+import dev.penstock.broker.cli.history.HistoryCommand;
+import dev.penstock.broker.cli.keys.AuditCommand;
+import dev.penstock.broker.cli.keys.KeysCommand;
+import dev.penstock.broker.cli.members.ClusterCommand;
+import dev.penstock.broker.cli.node.RehearseCommand;
+import dev.penstock.broker.cli.node.SoakCommand;
+import dev.penstock.broker.cli.node.StartCommand;
+import dev.penstock.broker.cli.resources.ImportCommand;
+import dev.penstock.broker.cli.resources.ResourceCommands;
+import dev.penstock.broker.cli.setup.CertificatesCommand;
+import dev.penstock.broker.cli.setup.InitCommand;
+import dev.penstock.broker.cli.sources.BackfillCommand;
+import dev.penstock.broker.cli.sources.DoctorCommand;
+import dev.penstock.broker.cli.sources.SourcesCommand;
+import dev.penstock.broker.cli.streams.EventsCommand;
+import dev.penstock.broker.cli.streams.FiltersCommand;
+import dev.penstock.broker.cli.streams.StreamsCommand;
+import dev.penstock.broker.cli.streams.TailCommand;
+import dev.penstock.broker.cli.streams.TransformsCommand;
+import dev.penstock.broker.cli.tables.TypesCommand;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -34,7 +72,7 @@ public final class PenstockCommand extends ParentCommand {
     }
 
     /** Environment of the program to which the command belongs. */
-    static CliEnvironment cli(CommandSpec command) {
+    public static CliEnvironment cli(CommandSpec command) {
         return ((PenstockCommand) command.root().userObject()).cli;
     }
 
@@ -52,7 +90,7 @@ public final class PenstockCommand extends ParentCommand {
         System.exit(exitCode);
     }
 
-    static int execute(CliEnvironment cli, PrintWriter out, PrintWriter err, String... arguments) {
+    public static int execute(CliEnvironment cli, PrintWriter out, PrintWriter err, String... arguments) {
         return commandLine(cli, out, err, arguments).execute(arguments);
     }
 

@@ -1,6 +1,6 @@
 package dev.penstock.broker.cli;
 
-import dev.penstock.broker.Build;
+import dev.penstock.broker.base.Build;
 import dev.penstock.storage.command.CommandCodec;
 import picocli.CommandLine.IVersionProvider;
 

@@ -1,4 +1,4 @@
-/** The command line: one class per command. Data goes to standard output, talk to standard error. picocli is seen here only. */
+/** The entry point of the command line. Each feature has its commands in a package below this one. */
 @NullMarked
 package dev.penstock.broker.cli;
 

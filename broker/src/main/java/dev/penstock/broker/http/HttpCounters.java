@@ -1,7 +1,7 @@
 package dev.penstock.broker.http;
 
-import dev.penstock.broker.events.ResponseMemory;
-import dev.penstock.broker.ports.ErrorCode;
+import dev.penstock.broker.base.ports.ErrorCode;
+import dev.penstock.broker.engine.events.ResponseMemory;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;

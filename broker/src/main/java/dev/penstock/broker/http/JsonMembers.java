@@ -2,8 +2,8 @@ package dev.penstock.broker.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.penstock.broker.config.Sizes;
-import dev.penstock.broker.settings.SettingValues;
+import dev.penstock.broker.base.config.Sizes;
+import dev.penstock.broker.engine.settings.SettingValues;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Iterator;

@@ -1,8 +1,8 @@
 package dev.penstock.broker.http;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.penstock.broker.plan.filter.JsonOutput;
-import dev.penstock.broker.plan.filter.JsonSlice;
+import dev.penstock.broker.expressions.JsonOutput;
+import dev.penstock.broker.expressions.JsonSlice;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Map;

@@ -79,7 +79,7 @@ public record Response(
     /**
      * Messages in a response, and how long it may be sent.
      *
-     * @param clock the node's {@link dev.penstock.broker.deliver.LeaseClock}
+     * @param clock the node's {@link dev.penstock.broker.engine.delivery.LeaseClock}
      * @param grantedNanos the clock's time at or before the grant
      * @param sendWithinNanos a response that is not written by then is not sent; {@link Long#MAX_VALUE} = no bound
      * @param releaseMessages run once if the response was not written in full

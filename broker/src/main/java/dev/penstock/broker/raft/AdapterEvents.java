@@ -1,6 +1,6 @@
 package dev.penstock.broker.raft;
 
-import dev.penstock.broker.ports.AppliedState.Listener;
+import dev.penstock.broker.base.ports.AppliedState.Listener;
 import dev.penstock.broker.raft.propose.ClusterClock;
 import dev.penstock.broker.raft.propose.ProposedEntry;
 import dev.penstock.broker.raft.propose.Proposer;

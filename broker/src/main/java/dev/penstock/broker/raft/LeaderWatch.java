@@ -1,6 +1,6 @@
 package dev.penstock.broker.raft;
 
-import dev.penstock.broker.ports.LeaderView;
+import dev.penstock.broker.base.ports.LeaderView;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;

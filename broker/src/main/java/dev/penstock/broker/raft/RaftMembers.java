@@ -1,7 +1,7 @@
 package dev.penstock.broker.raft;
 
-import dev.penstock.broker.ports.ErrorCode;
-import dev.penstock.broker.ports.Refused;
+import dev.penstock.broker.base.ports.ErrorCode;
+import dev.penstock.broker.base.ports.Refused;
 import dev.penstock.broker.raft.members.Member;
 import dev.penstock.broker.raft.members.MemberBook;
 import dev.penstock.broker.raft.members.Membership;

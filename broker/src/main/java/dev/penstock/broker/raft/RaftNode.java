@@ -1,8 +1,8 @@
 package dev.penstock.broker.raft;
 
-import dev.penstock.broker.ports.AppliedState;
-import dev.penstock.broker.ports.CommandSubmitter;
-import dev.penstock.broker.ports.LeaderView;
+import dev.penstock.broker.base.ports.AppliedState;
+import dev.penstock.broker.base.ports.CommandSubmitter;
+import dev.penstock.broker.base.ports.LeaderView;
 import dev.penstock.broker.raft.disk.DataDirectory;
 import dev.penstock.broker.raft.disk.DataDirectory.RepairNeed;
 import dev.penstock.broker.raft.disk.DiskGuard;

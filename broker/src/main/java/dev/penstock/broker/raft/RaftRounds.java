@@ -1,6 +1,6 @@
 package dev.penstock.broker.raft;
 
-import dev.penstock.broker.ports.RepeatedTask;
+import dev.penstock.broker.base.ports.RepeatedTask;
 import dev.penstock.broker.raft.disk.DataDirectory;
 import dev.penstock.broker.raft.disk.DiskGuard;
 import dev.penstock.broker.raft.propose.Proposer;

@@ -1,6 +1,6 @@
 package dev.penstock.broker.raft;
 
-import dev.penstock.broker.ports.LeaderView.Role;
+import dev.penstock.broker.base.ports.LeaderView.Role;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;

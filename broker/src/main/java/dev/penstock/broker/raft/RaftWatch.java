@@ -1,9 +1,9 @@
 package dev.penstock.broker.raft;
 
-import dev.penstock.broker.ports.ErrorCode;
-import dev.penstock.broker.ports.LeaderView.Leadership;
-import dev.penstock.broker.ports.LeaderView.Role;
-import dev.penstock.broker.ports.Refused;
+import dev.penstock.broker.base.ports.ErrorCode;
+import dev.penstock.broker.base.ports.LeaderView.Leadership;
+import dev.penstock.broker.base.ports.LeaderView.Role;
+import dev.penstock.broker.base.ports.Refused;
 import dev.penstock.broker.raft.LeaderRequests.Sender;
 import dev.penstock.broker.raft.disk.FailStop;
 import dev.penstock.broker.raft.disk.LogWatermark;

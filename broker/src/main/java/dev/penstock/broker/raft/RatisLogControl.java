@@ -1,6 +1,6 @@
 package dev.penstock.broker.raft;
 
-import dev.penstock.broker.ports.CommandSubmitter;
+import dev.penstock.broker.base.ports.CommandSubmitter;
 import dev.penstock.broker.raft.state.RaftLogControl;
 import dev.penstock.storage.command.Command;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package dev.penstock.broker.raft;
 
+import dev.penstock.broker.base.tls.ClusterTrust;
 import dev.penstock.broker.raft.disk.NodeIdentity;
-import dev.penstock.broker.tls.ClusterTrust;
 import java.security.cert.X509Certificate;
 import java.util.Set;
 import javax.net.ssl.SSLPeerUnverifiedException;

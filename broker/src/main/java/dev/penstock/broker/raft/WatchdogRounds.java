@@ -1,7 +1,7 @@
 package dev.penstock.broker.raft;
 
-import dev.penstock.broker.ports.LeaderView.Role;
-import dev.penstock.broker.ports.RepeatedTask;
+import dev.penstock.broker.base.ports.LeaderView.Role;
+import dev.penstock.broker.base.ports.RepeatedTask;
 import dev.penstock.broker.raft.NodeCondition.Disk;
 import dev.penstock.broker.raft.propose.Proposer;
 import dev.penstock.broker.raft.watchdog.Sample;

@@ -1,5 +1,6 @@
 package dev.penstock.broker.cli;
 
+import dev.penstock.broker.cli.common.CliEnvironment;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -8,10 +9,10 @@ import java.util.List;
 import java.util.Map;
 
 /** One run of the program in this process. */
-record CliRun(int exitCode, String out, String err) {
+public record CliRun(int exitCode, String out, String err) {
 
     /** As a user without context and environment. */
-    static CliRun of(Path home, String... arguments) {
+    public static CliRun of(Path home, String... arguments) {
         return of(new CliEnvironment(Map.of(), home), arguments);
     }
 
@@ -22,7 +23,7 @@ record CliRun(int exitCode, String out, String err) {
         return of(home, all.toArray(String[]::new));
     }
 
-    static CliRun of(CliEnvironment cli, String... arguments) {
+    public static CliRun of(CliEnvironment cli, String... arguments) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         int exitCode = PenstockCommand.execute(cli, new PrintWriter(out, true), new PrintWriter(err, true), arguments);

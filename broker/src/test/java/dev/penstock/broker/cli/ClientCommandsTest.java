@@ -2,6 +2,7 @@ package dev.penstock.broker.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.penstock.broker.cli.common.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,9 +11,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class ClientCommandsTest extends OnFakeApi {
+public class ClientCommandsTest extends OnFakeApi {
 
-    static final String CLUSTER = """
+    public static final String CLUSTER = """
             {"cluster_id":"c1","leader":"n1","term":4,"nodes":[
               {"id":"n1","http":"http://a:7800","role":"leader","term":4,"applied_index":120,"commit_index":120,
                "log_end_offset":"0000000000000009","digest":{"offset":"0000000000000008","value":"ab12"}},
@@ -20,7 +21,7 @@ class ClientCommandsTest extends OnFakeApi {
                "log_end_offset":null,"digest":null}],
              "sources":[{"name":"main","state":"streaming","code":"ok","confirmed_lsn":"0/1","durable_lsn":"0/2","lag_bytes":2048}]}
             """;
-    static final String GROUPS =
+    public static final String GROUPS =
             "{\"groups\":[{\"name\":\"workers\",\"stream\":\"main\",\"backlog\":12,\"in_flight\":3,\"delayed\":0,"
                     + "\"oldest_unsettled_age\":3.25,\"floor\":\"0000000000000004\",\"state\":\"active\"}]}";
     private static final String STREAM =

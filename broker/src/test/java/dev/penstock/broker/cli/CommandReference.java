@@ -1,5 +1,7 @@
 package dev.penstock.broker.cli;
 
+import dev.penstock.broker.cli.common.ClientCommand;
+import dev.penstock.broker.cli.common.HelpPages;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;

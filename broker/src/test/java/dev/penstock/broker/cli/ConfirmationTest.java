@@ -2,6 +2,9 @@ package dev.penstock.broker.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.penstock.broker.cli.common.CliEnvironment;
+import dev.penstock.broker.cli.common.ExitCode;
+import dev.penstock.broker.cli.common.Terminal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -2,6 +2,7 @@ package dev.penstock.broker.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.penstock.broker.cli.common.CliEnvironment;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;

@@ -2,6 +2,11 @@ package dev.penstock.broker.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.penstock.broker.cli.common.CliEnvironment;
+import dev.penstock.broker.cli.common.ExitCode;
+import dev.penstock.broker.cli.setup.ClusterPlan;
+import dev.penstock.broker.cli.setup.NodeAddresses;
+import dev.penstock.broker.cli.sources.PlannedSource;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;

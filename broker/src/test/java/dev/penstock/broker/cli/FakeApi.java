@@ -13,16 +13,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** A node's HTTP API with fixed answers. Thread-safe. */
-final class FakeApi implements AutoCloseable {
+public final class FakeApi implements AutoCloseable {
 
-    static final String TOKEN = "id.secret";
+    public static final String TOKEN = "id.secret";
 
     private final HttpServer server;
     private final Map<String, String> responses = new ConcurrentHashMap<>();
     private final List<String> asked = new CopyOnWriteArrayList<>();
     private final List<String> askedWithKey = new CopyOnWriteArrayList<>();
 
-    FakeApi() {
+    public FakeApi() {
         try {
             server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         } catch (IOException e) {
@@ -33,20 +33,20 @@ final class FakeApi implements AutoCloseable {
     }
 
     /** @param request such as {@code GET /v1/cluster}; an answer that begins with three digits has this status */
-    FakeApi responses(String request, String response) {
+    public FakeApi responses(String request, String response) {
         responses.put(request, response);
         return this;
     }
 
-    String url() {
+    public String url() {
         return "http://127.0.0.1:" + server.getAddress().getPort();
     }
 
-    List<String> asked() {
+    public List<String> asked() {
         return asked;
     }
 
-    List<String> askedWithKey() {
+    public List<String> askedWithKey() {
         return askedWithKey;
     }
 

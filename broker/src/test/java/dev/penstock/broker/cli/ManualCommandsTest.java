@@ -2,7 +2,8 @@ package dev.penstock.broker.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.penstock.broker.alerts.Scenes;
+import dev.penstock.broker.cli.common.CliEnvironment;
+import dev.penstock.broker.features.health.Scenes;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;

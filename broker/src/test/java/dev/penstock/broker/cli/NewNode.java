@@ -1,9 +1,10 @@
 package dev.penstock.broker.cli;
 
 import dev.penstock.broker.FreePorts;
-import dev.penstock.broker.boot.Node;
-import dev.penstock.broker.config.ConfigLoader;
-import dev.penstock.broker.config.NodeConfig;
+import dev.penstock.broker.base.config.ConfigLoader;
+import dev.penstock.broker.base.config.NodeConfig;
+import dev.penstock.broker.cli.common.CliEnvironment;
+import dev.penstock.broker.node.Node;
 import dev.penstock.client.PenstockClient;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
@@ -17,14 +18,14 @@ import java.util.List;
 import java.util.Map;
 
 /** A node as {@code penstock init} makes it without a database, and a Postgres beside it. */
-final class NewNode implements AutoCloseable {
+public final class NewNode implements AutoCloseable {
 
-    final EmbeddedPostgres postgres;
-    final CliEnvironment cli;
-    final PenstockClient client;
+    public final EmbeddedPostgres postgres;
+    public final CliEnvironment cli;
+    public final PenstockClient client;
     private final Node node;
 
-    NewNode(Path home) throws Exception {
+    public NewNode(Path home) throws Exception {
         postgres = EmbeddedPostgres.builder()
                 .setServerConfig("wal_level", "logical")
                 .setServerConfig("synchronous_commit", "on")
@@ -47,7 +48,7 @@ final class NewNode implements AutoCloseable {
         client = new PenstockClient(URI.create(url), token);
     }
 
-    void sql(String database, String... statements) throws SQLException {
+    public void sql(String database, String... statements) throws SQLException {
         try (Connection connection = postgres.getDatabase("postgres", database).getConnection();
                 Statement statement = connection.createStatement()) {
             for (String sql : statements) {

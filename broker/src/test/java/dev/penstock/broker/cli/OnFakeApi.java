@@ -5,19 +5,19 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A test of commands that ask a cluster, which has fixed answers. */
-abstract class OnFakeApi {
+public abstract class OnFakeApi {
 
     @TempDir
-    Path home;
+    protected Path home;
 
-    final FakeApi api = new FakeApi();
+    protected final FakeApi api = new FakeApi();
 
     @AfterEach
     final void closeApi() {
         api.close();
     }
 
-    final CliRun run(String... arguments) {
+    protected final CliRun run(String... arguments) {
         return CliRun.asking(api, home, arguments);
     }
 }

@@ -3,6 +3,7 @@ package dev.penstock.broker.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.penstock.broker.cli.common.CliEnvironment;
 import dev.penstock.storage.command.CommandCodec;
 import java.io.File;
 import java.io.PrintWriter;

@@ -1,6 +1,8 @@
 package dev.penstock.broker.cli;
 
 import dev.penstock.broker.Released;
+import dev.penstock.broker.cli.common.CliEnvironment;
+import dev.penstock.broker.cli.common.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;

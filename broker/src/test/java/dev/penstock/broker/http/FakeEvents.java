@@ -1,7 +1,7 @@
 package dev.penstock.broker.http;
 
-import dev.penstock.broker.events.Offsets;
-import dev.penstock.broker.events.RenderedEvent;
+import dev.penstock.broker.engine.events.Offsets;
+import dev.penstock.broker.engine.events.RenderedEvent;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.Lsn;
 import java.nio.charset.StandardCharsets;

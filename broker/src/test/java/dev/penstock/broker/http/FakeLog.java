@@ -1,11 +1,11 @@
 package dev.penstock.broker.http;
 
-import dev.penstock.broker.events.EventReader.Page;
-import dev.penstock.broker.events.EventSelector;
-import dev.penstock.broker.events.RenderedEvent;
-import dev.penstock.broker.ports.AppliedState;
-import dev.penstock.broker.ports.ErrorCode;
-import dev.penstock.broker.ports.Refused;
+import dev.penstock.broker.base.ports.AppliedState;
+import dev.penstock.broker.base.ports.ErrorCode;
+import dev.penstock.broker.base.ports.Refused;
+import dev.penstock.broker.engine.events.EventReader.Page;
+import dev.penstock.broker.engine.events.EventSelector;
+import dev.penstock.broker.engine.events.RenderedEvent;
 import dev.penstock.storage.command.CommandCodec;
 import dev.penstock.storage.kv.Changes;
 import dev.penstock.storage.kv.ColumnFamily;

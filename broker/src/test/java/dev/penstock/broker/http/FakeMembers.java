@@ -1,6 +1,6 @@
 package dev.penstock.broker.http;
 
-import dev.penstock.broker.http.api.MemberControl;
+import dev.penstock.broker.features.members.MemberControl;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -1,8 +1,8 @@
 package dev.penstock.broker.http;
 
-import dev.penstock.broker.boot.Node;
-import dev.penstock.broker.http.api.ClusterReport;
-import dev.penstock.broker.status.Statuses;
+import dev.penstock.broker.base.status.ClusterReport;
+import dev.penstock.broker.base.status.Statuses;
+import dev.penstock.broker.node.Node;
 import dev.penstock.storage.model.SkippedEntry;
 import java.util.List;
 import java.util.Optional;

@@ -1,11 +1,11 @@
 package dev.penstock.broker.http;
 
-import dev.penstock.broker.alerts.Alert;
-import dev.penstock.broker.alerts.AlertList;
-import dev.penstock.broker.alerts.Severity;
-import dev.penstock.broker.alerts.Subject;
-import dev.penstock.broker.http.api.NodeHealth;
-import dev.penstock.broker.status.Statuses;
+import dev.penstock.broker.base.alerts.Alert;
+import dev.penstock.broker.base.alerts.AlertList;
+import dev.penstock.broker.base.alerts.Severity;
+import dev.penstock.broker.base.alerts.Subject;
+import dev.penstock.broker.base.status.Statuses;
+import dev.penstock.broker.features.health.NodeHealth;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

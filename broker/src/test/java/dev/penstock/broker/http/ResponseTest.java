@@ -2,7 +2,7 @@ package dev.penstock.broker.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.penstock.broker.deliver.LeaseClock;
+import dev.penstock.broker.engine.delivery.LeaseClock;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;

@@ -2,7 +2,7 @@ package dev.penstock.broker.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.penstock.broker.ports.LeaderView.Role;
+import dev.penstock.broker.base.ports.LeaderView.Role;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;

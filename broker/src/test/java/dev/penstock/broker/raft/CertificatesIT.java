@@ -3,14 +3,14 @@ package dev.penstock.broker.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.penstock.broker.base.tls.CertificateAuthority;
+import dev.penstock.broker.base.tls.NodeFiles;
+import dev.penstock.broker.base.tls.TlsMode;
 import dev.penstock.broker.raft.TestCluster.Member;
 import dev.penstock.broker.raft.disk.StartRefused;
 import dev.penstock.broker.raft.state.CountingMachine;
 import dev.penstock.broker.raft.tls.RaftTls;
 import dev.penstock.broker.raft.tls.TlsFiles;
-import dev.penstock.broker.tls.CertificateAuthority;
-import dev.penstock.broker.tls.NodeFiles;
-import dev.penstock.broker.tls.TlsMode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;

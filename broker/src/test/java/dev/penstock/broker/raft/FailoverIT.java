@@ -3,7 +3,7 @@ package dev.penstock.broker.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.penstock.broker.ports.CommandSubmitter.SubmitFailed;
+import dev.penstock.broker.base.ports.CommandSubmitter.SubmitFailed;
 import dev.penstock.broker.raft.RaftConfig.Timeouts;
 import dev.penstock.broker.raft.TestCluster.Member;
 import dev.penstock.broker.raft.state.CountingMachine;

@@ -2,8 +2,8 @@ package dev.penstock.broker.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.penstock.broker.ports.LeaderView.Leadership;
-import dev.penstock.broker.ports.LeaderView.Role;
+import dev.penstock.broker.base.ports.LeaderView.Leadership;
+import dev.penstock.broker.base.ports.LeaderView.Role;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.penstock.broker.ports.CommandSubmitter.SubmitFailed;
-import dev.penstock.broker.ports.CommandSubmitter.SubmitResult;
-import dev.penstock.broker.ports.Refused;
+import dev.penstock.broker.base.ports.CommandSubmitter.SubmitFailed;
+import dev.penstock.broker.base.ports.CommandSubmitter.SubmitResult;
+import dev.penstock.broker.base.ports.Refused;
 import dev.penstock.broker.raft.RaftConfig.Timeouts;
 import dev.penstock.broker.raft.TestCluster.Member;
 import dev.penstock.broker.raft.state.CountingMachine;

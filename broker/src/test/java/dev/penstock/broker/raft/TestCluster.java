@@ -3,9 +3,9 @@ package dev.penstock.broker.raft;
 import static org.awaitility.Awaitility.await;
 
 import dev.penstock.broker.FreePorts;
-import dev.penstock.broker.ports.CommandSubmitter.SubmitFailed;
-import dev.penstock.broker.ports.CommandSubmitter.SubmitResult;
-import dev.penstock.broker.ports.Refused;
+import dev.penstock.broker.base.ports.CommandSubmitter.SubmitFailed;
+import dev.penstock.broker.base.ports.CommandSubmitter.SubmitResult;
+import dev.penstock.broker.base.ports.Refused;
 import dev.penstock.broker.raft.RaftConfig.Timeouts;
 import dev.penstock.broker.raft.disk.DataDirectory;
 import dev.penstock.broker.raft.disk.DiskGuard;

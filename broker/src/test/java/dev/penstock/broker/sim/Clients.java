@@ -1,7 +1,7 @@
 package dev.penstock.broker.sim;
 
-import dev.penstock.broker.deliver.DeliveredMessage;
-import dev.penstock.broker.deliver.ReceiptHandles;
+import dev.penstock.broker.engine.delivery.DeliveredMessage;
+import dev.penstock.broker.engine.delivery.ReceiptHandles;
 import dev.penstock.replicator.flow.SimulatedSource;
 import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupChange;

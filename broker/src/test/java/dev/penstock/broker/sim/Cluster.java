@@ -2,7 +2,7 @@ package dev.penstock.broker.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.penstock.broker.deliver.ReceiptHandles;
+import dev.penstock.broker.engine.delivery.ReceiptHandles;
 import dev.penstock.storage.kv.Changes;
 import dev.penstock.storage.kv.ColumnFamily;
 import dev.penstock.storage.kv.InMemoryStore;

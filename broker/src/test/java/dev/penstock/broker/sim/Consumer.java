@@ -1,15 +1,15 @@
 package dev.penstock.broker.sim;
 
-import dev.penstock.broker.deliver.DeliveredMessage;
-import dev.penstock.broker.deliver.ExtensionRule;
-import dev.penstock.broker.deliver.ItemOutcome;
-import dev.penstock.broker.deliver.ReceiptResults;
-import dev.penstock.broker.deliver.ReceiveRequest;
-import dev.penstock.broker.deliver.ReceiveResult;
-import dev.penstock.broker.groups.DeadLetterService;
-import dev.penstock.broker.groups.GroupService;
-import dev.penstock.broker.ports.Refused;
-import dev.penstock.broker.sources.BackfillService;
+import dev.penstock.broker.base.ports.Refused;
+import dev.penstock.broker.engine.delivery.DeliveredMessage;
+import dev.penstock.broker.engine.delivery.ExtensionRule;
+import dev.penstock.broker.engine.delivery.ItemOutcome;
+import dev.penstock.broker.engine.delivery.ReceiptResults;
+import dev.penstock.broker.engine.delivery.ReceiveRequest;
+import dev.penstock.broker.engine.delivery.ReceiveResult;
+import dev.penstock.broker.features.deadletters.DeadLetterService;
+import dev.penstock.broker.features.groups.GroupService;
+import dev.penstock.broker.features.sources.BackfillService;
 import dev.penstock.replicator.flow.SimulatedSource;
 import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupChange;

@@ -1,16 +1,16 @@
 package dev.penstock.broker.sim;
 
-import dev.penstock.broker.deliver.ReceiptHandles;
-import dev.penstock.broker.groups.GroupService;
-import dev.penstock.broker.groups.SteppedGroups;
-import dev.penstock.broker.groups.StreamRetention;
-import dev.penstock.broker.leader.SteppedLeaderTasks;
-import dev.penstock.broker.plan.BatchCache;
-import dev.penstock.broker.ports.LeaderView.Role;
-import dev.penstock.broker.ports.SourceView;
+import dev.penstock.broker.base.ports.LeaderView.Role;
+import dev.penstock.broker.base.ports.SourceView;
+import dev.penstock.broker.engine.delivery.ReceiptHandles;
+import dev.penstock.broker.engine.planning.BatchCache;
+import dev.penstock.broker.features.groups.GroupService;
+import dev.penstock.broker.features.groups.SteppedGroups;
+import dev.penstock.broker.features.sources.BackfillService;
+import dev.penstock.broker.features.streams.StreamRetention;
+import dev.penstock.broker.node.SteppedLeaderTasks;
 import dev.penstock.broker.raft.SimulatedRaft;
 import dev.penstock.broker.raft.SimulatedRaft.Handed;
-import dev.penstock.broker.sources.BackfillService;
 import dev.penstock.replicator.flow.SimulatedSource;
 import dev.penstock.storage.kv.InMemoryStore;
 import dev.penstock.storage.kv.Transaction;

@@ -1,10 +1,10 @@
 package dev.penstock.broker.http.audit;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.broker.base.ports.ErrorCode;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.LineLimit;
-import dev.penstock.broker.ports.ErrorCode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

@@ -2,7 +2,6 @@ package dev.penstock.broker.http.auth;
 
 import dev.penstock.broker.http.Request;
 import dev.penstock.broker.http.RequestHead;
-import dev.penstock.broker.keys.KeyCatchUp;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.Clock;

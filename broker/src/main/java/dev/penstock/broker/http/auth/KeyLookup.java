@@ -2,7 +2,6 @@ package dev.penstock.broker.http.auth;
 
 import dev.penstock.broker.http.auth.Authenticator.Denied;
 import dev.penstock.broker.http.auth.Authenticator.Reason;
-import dev.penstock.broker.keys.KeyRing;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,7 @@
 package dev.penstock.broker.http.peer;
 
-import dev.penstock.broker.events.ResponseMemory;
+import dev.penstock.broker.base.net.Ignored;
+import dev.penstock.broker.engine.events.ResponseMemory;
 import dev.penstock.broker.http.LineLimit;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;

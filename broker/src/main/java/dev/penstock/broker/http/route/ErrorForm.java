@@ -1,11 +1,11 @@
 package dev.penstock.broker.http.route;
 
-import dev.penstock.broker.events.Offsets;
+import dev.penstock.broker.base.ports.ErrorCode;
+import dev.penstock.broker.base.ports.Refused;
+import dev.penstock.broker.engine.events.Offsets;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.auth.Authenticator;
-import dev.penstock.broker.ports.ErrorCode;
-import dev.penstock.broker.ports.Refused;
 import java.util.Map;
 
 /** Renders errors in a protocol's form. Thread-safe. */

@@ -1,9 +1,9 @@
 package dev.penstock.broker.http.route;
 
+import dev.penstock.broker.base.net.Ignored;
 import dev.penstock.broker.http.RequestHead;
 import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.WebSocketHandshake;
-import dev.penstock.broker.http.peer.Ignored;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 

@@ -1,13 +1,13 @@
 package dev.penstock.broker.http.route;
 
+import dev.penstock.broker.base.net.Ignored;
+import dev.penstock.broker.base.ports.ErrorCode;
+import dev.penstock.broker.base.ports.LeaderView;
+import dev.penstock.broker.base.ports.Refused;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.Response;
-import dev.penstock.broker.http.peer.Ignored;
 import dev.penstock.broker.http.peer.PeerFailure;
 import dev.penstock.broker.http.peer.PeerResponse;
-import dev.penstock.broker.ports.ErrorCode;
-import dev.penstock.broker.ports.LeaderView;
-import dev.penstock.broker.ports.Refused;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;

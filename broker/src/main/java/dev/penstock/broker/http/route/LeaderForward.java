@@ -1,15 +1,15 @@
 package dev.penstock.broker.http.route;
 
-import dev.penstock.broker.events.ResponseMemory;
+import dev.penstock.broker.base.net.Ignored;
+import dev.penstock.broker.base.ports.ErrorCode;
+import dev.penstock.broker.base.ports.LeaderView;
+import dev.penstock.broker.base.ports.Refused;
+import dev.penstock.broker.engine.events.ResponseMemory;
 import dev.penstock.broker.http.HttpCounters;
 import dev.penstock.broker.http.Response;
-import dev.penstock.broker.http.peer.Ignored;
 import dev.penstock.broker.http.peer.PeerCall;
 import dev.penstock.broker.http.peer.PeerClient;
 import dev.penstock.broker.http.peer.PeerResponse;
-import dev.penstock.broker.ports.ErrorCode;
-import dev.penstock.broker.ports.LeaderView;
-import dev.penstock.broker.ports.Refused;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;

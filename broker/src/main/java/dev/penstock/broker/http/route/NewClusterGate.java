@@ -1,7 +1,7 @@
 package dev.penstock.broker.http.route;
 
-import dev.penstock.broker.ports.AppliedState;
-import dev.penstock.broker.ports.LeaderView;
+import dev.penstock.broker.base.ports.AppliedState;
+import dev.penstock.broker.base.ports.LeaderView;
 import dev.penstock.storage.command.CommandCodec;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

@@ -1,9 +1,9 @@
 package dev.penstock.broker.http.route;
 
+import dev.penstock.broker.base.ports.LeaderView;
+import dev.penstock.broker.base.ports.LeaderView.Leadership;
 import dev.penstock.broker.http.Headers;
 import dev.penstock.broker.http.Response;
-import dev.penstock.broker.ports.LeaderView;
-import dev.penstock.broker.ports.LeaderView.Leadership;
 import java.util.List;
 
 /**

@@ -1,5 +1,6 @@
 package dev.penstock.broker.http.route;
 
+import dev.penstock.broker.base.net.EventLoops;
 import dev.penstock.broker.http.Headers;
 import dev.penstock.broker.http.Request;
 import dev.penstock.broker.http.RequestHead;
@@ -7,7 +8,6 @@ import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.auth.Identity;
 import dev.penstock.broker.http.auth.Permission;
 import dev.penstock.broker.http.auth.Scope;
-import dev.penstock.broker.http.peer.EventLoops;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;

@@ -1,9 +1,9 @@
 package dev.penstock.broker.http.route;
 
+import dev.penstock.broker.base.ports.ErrorCode;
 import dev.penstock.broker.http.Headers;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.Response;
-import dev.penstock.broker.ports.ErrorCode;
 import java.util.List;
 import java.util.Optional;
 

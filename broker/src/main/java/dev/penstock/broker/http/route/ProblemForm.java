@@ -1,9 +1,9 @@
 package dev.penstock.broker.http.route;
 
+import dev.penstock.broker.base.ports.ErrorCode;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.Response;
-import dev.penstock.broker.ports.ErrorCode;
 import java.util.Map;
 import java.util.TreeMap;
 

@@ -1,5 +1,6 @@
 package dev.penstock.broker.http.route;
 
+import dev.penstock.broker.base.ports.ErrorCode;
 import dev.penstock.broker.http.Headers;
 import dev.penstock.broker.http.HttpCounters;
 import dev.penstock.broker.http.HttpFailure;
@@ -8,7 +9,6 @@ import dev.penstock.broker.http.Request;
 import dev.penstock.broker.http.RequestHead;
 import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.WebSocketHandshake;
-import dev.penstock.broker.ports.ErrorCode;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -1,9 +1,9 @@
 package dev.penstock.broker.http.route;
 
+import dev.penstock.broker.base.net.Ignored;
 import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.auth.ApiKey;
 import dev.penstock.broker.http.auth.Authenticator;
-import dev.penstock.broker.http.peer.Ignored;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,7 @@
 package dev.penstock.broker.http.route;
 
+import dev.penstock.broker.base.net.Ignored;
+import dev.penstock.broker.base.ports.ErrorCode;
 import dev.penstock.broker.http.HttpCounters;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.HttpLimits;
@@ -8,8 +10,6 @@ import dev.penstock.broker.http.RequestHead;
 import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.audit.AuditTrail;
 import dev.penstock.broker.http.auth.Authenticator;
-import dev.penstock.broker.http.peer.Ignored;
-import dev.penstock.broker.ports.ErrorCode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package dev.penstock.broker.http.route;
 
-import dev.penstock.broker.events.ResponseMemory;
+import dev.penstock.broker.base.ports.ErrorCode;
+import dev.penstock.broker.engine.events.ResponseMemory;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.Pieces;
 import dev.penstock.broker.http.Response;
-import dev.penstock.broker.ports.ErrorCode;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,5 +1,7 @@
 package dev.penstock.broker.http.server;
 
+import dev.penstock.broker.base.net.Ignored;
+import dev.penstock.broker.base.ports.ErrorCode;
 import dev.penstock.broker.http.HttpCounters;
 import dev.penstock.broker.http.HttpCounters.Limit;
 import dev.penstock.broker.http.HttpFailure;
@@ -7,8 +9,6 @@ import dev.penstock.broker.http.HttpLimits;
 import dev.penstock.broker.http.LineLimit;
 import dev.penstock.broker.http.Request;
 import dev.penstock.broker.http.RequestHead;
-import dev.penstock.broker.http.peer.Ignored;
-import dev.penstock.broker.ports.ErrorCode;
 import io.netty.channel.Channel;
 import java.net.InetAddress;
 import java.util.LinkedHashSet;

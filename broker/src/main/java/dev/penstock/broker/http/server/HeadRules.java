@@ -1,10 +1,10 @@
 package dev.penstock.broker.http.server;
 
+import dev.penstock.broker.base.ports.ErrorCode;
 import dev.penstock.broker.http.Headers;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.HttpLimits;
 import dev.penstock.broker.http.RequestHead;
-import dev.penstock.broker.ports.ErrorCode;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpVersion;
 import java.util.ArrayList;

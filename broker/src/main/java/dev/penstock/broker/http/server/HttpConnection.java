@@ -1,12 +1,12 @@
 package dev.penstock.broker.http.server;
 
+import dev.penstock.broker.base.net.Ignored;
 import dev.penstock.broker.http.HttpCounters;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.HttpLimits;
 import dev.penstock.broker.http.Request;
 import dev.penstock.broker.http.RequestHead;
 import dev.penstock.broker.http.Response;
-import dev.penstock.broker.http.peer.Ignored;
 import dev.penstock.broker.http.route.Exchange;
 import dev.penstock.broker.http.route.RequestHandler;
 import io.netty.channel.Channel;

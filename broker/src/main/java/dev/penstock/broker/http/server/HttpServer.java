@@ -1,11 +1,11 @@
 package dev.penstock.broker.http.server;
 
+import dev.penstock.broker.base.net.EventLoops;
 import dev.penstock.broker.http.HttpCounters;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.HttpLimits;
 import dev.penstock.broker.http.RequestHead;
 import dev.penstock.broker.http.Response;
-import dev.penstock.broker.http.peer.EventLoops;
 import dev.penstock.broker.http.peer.PeerServer;
 import dev.penstock.broker.http.peer.PeerTls;
 import dev.penstock.broker.http.route.RequestHandler;

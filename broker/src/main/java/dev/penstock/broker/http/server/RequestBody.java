@@ -1,9 +1,9 @@
 package dev.penstock.broker.http.server;
 
+import dev.penstock.broker.base.ports.ErrorCode;
 import dev.penstock.broker.http.HttpCounters;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.HttpLimits;
-import dev.penstock.broker.ports.ErrorCode;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;

@@ -1,8 +1,8 @@
 package dev.penstock.broker.http.server;
 
+import dev.penstock.broker.base.ports.ErrorCode;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.HttpLimits;
-import dev.penstock.broker.ports.ErrorCode;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;

@@ -1,13 +1,13 @@
 package dev.penstock.broker.http.server;
 
+import dev.penstock.broker.base.net.Ignored;
+import dev.penstock.broker.base.ports.ErrorCode;
 import dev.penstock.broker.http.HttpCounters;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.HttpLimits;
 import dev.penstock.broker.http.Request;
 import dev.penstock.broker.http.RequestHead;
-import dev.penstock.broker.http.peer.Ignored;
 import dev.penstock.broker.http.route.RequestHandler;
-import dev.penstock.broker.ports.ErrorCode;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;

@@ -1,10 +1,10 @@
 package dev.penstock.broker.http.server;
 
+import dev.penstock.broker.base.net.Ignored;
 import dev.penstock.broker.http.Headers;
 import dev.penstock.broker.http.HttpCounters;
 import dev.penstock.broker.http.Pieces;
 import dev.penstock.broker.http.Response;
-import dev.penstock.broker.http.peer.Ignored;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http.DefaultHttpContent;

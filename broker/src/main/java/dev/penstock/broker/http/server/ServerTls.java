@@ -1,8 +1,8 @@
 package dev.penstock.broker.http.server;
 
+import dev.penstock.broker.base.tls.PemFiles;
+import dev.penstock.broker.base.tls.ReloadedFiles;
 import dev.penstock.broker.http.HttpCounters;
-import dev.penstock.broker.tls.PemFiles;
-import dev.penstock.broker.tls.ReloadedFiles;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;

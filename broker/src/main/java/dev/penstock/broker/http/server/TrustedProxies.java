@@ -1,7 +1,7 @@
 package dev.penstock.broker.http.server;
 
+import dev.penstock.broker.base.net.Network;
 import dev.penstock.broker.http.Headers;
-import dev.penstock.broker.webhooks.Network;
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
 import java.util.List;

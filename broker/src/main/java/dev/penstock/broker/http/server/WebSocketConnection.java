@@ -1,9 +1,9 @@
 package dev.penstock.broker.http.server;
 
+import dev.penstock.broker.base.net.Ignored;
 import dev.penstock.broker.http.HttpCounters;
 import dev.penstock.broker.http.HttpLimits;
 import dev.penstock.broker.http.Response;
-import dev.penstock.broker.http.peer.Ignored;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;

@@ -6,9 +6,9 @@ import static dev.penstock.broker.http.view.Shape.withhold;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.penstock.broker.settings.GroupSettings;
-import dev.penstock.broker.settings.Setting;
-import dev.penstock.broker.settings.ValueType.Argument;
+import dev.penstock.broker.engine.settings.GroupSettings;
+import dev.penstock.broker.engine.settings.Setting;
+import dev.penstock.broker.engine.settings.ValueType.Argument;
 import dev.penstock.storage.model.ForeignText;
 import java.net.URI;
 import java.util.Set;

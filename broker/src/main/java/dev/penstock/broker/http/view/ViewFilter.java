@@ -2,14 +2,14 @@ package dev.penstock.broker.http.view;
 
 import static java.util.Map.entry;
 
+import dev.penstock.broker.base.ports.ErrorCode;
+import dev.penstock.broker.base.ports.Refused;
+import dev.penstock.broker.features.groups.api.WebhookGuard;
 import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.auth.Identity;
 import dev.penstock.broker.http.auth.Scope;
-import dev.penstock.broker.http.groups.WebhookGuard;
 import dev.penstock.broker.http.route.Exchange;
 import dev.penstock.broker.http.route.Route;
-import dev.penstock.broker.ports.ErrorCode;
-import dev.penstock.broker.ports.Refused;
 import dev.penstock.storage.model.ForeignText;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.penstock.broker.raft.disk;
 
-import dev.penstock.broker.ports.DiskReport;
+import dev.penstock.broker.base.ports.DiskReport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;

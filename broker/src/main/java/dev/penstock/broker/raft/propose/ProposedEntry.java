@@ -1,6 +1,6 @@
 package dev.penstock.broker.raft.propose;
 
-import dev.penstock.broker.ports.CommandSubmitter.SubmitFailed;
+import dev.penstock.broker.base.ports.CommandSubmitter.SubmitFailed;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.ApplyResult;
 import java.util.ArrayList;

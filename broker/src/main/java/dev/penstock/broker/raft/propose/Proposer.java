@@ -1,6 +1,6 @@
 package dev.penstock.broker.raft.propose;
 
-import dev.penstock.broker.ports.CommandSubmitter;
+import dev.penstock.broker.base.ports.CommandSubmitter;
 import dev.penstock.broker.raft.disk.DiskGuard;
 import dev.penstock.broker.raft.disk.FailStop;
 import dev.penstock.broker.raft.propose.ProposedEntry.Lane;

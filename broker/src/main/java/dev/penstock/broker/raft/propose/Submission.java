@@ -1,7 +1,7 @@
 package dev.penstock.broker.raft.propose;
 
-import dev.penstock.broker.ports.CommandSubmitter.SubmitFailed;
-import dev.penstock.broker.ports.CommandSubmitter.SubmitResult;
+import dev.penstock.broker.base.ports.CommandSubmitter.SubmitFailed;
+import dev.penstock.broker.base.ports.CommandSubmitter.SubmitResult;
 import dev.penstock.storage.command.Reply;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

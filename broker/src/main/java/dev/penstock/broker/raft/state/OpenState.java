@@ -1,7 +1,7 @@
 package dev.penstock.broker.raft.state;
 
-import dev.penstock.broker.ports.ErrorCode;
-import dev.penstock.broker.ports.Refused;
+import dev.penstock.broker.base.ports.ErrorCode;
+import dev.penstock.broker.base.ports.Refused;
 import dev.penstock.storage.machine.MachineView;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package dev.penstock.broker.raft.tls;
 
-import dev.penstock.broker.tls.RefusedPeers;
+import dev.penstock.broker.base.tls.RefusedPeers;
 import java.net.InetSocketAddress;
 import java.nio.channels.ClosedChannelException;
 import java.security.cert.CertificateException;

@@ -1,10 +1,10 @@
 package dev.penstock.broker.raft.tls;
 
-import dev.penstock.broker.tls.ClusterTrust;
-import dev.penstock.broker.tls.PemFiles;
-import dev.penstock.broker.tls.RefusedPeers;
-import dev.penstock.broker.tls.ReloadedFiles;
-import dev.penstock.broker.tls.TlsMode;
+import dev.penstock.broker.base.tls.ClusterTrust;
+import dev.penstock.broker.base.tls.PemFiles;
+import dev.penstock.broker.base.tls.RefusedPeers;
+import dev.penstock.broker.base.tls.ReloadedFiles;
+import dev.penstock.broker.base.tls.TlsMode;
 import java.io.IOException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package dev.penstock.broker.raft.tls;
 
-import dev.penstock.broker.tls.TlsMode;
+import dev.penstock.broker.base.tls.TlsMode;
 import java.nio.file.Path;
 
 /**

@@ -2,6 +2,7 @@ package dev.penstock.broker.http.auth;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.penstock.broker.base.ports.LocalLog;
 import dev.penstock.broker.http.Headers;
 import dev.penstock.broker.http.Headers.Header;
 import dev.penstock.broker.http.Request;
@@ -10,9 +11,6 @@ import dev.penstock.broker.http.auth.Authenticator.Denied;
 import dev.penstock.broker.http.auth.Authenticator.Granted;
 import dev.penstock.broker.http.auth.Authenticator.Outcome;
 import dev.penstock.broker.http.auth.Authenticator.Reason;
-import dev.penstock.broker.keys.KeyCatchUp;
-import dev.penstock.broker.keys.KeyRing;
-import dev.penstock.broker.ports.LocalLog;
 import dev.penstock.storage.codec.Digests;
 import dev.penstock.storage.codec.Hmac;
 import dev.penstock.storage.kv.InMemoryStore;

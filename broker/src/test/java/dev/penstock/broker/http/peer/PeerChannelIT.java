@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import dev.penstock.broker.base.net.EventLoops;
 import dev.penstock.broker.http.ClosedPort;
 import dev.penstock.broker.http.RawClient;
 import dev.penstock.broker.http.TestNode;

@@ -2,13 +2,13 @@ package dev.penstock.broker.http.route;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.penstock.broker.features.groups.api.PartialResponse;
 import dev.penstock.broker.http.Headers;
 import dev.penstock.broker.http.Request;
 import dev.penstock.broker.http.RequestHead;
 import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.auth.Identity;
 import dev.penstock.broker.http.auth.Permission;
-import dev.penstock.broker.http.groups.PartialResponse;
 import dev.penstock.storage.codec.GoldenFile;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

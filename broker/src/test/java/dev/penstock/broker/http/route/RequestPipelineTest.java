@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.penstock.broker.base.net.Ignored;
 import dev.penstock.broker.http.Headers;
 import dev.penstock.broker.http.HttpCounters;
 import dev.penstock.broker.http.HttpLimits;
@@ -15,7 +16,6 @@ import dev.penstock.broker.http.Request;
 import dev.penstock.broker.http.RequestHead;
 import dev.penstock.broker.http.TestNode;
 import dev.penstock.broker.http.WebSocketHandshake;
-import dev.penstock.broker.http.peer.Ignored;
 import dev.penstock.storage.model.GroupConfig;
 import io.netty.channel.DefaultEventLoop;
 import java.io.ByteArrayOutputStream;

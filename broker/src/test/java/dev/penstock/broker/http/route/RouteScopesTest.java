@@ -2,10 +2,10 @@ package dev.penstock.broker.http.route;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.penstock.broker.features.keys.KeyService;
 import dev.penstock.broker.http.RawClient;
 import dev.penstock.broker.http.TestNode;
 import dev.penstock.broker.http.auth.Scope;
-import dev.penstock.broker.keys.KeyService;
 import dev.penstock.storage.model.GroupConfig;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -3,10 +3,10 @@ package dev.penstock.broker.http.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.penstock.broker.base.ports.ErrorCode;
 import dev.penstock.broker.http.Headers;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.RequestHead;
-import dev.penstock.broker.ports.ErrorCode;
 import io.netty.handler.codec.http.DefaultHttpRequest;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.penstock.broker.groups.ServedGroups;
-import dev.penstock.broker.http.ApiDocument;
+import dev.penstock.broker.features.groups.ServedGroups;
 import dev.penstock.broker.http.HttpLimits;
 import dev.penstock.broker.http.RawClient;
 import dev.penstock.broker.http.TestNode;
+import dev.penstock.broker.node.api.ApiDocument;
 import dev.penstock.storage.model.GroupConfig;
 import java.io.IOException;
 import java.net.SocketException;

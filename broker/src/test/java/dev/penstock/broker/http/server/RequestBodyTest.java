@@ -3,10 +3,10 @@ package dev.penstock.broker.http.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.penstock.broker.base.ports.ErrorCode;
 import dev.penstock.broker.http.HttpCounters;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.HttpLimits;
-import dev.penstock.broker.ports.ErrorCode;
 import io.netty.buffer.Unpooled;
 import org.junit.jupiter.api.Test;
 

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.penstock.broker.base.tls.PemFiles;
 import dev.penstock.broker.http.HttpCounters;
 import dev.penstock.broker.http.HttpLimits;
 import dev.penstock.broker.http.InMemoryGroups;
 import dev.penstock.broker.http.RawClient;
 import dev.penstock.broker.http.TestNode;
 import dev.penstock.broker.http.peer.PeerFailure;
-import dev.penstock.broker.tls.PemFiles;
 import dev.penstock.client.ClientOptions;
 import dev.penstock.client.PenstockClient;
 import dev.penstock.client.PenstockException;

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.penstock.broker.http.ApiDocument;
+import dev.penstock.broker.features.groups.api.WebhookGuard;
 import dev.penstock.broker.http.OnTestNode;
 import dev.penstock.broker.http.Response;
-import dev.penstock.broker.http.groups.WebhookGuard;
 import dev.penstock.broker.http.route.Access;
 import dev.penstock.broker.http.route.ProblemForm;
 import dev.penstock.broker.http.route.Route;
+import dev.penstock.broker.node.api.ApiDocument;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,8 +3,8 @@ package dev.penstock.broker.raft.propose;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.penstock.broker.ports.CommandSubmitter.SubmitFailed;
-import dev.penstock.broker.ports.CommandSubmitter.SubmitResult;
+import dev.penstock.broker.base.ports.CommandSubmitter.SubmitFailed;
+import dev.penstock.broker.base.ports.CommandSubmitter.SubmitResult;
 import dev.penstock.broker.raft.propose.ProposedEntry.Lane;
 import dev.penstock.broker.raft.state.CountingMachine;
 import dev.penstock.storage.command.Command;

@@ -3,8 +3,8 @@ package dev.penstock.broker.raft.state;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.penstock.broker.ports.ErrorCode;
-import dev.penstock.broker.ports.Refused;
+import dev.penstock.broker.base.ports.ErrorCode;
+import dev.penstock.broker.base.ports.Refused;
 import dev.penstock.storage.machine.MachineView;
 import java.nio.file.Path;
 import java.time.Duration;

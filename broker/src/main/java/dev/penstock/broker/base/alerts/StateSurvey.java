@@ -1,0 +1,121 @@
+package dev.penstock.broker.base.alerts;
+
+import dev.penstock.broker.base.status.BackupStatus;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The streams, backfills and groups of the applied state that the rules must look at.
+ *
+ * @param unlimitedStreams names of the streams that keep every event
+ * @param failedBackfills each one is the newest backfill of its table
+ * @param groups those with something to report, in order of name
+ * @param backups empty unless this node leads and has a schedule of backups
+ * @param paused whether the cluster is paused after a restore
+ */
+public record StateSurvey(
+        List<String> unlimitedStreams,
+        List<FailedBackfill> failedBackfills,
+        List<Group> groups,
+        Optional<BackupStatus> backups,
+        boolean paused) {
+
+    public static final StateSurvey EMPTY = new StateSurvey(List.of(), List.of(), List.of());
+
+    /** A group that has not got past an event of this age is reported. */
+    public static final long WAITING_MILLIS = TimeUnit.HOURS.toMillis(1);
+
+    public StateSurvey {
+        unlimitedStreams = List.copyOf(unlimitedStreams);
+        failedBackfills = List.copyOf(failedBackfills);
+        groups = List.copyOf(groups);
+    }
+
+    public StateSurvey(List<String> unlimitedStreams, List<FailedBackfill> failedBackfills, List<Group> groups) {
+        this(unlimitedStreams, failedBackfills, groups, Optional.empty(), false);
+    }
+
+    public StateSurvey withBackups(Optional<BackupStatus> status) {
+        return new StateSurvey(unlimitedStreams, failedBackfills, groups, status, paused);
+    }
+
+    public StateSurvey withPause(boolean isPaused) {
+        return new StateSurvey(unlimitedStreams, failedBackfills, groups, backups, isPaused);
+    }
+
+    /** @param isRetried true if it still runs, and only its last attempt has failed */
+    public record FailedBackfill(
+            String source, String table, String reason, long failedWallMillis, boolean isRetried) {}
+
+    /**
+     * @param lost messages that retention has deleted since an operator last accepted the loss, at most
+     * @param lostWallMillis time of the last loss
+     * @param missing tables and columns that the group needs and its source does not publish
+     * @param filterFailures events on which its filter failed within the last seconds
+     * @param waits whether it has not got past an event that is older than {@link #WAITING_MILLIS}
+     * @param endpoint empty unless the group is a webhook's
+     * @param sink empty unless the group is a sink's
+     */
+    public record Group(
+            String name,
+            String stream,
+            long lost,
+            long lostWallMillis,
+            long deadLetters,
+            List<String> missing,
+            long filterFailures,
+            boolean waits,
+            Optional<Endpoint> endpoint,
+            Optional<Sink> sink) {
+
+        public Group {
+            missing = List.copyOf(missing);
+        }
+
+        public boolean hasSomethingToReport() {
+            return lost > 0
+                    || deadLetters > 0
+                    || !missing.isEmpty()
+                    || filterFailures > 0
+                    || waits
+                    || sink.filter(Sink::hasSomethingToReport).isPresent()
+                    || endpoint.filter(one ->
+                                    !one.disabled().isEmpty() || !one.failure().isEmpty())
+                            .isPresent();
+        }
+
+        public Subject subject() {
+            if (sink.isPresent()) {
+                return new Subject(Subject.Kind.SINK, name);
+            }
+            return new Subject(endpoint.isPresent() ? Subject.Kind.WEBHOOK : Subject.Kind.GROUP, name);
+        }
+    }
+
+    /**
+     * The texts have no address and nothing of a response's body, because keys without {@code admin} read them.
+     *
+     * @param disabled why the cluster has disabled the webhook; empty if it has not
+     * @param failure why its messages are not delivered now; empty if they are
+     * @param sinceWallMillis since when it is disabled, or fails; 0 if that is unknown
+     */
+    public record Endpoint(String disabled, String failure, long sinceWallMillis) {}
+
+    /**
+     * The texts have neither secrets nor values of rows.
+     *
+     * @param disabled why the cluster has disabled the sink; empty if it has not
+     * @param failure why its messages are not delivered now; empty if they are
+     * @param sinceWallMillis since when it is disabled, or fails; 0 if that is unknown
+     * @param gapWallMillis the time of a gap that has reached it, and that no operator has accepted
+     */
+    public record Sink(
+            String disabled, String failure, long sinceWallMillis, boolean hangs, OptionalLong gapWallMillis) {
+
+        boolean hasSomethingToReport() {
+            return !disabled.isEmpty() || !failure.isEmpty() || hangs || gapWallMillis.isPresent();
+        }
+    }
+}

@@ -1,0 +1,89 @@
+package dev.penstock.broker.base.config;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Where the node gets its credentials for AWS. {@link AwsChecks} ensures that the provider has the keys that it needs. */
+public record AwsSettings(
+        @Setting(key = "credentials", doc = "The provider of credentials. No other one is tried.")
+        Provider provider,
+
+        @Setting(
+                key = "region",
+                doc = "The region of STS, and of servers whose names have none. `AWS_REGION` can give it.",
+                pattern = "[a-z0-9-]{1,63}",
+                patternInWords = "a region such as eu-west-1")
+        String region,
+
+        @Setting(
+                key = "access_key_id",
+                doc = "For `static`: the key.",
+                pattern = "[!-~]+",
+                patternInWords = "the id of a key, without spaces")
+        Optional<String> accessKeyId,
+
+        @Setting(key = "secret_access_key", doc = "For `static`: the secret of that key.", inlineSecret = true)
+        Optional<Secret> secretAccessKey,
+
+        @Setting(key = "session_token", doc = "For `static`, if the key is temporary.", inlineSecret = true)
+        Optional<Secret> sessionToken,
+
+        @Setting(
+                key = "role_arn",
+                doc = "For `web_identity`: the role to assume.",
+                pattern = "arn:[!-~]+",
+                patternInWords = "an ARN such as arn:aws:iam::123456789012:role/penstock")
+        Optional<String> roleArn,
+
+        @Setting(
+                key = "token_file",
+                doc = "For `web_identity` and `container`: the token, read again for each renewal.")
+        Optional<Path> tokenFile,
+
+        @Setting(key = "token", doc = "For `container`: the token, if there is no `token_file`.")
+        Optional<Secret> token,
+
+        @Setting(
+                key = "endpoint",
+                doc =
+                        "The URL at which the provider is asked, in place of the [usual one](../production/aws.md#credentials).",
+                pattern = S3Settings.ENDPOINT + "(/[A-Za-z0-9_.~/?&=:+-]*)?",
+                patternInWords = "a URL with http or https")
+        Optional<String> endpoint,
+
+        @Setting(
+                key = "proxy",
+                doc = "URL of an HTTP proxy for STS and buckets. It may have a user and a password.",
+                inlineSecret = true)
+        Optional<Secret> proxy,
+
+        @Setting(
+                key = "ca_file",
+                doc = "Further authorities for the provider and for buckets, PEM, besides those of Java.")
+        Optional<Path> authoritiesFile,
+
+        @Setting(
+                key = "rds_logins",
+                doc = "Sources and Postgres sinks [log in with IAM](../production/aws.md#rds-and-aurora) as these.",
+                pattern = "[^:/]+@(\\*\\.)?[A-Za-z0-9_.-]+(:[0-9]{1,5})?",
+                patternInWords = "ROLE@HOST or ROLE@HOST:PORT, where the host may begin with *.")
+        List<String> rdsLogins) {
+
+    public enum Provider {
+        STATIC,
+        WEB_IDENTITY,
+        CONTAINER,
+        INSTANCE;
+
+        /** As the configuration writes it. */
+        public String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    public AwsSettings {
+        rdsLogins = List.copyOf(rdsLogins);
+    }
+}

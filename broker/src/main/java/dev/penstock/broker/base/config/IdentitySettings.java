@@ -1,0 +1,43 @@
+package dev.penstock.broker.base.config;
+
+import java.nio.file.Path;
+
+/**
+ * Identity of the node, and its directories.
+ *
+ * @param dataDir absolute
+ * @param secretsDir absolute; need not exist
+ */
+public record IdentitySettings(
+        @Setting(
+                key = "id",
+                doc = "Its id in `peers`.",
+                pattern = IdentitySettings.ID,
+                patternInWords = "a lower-case letter, then up to 30 lower-case letters, digits or hyphens",
+                change = Setting.Change.NEVER)
+        String id,
+
+        @Setting(key = "data_dir", doc = "Raft log and database of this node only.")
+        Path dataDir,
+
+        @Setting(
+                key = "secrets_dir",
+                doc =
+                        "Password files for sources that are added while the cluster runs, the same on all nodes. Keep nothing"
+                                + " else there: any of them may be sent to a database.",
+                fallback = "secrets",
+                change = Setting.Change.RESTART)
+        Path secretsDir,
+
+        @Setting(
+                key = "join",
+                doc = "With an empty data directory the node forms no cluster, but waits to be added to one.",
+                fallback = "false")
+        boolean join) {
+
+    /** Most nodes of a cluster. */
+    public static final int MAX_NODES = 7;
+
+    /** Syntax of node ids. */
+    public static final String ID = "[a-z][a-z0-9-]{0,30}";
+}

@@ -1,0 +1,32 @@
+package dev.penstock.broker.base.config;
+
+import dev.penstock.broker.base.tls.TlsMode;
+import java.nio.file.Path;
+
+/** Certificates with which nodes authenticate each other on the Raft port. */
+public record RaftTlsSettings(
+        @Setting(
+                key = "certificate_file",
+                doc = "Certificate, PEM, with `node.id` as a DNS name.",
+                change = Setting.Change.RECONNECT)
+        Path certificateFile,
+
+        @Setting(
+                key = "key_file",
+                doc = "Its private key, PEM (PKCS #8), not encrypted.",
+                change = Setting.Change.RECONNECT)
+        Path keyFile,
+
+        @Setting(
+                key = "ca_file",
+                doc = "Authorities of the nodes' certificates, PEM: one, or two while it is replaced. They must issue"
+                        + " nothing else.",
+                change = Setting.Change.RECONNECT)
+        Path authoritiesFile,
+
+        @Setting(
+                key = "mode",
+                doc = "`allow` and `prefer` are steps to [add"
+                        + " certificates](../production/security.md#add-certificates-to-a-running-cluster).",
+                fallback = "require")
+        TlsMode mode) {}

@@ -1,0 +1,120 @@
+package dev.penstock.broker.base.config;
+
+import dev.penstock.storage.model.TableName;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Settings of the Postgres database to read. The same on all nodes, because the leader connects to it.
+ *
+ * @param tables tables for a publication that Penstock creates
+ */
+public record SourceSettings(
+        @Setting(
+                key = "name",
+                doc = "Name of the source and its stream.",
+                fallback = "main",
+                pattern = "[A-Za-z0-9_-]{1,75}",
+                patternInWords = "1 to 75 letters, digits, hyphens or underscores",
+                change = Setting.Change.NEVER)
+        String name,
+
+        @Setting(
+                key = "url",
+                doc = "`postgresql://user@host:port/database`, without the password; several hosts as `a,b:5433`."
+                        + " Parameters: sslmode, sslrootcert, sslcert, sslkey, sslNegotiation, channelBinding, gssEncMode,"
+                        + " connectTimeout, targetServerType. See [TLS](../get-started/postgres.md#tls).")
+        DatabaseUrl url,
+
+        @Setting(key = "password", doc = "If Postgres wants one.", change = Setting.Change.RECONNECT)
+        Optional<Secret> password,
+
+        @Setting(
+                key = "slot",
+                doc =
+                        "Replication slot, created or [adopted](../get-started/postgres.md#adopt-a-slot) at the first start. Each cluster needs"
+                                + " its own.",
+                fallback = SourceSettings.DEFAULT_SLOT,
+                pattern = SourceSettings.SLOT,
+                patternInWords = SourceSettings.SLOT_IN_WORDS,
+                change = Setting.Change.NEVER)
+        String slot,
+
+        @Setting(
+                key = "publication",
+                doc = "Created from `source.tables` if it does not exist at the first start.",
+                fallback = "penstock",
+                pattern = SourceSettings.PUBLICATION,
+                patternInWords = SourceSettings.PUBLICATION_IN_WORDS,
+                change = Setting.Change.NEVER)
+        String publication,
+
+        @Setting(
+                key = "tables",
+                doc = "Tables for a publication that Penstock creates. Change an existing one in SQL.",
+                pattern = SourceSettings.TABLE,
+                patternInWords = SourceSettings.TABLE_IN_WORDS)
+        List<String> tables,
+
+        @Setting(
+                key = "numeric",
+                doc =
+                        "`string` keeps all digits for any reader; `number` is a JSON number with the same. For new events.",
+                fallback = "string",
+                pattern = SourceSettings.NUMERIC,
+                patternInWords = SourceSettings.NUMERIC_IN_WORDS,
+                change = Setting.Change.RESTART)
+        String numeric,
+
+        @Setting(
+                key = "bigint",
+                doc = "`text` writes strings, `safe` only [beyond 2^53](events.md#64-bit-numbers). For new events.",
+                fallback = SourceSettings.BIGINT_USUALLY,
+                pattern = SourceSettings.BIGINT,
+                patternInWords = SourceSettings.BIGINT_IN_WORDS,
+                change = Setting.Change.RESTART)
+        String bigint,
+
+        @Setting(
+                key = "wal_sender_timeout",
+                doc = "How soon Postgres frees the slot after the leader disappears.",
+                fallback = "15s",
+                atLeast = "2s",
+                atMost = "5m",
+                change = Setting.Change.RESTART)
+        long walSenderTimeoutMillis,
+
+        @Setting(
+                key = "adopt_slot",
+                doc = "Whether a new source takes over an unused slot that exists. By default it does, unless the slot"
+                        + " is `penstock`, which may belong to another cluster.",
+                change = Setting.Change.RESTART)
+        Optional<Boolean> adoptSlot) {
+
+    public static final String DEFAULT_SLOT = "penstock";
+    public static final String SLOT = "[a-z0-9_]{1,63}";
+    public static final String SLOT_IN_WORDS = "1 to 63 lower-case letters, digits or underscores";
+    public static final String PUBLICATION = "[\\p{L}\\p{N}_. -]{1,63}";
+    public static final String PUBLICATION_IN_WORDS = "1 to 63 letters, digits, spaces, or _ - .";
+    private static final String PLAIN = "[^\".*\\p{Cntrl}][^.*\\p{Cntrl}]{0,62}";
+    private static final String QUOTED = "\"(?:[^\"\\x00]|\"\"){1,63}\"";
+    /** Syntax of {@link TableName}. */
+    public static final String TABLE = "(?:" + PLAIN + "|" + QUOTED + ")\\.(?:" + PLAIN + "|" + QUOTED + ")";
+
+    public static final String TABLE_IN_WORDS = TableName.RULE
+            + "; no pattern, because Postgres publishes later tables only FOR TABLES IN SCHEMA or FOR ALL TABLES";
+    public static final String NUMERIC = "string|number";
+    public static final String NUMERIC_IN_WORDS = "string or number";
+    public static final String BIGINT = "number|text|safe";
+    public static final String BIGINT_IN_WORDS = "number, text or safe";
+    public static final String BIGINT_USUALLY = "number";
+
+    public SourceSettings {
+        tables = List.copyOf(tables);
+    }
+
+    /** True if the source may take over a slot that it did not create. */
+    public boolean adoptsSlot() {
+        return adoptSlot.orElse(!slot.equals(DEFAULT_SLOT));
+    }
+}

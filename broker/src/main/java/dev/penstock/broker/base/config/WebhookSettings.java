@@ -1,0 +1,38 @@
+package dev.penstock.broker.base.config;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** Settings for requests to the endpoints of webhooks. */
+public record WebhookSettings(
+        @Setting(
+                key = "allowed_networks",
+                doc =
+                        "Private networks to which webhooks and sinks may connect, such as `10.1.2.0/24`. Without it these, and the"
+                                + " node itself, are refused.")
+        List<String> allowedNetworks,
+
+        @Setting(key = "ca_file", doc = "Further authorities for endpoints, PEM, besides those of Java.")
+        Optional<Path> authoritiesFile,
+
+        @Setting(
+                key = "proxy",
+                doc =
+                        "[Proxy](../recipes/webhooks.md#proxy) for the webhooks that name none, such as `http://proxy:3128`. The URL may"
+                                + " have a user and a password.",
+                inlineSecret = true)
+        Optional<Secret> proxy,
+
+        @Setting(
+                key = "disable_after",
+                doc = "Disables a webhook or sink whose destination has failed for this long without a success.",
+                fallback = "5d",
+                atLeast = "1m",
+                atMost = "365d")
+        long disableAfterMillis) {
+
+    public WebhookSettings {
+        allowedNetworks = List.copyOf(allowedNetworks);
+    }
+}

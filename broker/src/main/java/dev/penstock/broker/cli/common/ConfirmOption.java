@@ -1,0 +1,67 @@
+package dev.penstock.broker.cli.common;
+
+import dev.penstock.broker.cli.PenstockCommand;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** Option {@code --yes} of commands that cannot be undone. Without it, a person at a terminal is asked first. */
+public final class ConfirmOption {
+
+    @Option(names = "--yes", description = "Confirm the command, which cannot be undone, instead of being asked.")
+    private boolean given;
+
+    @Spec(Spec.Target.MIXEE)
+    private @Nullable CommandSpec command;
+
+    /**
+     * Asks a person, and refuses a script that does not give {@code --yes}.
+     *
+     * @param name arguments of the command, to repeat it with {@code --yes}
+     * @param consequence warning that the user gets without {@code --yes}
+     * @param instead alternative to the command; may be empty
+     */
+    public void require(String name, String consequence, String instead) {
+        requireOfScript(name, consequence, instead);
+        ask(consequence + instead);
+    }
+
+    /** The first half of {@link #require}, for a command that looks up what it would destroy before it asks. */
+    public void requireOfScript(String name, String consequence, String instead) {
+        if (!given && !willAsk()) {
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    consequence,
+                    "to confirm, run " + Objects.requireNonNull(command).qualifiedName(" ") + " "
+                            + (name + " --yes").strip() + instead);
+        }
+    }
+
+    /** True if a person is at the terminal and has not given {@code --yes}. */
+    public boolean willAsk() {
+        return person().isPresent();
+    }
+
+    /** Asks a person, and fails unless the answer is yes. A script goes on without {@code --yes}. */
+    public void ask(String consequence) {
+        person().ifPresent(terminal -> {
+            String warning = String.join(
+                    System.lineSeparator(), Lines.wrapped("warning: ", consequence.replaceAll("\\p{Cntrl}", "?"), 2));
+            String answer = terminal.ask(warning + System.lineSeparator() + "Continue? [y/N] ");
+            if (!answer.strip().matches("(?i)y|yes")) {
+                throw new CommandFailed(ExitCode.FAILURE, "not confirmed; nothing was changed", "");
+            }
+        });
+    }
+
+    private Optional<Terminal> person() {
+        return given
+                ? Optional.empty()
+                : PenstockCommand.cli(Objects.requireNonNull(command))
+                        .terminal()
+                        .get();
+    }
+}

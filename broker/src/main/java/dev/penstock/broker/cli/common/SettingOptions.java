@@ -1,0 +1,195 @@
+package dev.penstock.broker.cli.common;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.penstock.broker.base.text.DurationText;
+import dev.penstock.broker.cli.PenstockCommand;
+import dev.penstock.broker.engine.settings.AddedSourceSettings;
+import dev.penstock.broker.engine.settings.Setting;
+import dev.penstock.broker.engine.settings.SinkSettings;
+import dev.penstock.broker.engine.settings.ValueType;
+import dev.penstock.broker.features.destinations.SinkTypes;
+import dev.penstock.broker.features.destinations.types.SinkType;
+import dev.penstock.broker.features.destinations.webhook.RouteSettings;
+import dev.penstock.client.GroupUpdate;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Spec;
+import picocli.CommandLine.TypeConversionException;
+
+/** One option for each of some settings, made from their definitions. The node checks the values. */
+@Command
+public final class SettingOptions {
+
+    private final Map<Setting<?>, OptionSpec> options = new LinkedHashMap<>();
+
+    /** For each secret, the option that names an environment variable. */
+    private final Map<Setting<?>, OptionSpec> variables = new LinkedHashMap<>();
+
+    private SettingOptions(List<Setting<?>> settings, String beforeDefault) {
+        this(settings, setting -> setting.description() + beforeDefault + setting.defaultInWords() + ".");
+    }
+
+    private SettingOptions(List<Setting<?>> settings, Function<Setting<?>, String> description) {
+        for (Setting<?> setting : settings) {
+            options.put(setting, option(setting, description.apply(setting).replace("%", "%%")));
+            if (setting.isSecret()) {
+                variables.put(
+                        setting,
+                        OptionSpec.builder(setting.environmentOption())
+                                .description(
+                                        "Environment variable with the value, instead of " + setting.option() + ".")
+                                .paramLabel("VARIABLE")
+                                .type(String.class)
+                                .arity("1")
+                                .build());
+            }
+        }
+    }
+
+    public static SettingOptions ofSink(SinkType type) {
+        return new SettingOptions(
+                Stream.concat(type.settings().stream(), SinkSettings.SHARED.stream())
+                        .toList(),
+                " Default: ");
+    }
+
+    /** Returns the options of all types of sinks. Settings of several types that have one name share an option. */
+    public static SettingOptions ofAnySink() {
+        Map<String, Setting<?>> byName = new LinkedHashMap<>();
+        SinkSettings.SHARED.forEach(setting -> byName.put(setting.name(), setting));
+        SinkTypes.ALL.forEach(type -> type.settings().forEach(setting -> byName.putIfAbsent(setting.name(), setting)));
+        return new SettingOptions(List.copyOf(byName.values()), setting -> {
+            String types = SinkTypes.ALL.stream()
+                    .filter(type ->
+                            type.settings().stream().anyMatch(one -> one.name().equals(setting.name())))
+                    .map(SinkType::name)
+                    .collect(Collectors.joining(", "));
+            return types.isEmpty() ? setting.description() : "For " + types + ".";
+        });
+    }
+
+    public static SettingOptions ofGroup(List<Setting<?>> settings) {
+        return new SettingOptions(settings, " Default of a new group: ");
+    }
+
+    public static SettingOptions ofWebhook() {
+        return new SettingOptions(RouteSettings.ALL, " Default of a new webhook: ");
+    }
+
+    public static SettingOptions ofSource() {
+        return new SettingOptions(AddedSourceSettings.ALL, " Default: ");
+    }
+
+    public static SettingOptions ofChangedSource() {
+        return new SettingOptions(AddedSourceSettings.ALL, Setting::description);
+    }
+
+    @Spec
+    void addTo(CommandSpec mixin) {
+        options.values().forEach(mixin::addOption);
+        variables.values().forEach(mixin::addOption);
+    }
+
+    /** Returns the settings that were given, by their names in the HTTP API. */
+    public Map<String, Object> given() {
+        Map<String, Object> given = new LinkedHashMap<>();
+        options.forEach((setting, option) -> {
+            Object value = option.getValue();
+            if (value instanceof Duration duration) {
+                given.put(setting.name(), DurationText.ofMillis(duration.toMillis()));
+            } else if (value instanceof Path file) {
+                given.put(setting.name(), parsed(setting, PasswordFile.read(file)));
+            } else if (value != null) {
+                given.put(setting.name(), value);
+            }
+        });
+        variables.forEach((setting, option) -> {
+            String variable = option.getValue();
+            if (variable != null && given.containsKey(setting.name())) {
+                throw new CommandFailed(
+                        ExitCode.USAGE,
+                        "expected " + setting.option() + " or " + option.longestName() + ", not both",
+                        "");
+            } else if (variable != null) {
+                given.put(setting.name(), parsed(setting, secretIn(variable, option)));
+            }
+        });
+        return given;
+    }
+
+    private static String secretIn(String variable, OptionSpec option) {
+        String secret = PenstockCommand.cli(option.command()).variable(variable);
+        if (secret.isEmpty()) {
+            // The name is not quoted, because the secret itself may have been given by mistake.
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    "the variable that " + option.longestName() + " names is not set, or empty",
+                    "give the name of an exported variable, without $");
+        }
+        return secret;
+    }
+
+    private static Object parsed(Setting<?> setting, String text) {
+        return setting.type().argument() == ValueType.Argument.JSON ? json(text) : text;
+    }
+
+    public GroupUpdate update() {
+        return GroupUpdate.none().withSettings(given());
+    }
+
+    private static OptionSpec option(Setting<?> setting, String description) {
+        OptionSpec.Builder option =
+                OptionSpec.builder(setting.option()).description(description).arity("1");
+        if (setting.isReadFromFile()) {
+            // Other users of the machine can see the arguments of a command.
+            return option.paramLabel("FILE").type(Path.class).build();
+        }
+        option.paramLabel(setting.type().label());
+        List<String> words = List.of(setting.type().label().split("\\|", -1));
+        OptionSpec.Builder typed = switch (setting.type().argument()) {
+            case TEXT, PEM -> option.type(String.class);
+            case INTEGER -> option.type(Integer.class);
+            case DURATION -> option.type(Duration.class);
+            case WORD -> option.type(String.class).completionCandidates(words).converters(text -> word(text, words));
+            case LIST ->
+                option.type(Object.class)
+                        .converters(text -> List.of(text.strip().split("\\s*,\\s*", -1)));
+            case FLAG -> option.type(Boolean.class).arity("0..1").fallbackValue("true");
+            case JSON -> option.type(Object.class).converters(SettingOptions::json);
+        };
+        return typed.build();
+    }
+
+    private static String word(String text, List<String> words) {
+        return words.stream()
+                .filter(text::equalsIgnoreCase)
+                .findFirst()
+                .orElseThrow(() -> new TypeConversionException(
+                        "expected one of " + words + " (case-insensitive) but was '" + text + "'"));
+    }
+
+    public static JsonNode json(String text) {
+        try {
+            // A member that comes twice would silently replace its first value.
+            return new ObjectMapper()
+                    .enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION)
+                    .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                    .readValue(text, JsonNode.class);
+        } catch (JsonProcessingException e) {
+            throw new TypeConversionException("expected well-formed JSON");
+        }
+    }
+}

@@ -1,0 +1,129 @@
+package dev.penstock.broker.cli.destinations;
+
+import dev.penstock.broker.cli.common.ClientCommand;
+import dev.penstock.broker.cli.common.CommandFailed;
+import dev.penstock.broker.cli.common.ConfirmOption;
+import dev.penstock.broker.cli.common.ExitCode;
+import dev.penstock.broker.cli.common.ParentCommand;
+import dev.penstock.broker.cli.common.SettingOptions;
+import dev.penstock.broker.cli.groups.NewBackfillOptions;
+import dev.penstock.broker.cli.groups.NewGroupOptions;
+import dev.penstock.broker.cli.streams.TransformOptions;
+import dev.penstock.broker.engine.settings.SinkSettings;
+import dev.penstock.broker.features.destinations.SinkTypes;
+import dev.penstock.broker.features.destinations.types.SinkType;
+import dev.penstock.client.GroupSpec;
+import dev.penstock.client.GroupUpdate;
+import dev.penstock.client.Sinks;
+import dev.penstock.client.Transform;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** The command {@code sinks add}, which has a subcommand for each type of sink. */
+@Command(
+        name = "add",
+        aliases = "create",
+        synopsisSubcommandLabel = "TYPE",
+        commandListHeading = "Types:%n",
+        description = "Tests a destination, and creates a sink that writes to it.")
+final class AddSinkCommand extends ParentCommand {
+
+    @Spec
+    void addTypes(CommandSpec spec) {
+        SinkTypes.ALL.forEach(type -> spec.addSubcommand(type.name(), of(type)));
+    }
+
+    static CommandLine of(SinkType type) {
+        CommandLine line = new CommandLine(new OfType(type));
+        line.getCommandSpec().usageMessage().description(type.description().replace("%", "%%"));
+        return line;
+    }
+
+    @Command
+    static final class OfType extends ClientCommand implements Callable<Integer> {
+
+        /** Names of the HTTP API. */
+        private enum Ordering {
+            none,
+            key
+        }
+
+        private final SinkType type;
+
+        @Parameters(
+                index = "0",
+                paramLabel = "SINK",
+                description = "Name for the sink and its group: letters, digits, hyphens, underscores.")
+        private String sink = "";
+
+        @Mixin
+        private final SettingOptions settings;
+
+        @Mixin
+        private final NewGroupOptions newGroup = new NewGroupOptions();
+
+        @Option(
+                names = "--ordering",
+                paramLabel = "none|key",
+                defaultValue = "key",
+                description = "key: write a change only after the earlier changes of its row. Default: key.")
+        private Ordering ordering = Ordering.key;
+
+        @Mixin
+        private final SettingOptions groupSettings = SettingOptions.ofGroup(SinkSettings.OF_GROUP);
+
+        @Mixin
+        private final TransformOptions transform = new TransformOptions.WithFormat();
+
+        @Mixin
+        private final NewBackfillOptions backfill = new NewBackfillOptions();
+
+        @Mixin
+        private final ConfirmOption consent = new ConfirmOption();
+
+        @Option(names = "--no-test", description = "Create the sink without testing its destination first.")
+        private boolean skipsTest;
+
+        @Option(names = "--dry-run", description = "Only test the destination, and create nothing.")
+        private boolean onlyTests;
+
+        OfType(SinkType type) {
+            this.type = type;
+            this.settings = SettingOptions.ofSink(type);
+        }
+
+        @Override
+        public Integer call() {
+            GroupUpdate ordered =
+                    transform.with(groupSettings, Transform::none).withSettings(Map.of("ordering", ordering.name()));
+            GroupSpec group = newGroup.of(sink).with(ordered);
+            // Standard input can be read only once.
+            Map<String, Object> given = settings.given();
+            Sinks sinks = session.client().sinks();
+            if (onlyTests) {
+                return SinksCommand.Test.print(session, sinks.test(group, type.name(), given));
+            }
+            if (!skipsTest) {
+                require(sinks.test(group, type.name(), given));
+            }
+            SinksCommand.show(session, sinks.create(backfill.applyTo(group, session, consent), type.name(), given));
+            return ExitCode.OK;
+        }
+
+        private static void require(Sinks.Tested tested) {
+            if (!tested.ok()) {
+                throw new CommandFailed(
+                        ExitCode.FAILURE,
+                        SinksCommand.plain("the leader cannot use " + tested.destination() + ": " + tested.failure()),
+                        "nothing was saved; to create the sink all the same, add --no-test");
+            }
+        }
+    }
+}

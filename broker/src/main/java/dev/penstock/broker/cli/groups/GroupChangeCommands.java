@@ -1,0 +1,140 @@
+package dev.penstock.broker.cli.groups;
+
+import dev.penstock.broker.cli.common.ClientCommand;
+import dev.penstock.broker.cli.common.CommandFailed;
+import dev.penstock.broker.cli.common.ExitCode;
+import dev.penstock.broker.cli.common.Session;
+import dev.penstock.broker.cli.common.SettingOptions;
+import dev.penstock.broker.cli.streams.TransformOptions;
+import dev.penstock.broker.engine.settings.GroupSettings;
+import dev.penstock.client.GroupInfo;
+import dev.penstock.client.GroupUpdate;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Commands {@code groups update|pause|resume|retry-now}. Stateless. */
+final class GroupChangeCommands {
+
+    private GroupChangeCommands() {}
+
+    private static void show(Session session, GroupInfo changed) {
+        if (session.isJson()) {
+            session.out().println(changed);
+        } else {
+            GroupsCommand.print(session.out(), List.of(session.client().group(changed.name())));
+        }
+    }
+
+    @Command(
+            name = "pause",
+            description = "Pauses the deliveries of a group. Messages in flight can still be acknowledged.")
+    static final class Pause extends ClientCommand.OfGroup implements Runnable {
+
+        @Override
+        public void run() {
+            show(session, session.client().pauseGroup(group));
+        }
+    }
+
+    @Command(name = "resume", description = "Resumes a paused group.")
+    static final class Resume extends ClientCommand.OfGroup implements Runnable {
+
+        @Override
+        public void run() {
+            show(session, session.client().resumeGroup(group));
+        }
+    }
+
+    @Command(name = "accept-loss", description = "Ends the alert about messages that retention has deleted.")
+    static final class AcceptLoss extends ClientCommand.OfGroup implements Runnable {
+
+        @Override
+        public void run() {
+            long accepted = session.client().alerts().acceptLoss(group);
+            session.out()
+                    .println(
+                            session.isJson()
+                                    ? "{\"accepted\":" + accepted + "}"
+                                    : accepted == 0
+                                            ? group + " has lost no messages"
+                                            : "accepted that " + group + " has lost up to " + accepted + " messages");
+        }
+    }
+
+    @Command(
+            name = "retry-now",
+            description = "Ends the delays of the messages that wait after a failed delivery.",
+            footer = {"", "Example: penstock groups retry-now workers --offset 4711"})
+    static final class RetryNow extends ClientCommand.OfGroup implements Runnable {
+
+        @Mixin
+        private final RetryOptions retry = new RetryOptions();
+
+        @Override
+        public void run() {
+            retry.print(session, group, session.client().retryNow(group, retry.offset()));
+        }
+    }
+
+    @Command(
+            name = "update",
+            description =
+                    "Changes the given settings of a group. A new filter applies to events that the group has not read yet."
+                            + " --transform replaces the transform, and options such as --exclude add to it.",
+            footer = {"", "Example: penstock groups update workers --visibility-timeout 1m"})
+    static final class Update extends ClientCommand.OfGroup implements Runnable {
+
+        @Mixin
+        private final SettingOptions settings = SettingOptions.ofGroup(GroupSettings.ALL);
+
+        @Mixin
+        private final TransformOptions transform = new TransformOptions.WithFormat();
+
+        @Option(
+                names = "--table",
+                paramLabel = "SCHEMA.TABLE",
+                split = ",",
+                description =
+                        "Only events of this table, or of a pattern such as public.* or tenant_*.orders; may be repeated."
+                                + " Replaces the whole filter.")
+        private List<String> tables = List.of();
+
+        @Option(
+                names = "--action",
+                paramLabel = "ACTION",
+                split = ",",
+                description = "Only insert, update, delete, truncate, read or message. Replaces the whole filter.")
+        private List<String> actions = List.of();
+
+        @Option(
+                names = "--where",
+                paramLabel = "EXPRESSION",
+                description = "Only events for which this filter is true. Replaces the whole filter.")
+        private @Nullable String where;
+
+        @Option(names = "--no-filter", description = "Remove the filter.")
+        private boolean noFilter;
+
+        @Override
+        public void run() {
+            boolean filters = !tables.isEmpty() || !actions.isEmpty() || where != null;
+            if (filters && noFilter) {
+                throw new CommandFailed(
+                        ExitCode.USAGE, "--no-filter and a filter exclude each other", "give one of the two");
+            }
+            GroupUpdate update =
+                    transform.with(settings, () -> session.client().group(group).transform());
+            update = filters || noFilter ? update.filteredBy(tables, actions, where) : update;
+            if (update.isNone()) {
+                throw new CommandFailed(
+                        ExitCode.USAGE, "nothing to change was given", "see: penstock groups update --help");
+            }
+            GroupInfo updated = session.client().updateGroup(group, update);
+            show(session, updated);
+            GroupsCommand.warn(session, updated.warnings());
+        }
+    }
+}

@@ -1,0 +1,235 @@
+package dev.penstock.broker.cli.groups;
+
+import dev.penstock.broker.cli.common.ClientCommand;
+import dev.penstock.broker.cli.common.ConfirmOption;
+import dev.penstock.broker.cli.common.ParentCommand;
+import dev.penstock.broker.cli.common.Quantities;
+import dev.penstock.broker.cli.common.Session;
+import dev.penstock.broker.cli.common.SettingOptions;
+import dev.penstock.broker.cli.common.StartPositionOption;
+import dev.penstock.broker.cli.common.TextTable;
+import dev.penstock.broker.cli.streams.TransformOptions;
+import dev.penstock.broker.engine.settings.GroupSettings;
+import dev.penstock.client.GroupInfo;
+import dev.penstock.client.GroupSpec;
+import dev.penstock.client.PenstockClient;
+import dev.penstock.client.Sought;
+import dev.penstock.client.StartAt;
+import dev.penstock.client.Transform;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Manages consumer groups. */
+@Command(
+        name = "groups",
+        description = "Creates, lists, changes, seeks and deletes consumer groups.",
+        subcommands = {
+            GroupListCommand.class,
+            GroupsCommand.Create.class,
+            GroupInspectCommands.Show.class,
+            GroupInspectCommands.Messages.class,
+            GroupChangeCommands.Update.class,
+            GroupChangeCommands.Pause.class,
+            GroupChangeCommands.Resume.class,
+            GroupChangeCommands.RetryNow.class,
+            DiscardCommand.class,
+            GroupChangeCommands.AcceptLoss.class,
+            GroupsCommand.Seek.class,
+            GroupsCommand.Remove.class
+        })
+public final class GroupsCommand extends ParentCommand {
+
+    static void print(PrintWriter out, List<GroupInfo> groups) {
+        TextTable table = new TextTable("group", "stream", "backlog", "in flight", "delayed", "oldest", "state");
+        groups.forEach(group -> table.row(
+                group.name(),
+                group.stream(),
+                group.backlog(),
+                group.inFlight(),
+                group.delayed(),
+                Quantities.age(group.oldestUnsettledAge()),
+                group.state()));
+        table.print(out);
+    }
+
+    public static void warn(Session session, List<String> warnings) {
+        warnings.forEach(warning -> session.err().println("warning: " + warning));
+    }
+
+    static void seek(Session session, ConfirmOption consent, String group, String to, boolean dryRun) {
+        StartAt position = StartPositionOption.parse(to);
+        PenstockClient client = session.client();
+        if (!dryRun && consent.willAsk()) {
+            GroupInfo before = client.group(group);
+            Sought planned = client.seek(group, position, true);
+            consent.ask("group '" + group + "', which has a backlog of " + before.backlog() + ", would move from "
+                    + planned.from() + " to " + planned.to() + ": " + effect(planned)
+                    + matching(planned).map(text -> "; " + text).orElse(""));
+        }
+        Sought sought = client.seek(group, position, dryRun);
+        if (session.isJson()) {
+            session.out().println(sought.toJson());
+        } else {
+            new TextTable("group", "from", "to", "events")
+                    .row(group, sought.from(), sought.to(), sought.events())
+                    .print(session.out());
+        }
+        if (dryRun) {
+            matching(sought).ifPresent(session.err()::println);
+            session.err().println("nothing was changed (--dry-run)");
+        } else {
+            session.err().println("moved " + group + ": " + effect(sought));
+        }
+    }
+
+    private static Optional<String> matching(Sought seek) {
+        return Optional.ofNullable(seek.matching())
+                .map(found -> "its filter selects " + (found.exact() ? "" : "about ")
+                        + Quantities.count(found.events(), "event") + " from there on; " + found.again()
+                        + " would come again, and " + found.skipped() + " would be skipped");
+    }
+
+    private static String effect(Sought seek) {
+        long forward =
+                Objects.requireNonNullElse(seek.moved(), Long.parseLong(seek.to()) - Long.parseLong(seek.from()));
+        String moved = Quantities.count(Math.abs(forward), "event") + " of the stream";
+        return (forward > 0 ? "it skips " + moved + ", " : forward < 0 ? "it reads " + moved + " again, " : "it ")
+                + "drops its unacknowledged messages before the new position, and its receipts become invalid";
+    }
+
+    @Command(
+            name = "create",
+            description = "Creates a group. Does nothing if it exists with the same settings.",
+            footer = {"", "Example: penstock groups create big --table public.orders --where 'record.amount > 100'"})
+    static final class Create extends ClientCommand implements Runnable {
+
+        @Parameters(paramLabel = "GROUP", description = "Name of the group: letters, digits, hyphens, underscores.")
+        private String group = "";
+
+        @Mixin
+        private final NewGroupOptions newGroup = new NewGroupOptions();
+
+        /** Names of the HTTP API. */
+        private enum Ordering {
+            none,
+            key
+        }
+
+        @Option(
+                names = "--ordering",
+                paramLabel = "none|key",
+                defaultValue = "none",
+                description =
+                        "key: deliver the changes of each row in order. In SQS the queue is NAME.fifo. Default: none.")
+        private Ordering ordering = Ordering.none;
+
+        @Option(
+                names = "--key-column",
+                paramLabel = "SCHEMA.TABLE=COLUMN[,COLUMN]",
+                description = "With --ordering key: order by these columns instead of the primary key, such as"
+                        + " public.orders=customer_id. The table may be a pattern. May be repeated.")
+        private Map<String, String> keyColumns = Map.of();
+
+        @Option(
+                names = "--pulse",
+                description = "Create it for the stream of this name in Prisma Pulse's client. It needs one --table.")
+        private boolean pulse;
+
+        @Mixin
+        private final SettingOptions settings = SettingOptions.ofGroup(GroupSettings.ALL);
+
+        @Mixin
+        private final TransformOptions transform = new TransformOptions.WithFormat();
+
+        @Mixin
+        private final NewBackfillOptions backfill = new NewBackfillOptions();
+
+        @Mixin
+        private final ConfirmOption consent = new ConfirmOption();
+
+        @Override
+        public void run() {
+            PenstockClient client = session.client();
+            GroupInfo created = client.createGroup(spec());
+            if (session.isJson()) {
+                session.out().println(created);
+            } else {
+                print(session.out(), List.of(client.group(group)));
+            }
+            warn(session, created.warnings());
+            // A node of version 0.1 names the tables, but has no warnings.
+            if (created.warnings().isEmpty() && !created.unpublishedTables().isEmpty()) {
+                session.err()
+                        .println("warning: the source does not publish "
+                                + String.join(", ", created.unpublishedTables())
+                                + ": check the spelling, or add it to the publication");
+            }
+            if (!pulse) {
+                session.err().println("next: penstock receive " + group + " --wait 5s --ack");
+            }
+        }
+
+        private GroupSpec spec() {
+            GroupSpec spec = newGroup.of(group).with(transform.with(settings, Transform::none));
+            spec = ordering == Ordering.key ? spec.inOrder() : spec;
+            spec = pulse ? spec.forPulse() : spec;
+            for (Map.Entry<String, String> column : keyColumns.entrySet()) {
+                spec = spec.inOrderOf(column.getKey(), List.of(column.getValue().split(",")));
+            }
+            return backfill.applyTo(spec, session, consent);
+        }
+    }
+
+    @Command(
+            name = "seek",
+            description =
+                    "Moves a group to a position. It delivers all events from there on, and none before. Receipts become"
+                            + " invalid.",
+            footer = {"", "Example: penstock groups seek workers --to earliest --dry-run"})
+    static final class Seek extends ClientCommand.OfGroup implements Runnable {
+
+        @Option(names = "--to", paramLabel = "POSITION", required = true, description = StartPositionOption.FORMS + ".")
+        private String to = "";
+
+        @Option(names = "--dry-run", description = "Show the number of events, and change nothing.")
+        private boolean dryRun;
+
+        @Mixin
+        private final ConfirmOption consent = new ConfirmOption();
+
+        @Override
+        public void run() {
+            seek(session, consent, group, to, dryRun);
+        }
+    }
+
+    @Command(
+            name = "delete",
+            aliases = {"rm", "remove"},
+            description = "Deletes a group with its position, leases and dead letters. The stream keeps its events.")
+    static final class Remove extends ClientCommand.OfGroup implements Runnable {
+
+        @Mixin
+        private final ConfirmOption consent = new ConfirmOption();
+
+        @Override
+        public void run() {
+            consent.requireOfScript(
+                    group, "group '" + group + "' would be deleted with its position and its dead letters", "");
+            PenstockClient client = session.client();
+            GroupInfo found = client.group(group);
+            String contents = "its position, a backlog of " + found.backlog() + " and "
+                    + Quantities.count(found.deadLetters(), "dead letter");
+            consent.ask("group '" + group + "' would be deleted with " + contents);
+            client.deleteGroup(group);
+            session.err().println("removed " + group + " with " + contents);
+        }
+    }
+}

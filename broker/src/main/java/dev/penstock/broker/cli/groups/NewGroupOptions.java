@@ -1,0 +1,40 @@
+package dev.penstock.broker.cli.groups;
+
+import dev.penstock.broker.cli.common.StartPositionOption;
+import dev.penstock.broker.cli.streams.EventOptions;
+import dev.penstock.client.GroupSpec;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Options for stream, start and filter of a new group. */
+public final class NewGroupOptions {
+
+    @Option(
+            names = "--stream",
+            paramLabel = "NAME",
+            description = "Stream of the group. Default: the stream of the default source.")
+    private String stream = "";
+
+    @Option(
+            names = "--start",
+            paramLabel = "POSITION",
+            defaultValue = "latest",
+            description = "First event: " + StartPositionOption.FORMS + ". Default: ${DEFAULT-VALUE}.")
+    private String start = "latest";
+
+    @Mixin
+    private final EventOptions events = new EventOptions();
+
+    @Option(
+            names = "--where",
+            paramLabel = "EXPRESSION",
+            description = "Only events for which this filter is true. To test it first: penstock filters test.")
+    private @Nullable String where;
+
+    public GroupSpec of(String name) {
+        GroupSpec group = GroupSpec.named(name).from(StartPositionOption.parse(start));
+        group = events.narrow(stream.isEmpty() ? group : group.on(stream));
+        return where == null ? group : group.matching(where);
+    }
+}

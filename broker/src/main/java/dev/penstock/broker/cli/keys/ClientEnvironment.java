@@ -1,0 +1,80 @@
+package dev.penstock.broker.cli.keys;
+
+import dev.penstock.broker.cli.common.CommandFailed;
+import dev.penstock.broker.cli.common.ExitCode;
+import dev.penstock.broker.cli.common.Session;
+import dev.penstock.client.IssuedKey;
+import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Objects;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/**
+ * File with the environment variables from which AWS SDKs and the client commands take URL and key of a cluster; and
+ * the option {@code --env-file} of commands that issue a key.
+ */
+public final class ClientEnvironment {
+
+    @Option(
+            names = "--env-file",
+            paramLabel = "FILE",
+            description =
+                    "Write key and URL of the cluster to this new file, as environment variables for AWS SDKs and these"
+                            + " commands, instead of showing the secret.")
+    private @Nullable Path file;
+
+    /** @param urls of the nodes, separated by commas */
+    public static String text(String urls, String keyId, String keySecret) {
+        return "PENSTOCK_URL=" + urls + "\n"
+                + "PENSTOCK_TOKEN=" + keyId + "." + keySecret + "\n"
+                + "AWS_ENDPOINT_URL_SQS=" + urls.split(",", -1)[0] + "\n"
+                + "AWS_ACCESS_KEY_ID=" + keyId + "\n"
+                + "AWS_SECRET_ACCESS_KEY=" + keySecret + "\n"
+                + "AWS_REGION=us-east-1\n"
+                // For the SDK for Python.
+                + "AWS_DEFAULT_REGION=us-east-1\n";
+    }
+
+    boolean isWanted() {
+        return file != null;
+    }
+
+    /** Creates the file before the key is issued: a secret that cannot be written would be lost. */
+    void write(Session session, Supplier<IssuedKey> request) {
+        Path created = Objects.requireNonNull(file);
+        String urls = session.urls();
+        try {
+            Files.createFile(
+                    created, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        } catch (FileAlreadyExistsException e) {
+            throw new CommandFailed(
+                    ExitCode.CONFLICT,
+                    created + " already exists; no key was issued",
+                    "choose another --env-file, or remove it");
+        } catch (IOException e) {
+            throw failed("no key was issued: cannot write " + created, e);
+        }
+        IssuedKey key;
+        try {
+            key = request.get();
+        } catch (RuntimeException e) {
+            created.toFile().delete();
+            throw e;
+        }
+        try {
+            Files.writeString(created, text(urls, key.id(), key.secret()));
+        } catch (IOException e) {
+            throw failed("key " + key.id() + " was issued, but cannot be written to " + created + ": revoke it", e);
+        }
+        session.err().println("key " + key.id() + " is in " + created);
+    }
+
+    private static CommandFailed failed(String message, IOException e) {
+        return new CommandFailed(ExitCode.FAILURE, message + " (" + e.getClass().getSimpleName() + ")", "");
+    }
+}

@@ -1,0 +1,139 @@
+package dev.penstock.broker.cli.resources;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.broker.cli.common.ClientCommand;
+import dev.penstock.broker.cli.common.CommandFailed;
+import dev.penstock.broker.cli.common.ExitCode;
+import dev.penstock.broker.features.resources.api.ResourceSchema;
+import dev.penstock.client.PenstockClient;
+import dev.penstock.client.PenstockException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** The commands that keep the resources of a cluster in one file. */
+public final class ResourceCommands {
+
+    private ResourceCommands() {}
+
+    @Command(
+            name = "export",
+            description = {
+                "Prints the resources of the cluster as a file for apply.",
+                "Each secret is a reference to an environment variable."
+            },
+            footer = {"", "Example: penstock export > resources.yaml"})
+    public static final class Export extends ClientCommand implements Runnable {
+        @Override
+        public void run() {
+            ObjectNode document =
+                    ResourceYaml.withReferences(session.client().resources().export());
+            session.out()
+                    .println(
+                            session.isJson()
+                                    ? document.toString()
+                                    : ResourceYaml.text(document).stripTrailing());
+        }
+    }
+
+    /** A command that compares a file with the cluster. */
+    abstract static class OfFile extends ClientCommand {
+        @Option(
+                names = {"-f", "--file"},
+                paramLabel = "FILE",
+                required = true,
+                description = "The resource file.")
+        Path path = Path.of("");
+
+        @Option(names = "--prune", description = "Delete the resources that the file does not have.")
+        boolean prune;
+
+        /** Fails with all problems of the file. Those that need no cluster are reported even without one. */
+        ObjectNode plan(ResourceFile file) {
+            ObjectNode plan;
+            try {
+                PenstockClient client = session.client();
+                // This fails within seconds if there is no node or no leader, whereas a plan would wait for a minute.
+                client.json("/v1/groups?limit=1");
+                plan = client.resources().plan(file.document(), prune);
+            } catch (PenstockException | CommandFailed noPlan) {
+                file.requireValid();
+                throw noPlan;
+            }
+            file.requireValid(plan);
+            return plan;
+        }
+    }
+
+    @Command(
+            name = "plan",
+            description = "Shows what apply would change, and changes nothing.",
+            footer = {"", "Example: penstock plan -f resources.yaml"})
+    public static final class ShowPlan extends OfFile implements Callable<Integer> {
+        @Option(names = "--detailed-exitcode", description = "Exit with 7 if there are changes.")
+        private boolean detailed;
+
+        @Override
+        public Integer call() {
+            ResourceFile file = ResourceFile.read(path, session.cli().environment());
+            ObjectNode plan = plan(file);
+            new PlanOutput(session, file).print(plan, "planned");
+            return detailed && !plan.path("changes").isEmpty() ? ExitCode.CHANGES : ExitCode.OK;
+        }
+    }
+
+    @Command(
+            name = "apply",
+            description = "Gives the cluster the resources of a file.",
+            footer = {"", "Example: penstock apply -f resources.yaml"})
+    public static final class Apply extends OfFile implements Runnable {
+        @Option(
+                names = "--allow-replace",
+                description =
+                        "Allow changes for which a group is deleted and created again, so that it loses its position.")
+        private boolean allowReplace;
+
+        @Override
+        public void run() {
+            ResourceFile file = ResourceFile.read(path, session.cli().environment());
+            ObjectNode plan = plan(file);
+            PlanOutput output = new PlanOutput(session, file);
+            if (!allowReplace
+                    && plan.path("changes")
+                            .valueStream()
+                            .anyMatch(change -> change.path("action").asText().equals("replace"))) {
+                output.print(plan, "planned");
+                throw new CommandFailed(
+                        ExitCode.CONFLICT,
+                        "nothing was changed, because a replaced group would lose its position",
+                        "give the changed group another name, or repeat this with --allow-replace");
+            }
+            output.print(session.client().resources().apply(file.document(), prune, allowReplace), "applied");
+        }
+    }
+
+    @Command(
+            name = "schema",
+            mixinStandardHelpOptions = true,
+            description = "Prints the JSON Schema of a resource file, for editors.",
+            footer = {"", "Example: penstock schema > resources.schema.json"})
+    public static final class Schema implements Callable<Integer> {
+        @Spec
+        private @Nullable CommandSpec spec;
+
+        @Override
+        public Integer call() throws IOException {
+            Objects.requireNonNull(spec)
+                    .commandLine()
+                    .getOut()
+                    .println(new ResourceSchema(ResourceFile.DEFINITIONS).json().toPrettyString());
+            return ExitCode.OK;
+        }
+    }
+}

@@ -1,0 +1,236 @@
+package dev.penstock.broker.cli.sources;
+
+import dev.penstock.broker.cli.common.ClientCommand;
+import dev.penstock.broker.cli.common.ConfirmOption;
+import dev.penstock.broker.cli.common.ExitCode;
+import dev.penstock.broker.cli.common.Names;
+import dev.penstock.broker.cli.common.ParentCommand;
+import dev.penstock.broker.cli.common.Session;
+import dev.penstock.broker.cli.common.TextTable;
+import dev.penstock.client.Backfill;
+import dev.penstock.client.Sources;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Starts, lists and changes backfills. */
+@Command(
+        name = "backfill",
+        description = {
+            "Copies the existing rows of a table into its stream.",
+            "They become events with the action read, between the table's live changes. The last event of each row has"
+                    + " its latest state."
+        },
+        subcommands = {
+            BackfillCommand.Start.class,
+            BackfillCommand.Ls.class,
+            BackfillCommand.Pause.class,
+            BackfillCommand.Resume.class,
+            BackfillCommand.Cancel.class
+        })
+public final class BackfillCommand extends ParentCommand {
+
+    private static final long POLL_NANOS = Duration.ofMillis(500).toNanos();
+
+    /** Command for the backfills of one source. The source may be left out if there is only one. */
+    private abstract static class OfSource extends ClientCommand {
+
+        @Option(names = "--source", paramLabel = "NAME", description = "Source of the table. Default: the only source.")
+        private String source = "";
+
+        final String source() {
+            return orOnlySource(source, "--source");
+        }
+
+        final Sources client() {
+            return session.client().sources();
+        }
+    }
+
+    private static void print(Session session, List<Backfill> backfills) {
+        if (session.isJson()) {
+            backfills.forEach(backfill -> session.out().println(backfill.toJson()));
+            return;
+        }
+        TextTable table = new TextTable("id", "table", "state", "rows", "of about", "rows/s", "started", "reason");
+        backfills.forEach(one -> table.row(
+                one.id(),
+                one.table(),
+                one.state(),
+                one.rows(),
+                one.estimatedRows() == 0 ? "" : one.estimatedRows(),
+                one.averageRowsPerSecond(),
+                one.startedAt(),
+                one.reason() == null ? "" : one.reason()));
+        table.print(session.out());
+    }
+
+    @Command(
+            name = "start",
+            description = {
+                "Starts a backfill, and returns at once unless --wait is given.",
+                "It first names the groups and webhooks that will get the rows, and asks at a terminal."
+            },
+            footer = {
+                "",
+                "Exit code 8 with --wait: a backfill failed, or was canceled.",
+                "",
+                "Example: penstock backfill start public.orders --where \"status = 'open'\" --wait"
+            })
+    static final class Start extends OfSource implements Callable<Integer> {
+
+        @Parameters(
+                paramLabel = "SCHEMA.TABLE",
+                description = "Table in the publication, with a primary key, or a pattern such as 'tenant_*.orders'.")
+        private String table = "";
+
+        @Option(
+                names = "--where",
+                paramLabel = "SQL",
+                description = "Copy only rows for which this condition is true. Default: all rows.")
+        private @Nullable String where;
+
+        @Option(
+                names = "--rate",
+                paramLabel = "N",
+                description =
+                        "Maximum number of rows a second. Default: no limit. If the backfill already runs, its limit is"
+                                + " changed.")
+        private @Nullable Integer rate;
+
+        @Option(
+                names = "--group",
+                paramLabel = "NAME",
+                description = "Deliver the rows to this group or webhook only. Default: to all that select the table.")
+        private @Nullable String group;
+
+        @Option(names = "--wait", description = "Show the progress, and return when the backfill has ended.")
+        private boolean waits;
+
+        @Mixin
+        private final ConfirmOption consent = new ConfirmOption();
+
+        @Override
+        public Integer call() {
+            String name = source();
+            List<Backfill> started = start(name);
+            if (!waits) {
+                print(session, started);
+                session.err().println("next: penstock backfill ls");
+                return ExitCode.OK;
+            }
+            List<Backfill> ended = started.stream().map(one -> await(name, one)).toList();
+            print(session, ended);
+            return ended.stream().allMatch(one -> one.state().equals("done")) ? ExitCode.OK : ExitCode.BACKFILL_FAILED;
+        }
+
+        private List<Backfill> start(String source) {
+            if (group != null) {
+                return client().backfillForGroup(source, group, table, where, rate);
+            }
+            BackfillNotice.ofTable(session, consent, source, table);
+            return client().backfillAll(source, table, where, rate);
+        }
+
+        private Backfill await(String source, Backfill started) {
+            Backfill now = started;
+            String shown = "";
+            while (!now.isOver()) {
+                String progress = progress(now);
+                if (!progress.equals(shown) && !session.isJson()) {
+                    session.err().println(progress);
+                }
+                // The first request does not wait, because the backfill may have ended while another was awaited.
+                if (!shown.isEmpty()) {
+                    LockSupport.parkNanos(this, POLL_NANOS);
+                }
+                shown = progress;
+                now = client().backfill(source, started.id());
+            }
+            return now;
+        }
+
+        private static String progress(Backfill now) {
+            String of = now.estimatedRows() > 0 ? " of about " + now.estimatedRows() : "";
+            return "backfill " + now.id() + " of " + now.table() + ": " + now.rows() + of + " rows, "
+                    + (now.state().equals("paused")
+                            ? "paused: it waits for penstock backfill resume " + now.id()
+                            : now.averageRowsPerSecond() + " rows/s");
+        }
+    }
+
+    @Command(
+            name = "ls",
+            aliases = {"list", "status"},
+            description = "Lists the backfills of a source, including those that have ended.")
+    static final class Ls extends OfSource implements Runnable {
+
+        @Override
+        public void run() {
+            String name = source();
+            if (session.isJson()) {
+                String path = "/v1/sources/" + Names.inPath(name) + "/backfills";
+                session.out().println(session.client().json(path));
+            } else {
+                print(session, client().backfills(name));
+            }
+        }
+    }
+
+    /** Command that changes a backfill which has not ended. */
+    private abstract static class Change extends OfSource implements Runnable {
+
+        @Parameters(paramLabel = "ID", description = "Number of the backfill, from backfill ls.")
+        private long id;
+
+        abstract Backfill change(String source, long id);
+
+        @Override
+        public final void run() {
+            print(session, List.of(change(source(), id)));
+        }
+    }
+
+    @Command(name = "pause", description = "Pauses a backfill.")
+    static final class Pause extends Change {
+
+        @Override
+        Backfill change(String source, long id) {
+            return client().pause(source, id);
+        }
+    }
+
+    @Command(name = "resume", description = "Resumes a paused backfill where it stopped.")
+    static final class Resume extends Change {
+
+        @Override
+        Backfill change(String source, long id) {
+            return client().resume(source, id);
+        }
+    }
+
+    @Command(name = "cancel", description = "Cancels a backfill. The rows that it has copied stay in the stream.")
+    static final class Cancel extends Change {
+
+        @Mixin
+        private final ConfirmOption consent = new ConfirmOption();
+
+        @Override
+        Backfill change(String source, long id) {
+            if (consent.willAsk()) {
+                Backfill backfill = client().backfill(source, id);
+                if (!backfill.isOver()) {
+                    consent.ask("backfill " + id + " of " + backfill.table() + " would end after " + backfill.rows()
+                            + " rows. It cannot be resumed, and a new one starts at the first row");
+                }
+            }
+            return client().cancel(source, id);
+        }
+    }
+}

@@ -1,0 +1,70 @@
+package dev.penstock.broker.cli.sources;
+
+import dev.penstock.broker.cli.common.ConfirmOption;
+import dev.penstock.broker.cli.common.Session;
+import dev.penstock.client.BackfillPreview;
+import dev.penstock.client.GroupSpec;
+import dev.penstock.client.PenstockException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Names the groups and webhooks that get the rows of a backfill before it starts, and asks a person at a terminal. */
+public final class BackfillNotice {
+
+    private static final int MAX_NAMED_TABLES = 3;
+
+    private BackfillNotice() {}
+
+    static void ofTable(Session session, ConfirmOption consent, String source, String table) {
+        give(session, consent, false, () -> session.client().sources().previewBackfill(source, table));
+    }
+
+    public static void ofGroup(Session session, ConfirmOption consent, GroupSpec group) {
+        give(session, consent, true, () -> session.client().sources().previewBackfill(group));
+    }
+
+    private static void give(
+            Session session, ConfirmOption consent, boolean ofNewGroup, Supplier<BackfillPreview> request) {
+        Optional<String> warning = preview(request).flatMap(preview -> warning(preview, ofNewGroup));
+        if (consent.willAsk()) {
+            warning.ifPresent(consent::ask);
+        } else {
+            warning.ifPresent(text -> session.err().println("warning: " + text.replaceAll("\\p{Cntrl}", "?")));
+        }
+    }
+
+    /** Empty if the node is too old to have the route, or if the source is unknown, which the next request reports. */
+    private static Optional<BackfillPreview> preview(Supplier<BackfillPreview> request) {
+        try {
+            return Optional.of(request.get());
+        } catch (PenstockException e) {
+            if (e.status() == 404) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    private static Optional<String> warning(BackfillPreview preview, boolean ofNewGroup) {
+        List<String> recipients = new ArrayList<>();
+        name("webhook", preview.recipients().webhooks()).ifPresent(recipients::add);
+        name("group", preview.recipients().groups()).ifPresent(recipients::add);
+        if (recipients.isEmpty()) {
+            return Optional.empty();
+        }
+        List<String> tables = preview.tables();
+        return Optional.of("the existing rows of "
+                + (tables.size() > MAX_NAMED_TABLES ? tables.size() + " tables" : String.join(", ", tables))
+                + " will " + (ofNewGroup ? "also " : "") + "be delivered, as events with the action read, to "
+                + String.join(" and to ", recipients) + ". To deliver them to one group only, use "
+                + (ofNewGroup ? "--exclusive-backfill" : "--group"));
+    }
+
+    private static Optional<String> name(String kind, List<String> names) {
+        return names.isEmpty()
+                ? Optional.empty()
+                : Optional.of("the " + kind + (names.size() == 1 ? " " : "s ") + String.join(", ", names));
+    }
+}

@@ -1,0 +1,212 @@
+package dev.penstock.broker.cli.sources;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.penstock.broker.cli.common.ClientCommand;
+import dev.penstock.broker.cli.common.CommandFailed;
+import dev.penstock.broker.cli.common.ExitCode;
+import dev.penstock.broker.cli.common.Session;
+import dev.penstock.broker.cli.common.TextTable;
+import dev.penstock.broker.http.Json;
+import dev.penstock.client.DatabaseReport;
+import dev.penstock.client.DatabaseTables;
+import dev.penstock.client.Databases;
+import dev.penstock.client.Sources;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Commands {@code sources check|tables|add-table|replica-identity}, for which the leader connects to the database. Stateless. */
+final class SourceTableCommands {
+
+    private SourceTableCommands() {}
+
+    /** Option {@code --as} of the commands that run SQL. */
+    static final class OtherRole {
+
+        @Option(
+                names = "--as",
+                paramLabel = "ROLE",
+                description = "Role that runs the SQL, such as the owner of the tables. Its password is taken"
+                        + " from PGPASSWORD, and is not stored. Default: the role of the source.")
+        private @Nullable String role;
+
+        Databases.@Nullable Account account(Session session) {
+            return role == null
+                    ? null
+                    : new Databases.Account(role, session.cli().variable("PGPASSWORD"));
+        }
+    }
+
+    @Command(
+            name = "check",
+            description = "Runs the doctor's checks on the database of a source.",
+            footer = {
+                "",
+                "Example: penstock sources check main --table public.invoices",
+                "The exit codes are those of the doctor."
+            })
+    static final class Check extends ClientCommand.OfDefaultSource implements Callable<Integer> {
+
+        @Option(
+                names = "--table",
+                paramLabel = "SCHEMA.TABLE",
+                split = ",",
+                description = "Table that is to be published as well. May be repeated.")
+        private List<String> tables = List.of();
+
+        @Option(names = "--fix", description = "Run the fixes that only add something, then check again.")
+        private boolean fix;
+
+        @Mixin
+        private final OtherRole as = new OtherRole();
+
+        @Override
+        public Integer call() {
+            Databases databases = session.client().sources().databases();
+            Databases.Account account = as.account(session);
+            if (account != null && !fix) {
+                throw new CommandFailed(ExitCode.USAGE, "expected --fix with --as", "");
+            }
+            DatabaseReport report =
+                    fix ? databases.fix(source(), tables, null, account) : databases.check(source(), tables);
+            JsonNode result = Json.trustedObject(report.toJson().getBytes(StandardCharsets.UTF_8));
+            report.applied().forEach(sql -> session.err().println("penstock: applied: " + DoctorOutput.shown(sql)));
+            DoctorOutput.refusals(session.err(), result, account == null ? "--as" : "");
+            if (session.isJson()) {
+                session.out().println(result);
+            } else {
+                DoctorOutput.table(session.report(), result);
+            }
+            return DoctorOutput.exitCode(result);
+        }
+    }
+
+    @Command(
+            name = "tables",
+            description =
+                    "Lists the tables of a database, and says which are published. With --json it has their columns too.",
+            footer = {
+                "",
+                "Examples: penstock sources tables main",
+                "          penstock sources tables postgresql://penstock@db.example/crm"
+            })
+    static final class Tables extends ClientCommand implements Runnable {
+
+        @Parameters(
+                index = "0",
+                arity = "0..1",
+                paramLabel = "SOURCE|URL",
+                description =
+                        "Name of a source, or the URL of a database that is not added yet. Default: the only source.")
+        private String database = "";
+
+        @Override
+        public void run() {
+            DatabaseTables found = find(session.client().sources().databases());
+            if (session.isJson()) {
+                session.out().println(found.toJson());
+                return;
+            }
+            TextTable table = new TextTable("table", "published", "key", "identity", "rows");
+            found.tables()
+                    .forEach(one -> table.row(
+                            DoctorOutput.shown(one.name()),
+                            one.published() ? "yes" : "no",
+                            one.key().isEmpty() ? "-" : DoctorOutput.shown(String.join(",", one.key())),
+                            one.replicaIdentity(),
+                            one.estimatedRows() == null ? "?" : one.estimatedRows()));
+            table.print(session.out());
+            found.tables().stream()
+                    .filter(one -> one.problem() != null)
+                    .forEach(one -> session.err().println(DoctorOutput.shown(one.name()) + ": " + one.problem()));
+            if (found.truncated()) {
+                session.err()
+                        .println("The database has more tables than these "
+                                + found.tables().size() + ".");
+            }
+        }
+
+        private DatabaseTables find(Databases databases) {
+            if (database.matches("[A-Za-z0-9_-]*")) {
+                return databases.tables(orOnlySource(database, "SOURCE"));
+            }
+            DatabaseArgument target = DatabaseArgument.parse(database, "", session.cli());
+            return databases.tables(
+                    new Sources.NewSource("main", target.url().text(), target.password(), null, null, null, List.of()));
+        }
+    }
+
+    @Command(
+            name = "add-table",
+            description =
+                    "Adds tables to the publication of a source. All readers of the publication get their changes from then on.",
+            footer = {"", "Example: penstock sources add-table main public.invoices --as shop_owner"})
+    static final class AddTable extends ClientCommand.OfSource implements Runnable {
+
+        @Parameters(index = "1..*", arity = "1..*", paramLabel = "SCHEMA.TABLE", description = "Tables to publish.")
+        private List<String> tables = List.of();
+
+        @Mixin
+        private final OtherRole as = new OtherRole();
+
+        @Override
+        public void run() {
+            List<String> applied =
+                    session.client().sources().databases().addTables(source, tables, as.account(session));
+            if (session.isJson()) {
+                session.out().println(JsonNodeFactory.instance.objectNode().putPOJO("applied", applied));
+            } else if (applied.isEmpty()) {
+                session.out().println("these tables are published already");
+            } else {
+                applied.forEach(sql -> session.out().println(DoctorOutput.shown(sql)));
+                session.err().println("penstock backfill start copies the rows that exist already.");
+            }
+        }
+    }
+
+    @Command(
+            name = "replica-identity",
+            description = {
+                "Gives tables REPLICA IDENTITY FULL, so that their updates and deletes have all old values.",
+                "Postgres then writes the whole old row to the WAL for each update and delete."
+            },
+            footer = {"", "Example: penstock sources replica-identity --table public.orders"})
+    static final class ReplicaIdentity extends ClientCommand.OfDefaultSource implements Runnable {
+
+        @Option(
+                names = "--table",
+                required = true,
+                paramLabel = "SCHEMA.TABLE",
+                split = ",",
+                description = "Table to change, with its partitions. May be repeated.")
+        private List<String> tables = List.of();
+
+        @Option(names = "--dry-run", description = "Print the statements and their cost, and change nothing.")
+        private boolean dryRun;
+
+        @Mixin
+        private final OtherRole as = new OtherRole();
+
+        @Override
+        public void run() {
+            Databases.FullIdentity result = session.client()
+                    .sources()
+                    .databases()
+                    .setFullIdentity(source(), tables, as.account(session), dryRun);
+            if (session.isJson()) {
+                session.out().println(JsonNodeFactory.instance.pojoNode(result));
+            } else if (result.statements().isEmpty()) {
+                session.out().println("these tables have REPLICA IDENTITY FULL already");
+            } else {
+                result.statements().forEach(sql -> session.out().println(DoctorOutput.shown(sql)));
+                session.err().println(result.cost() + (dryRun ? " Nothing was changed." : ""));
+            }
+        }
+    }
+}

@@ -1,0 +1,136 @@
+package dev.penstock.broker.cli.sources;
+
+import dev.penstock.broker.cli.common.ClientCommand;
+import dev.penstock.broker.cli.common.ConfirmOption;
+import dev.penstock.broker.cli.common.ParentCommand;
+import dev.penstock.broker.cli.common.Quantities;
+import dev.penstock.broker.cli.common.Session;
+import dev.penstock.broker.cli.common.TextTable;
+import dev.penstock.client.SourceInfo;
+import dev.penstock.client.Sources;
+import java.util.List;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** Manages sources. */
+@Command(
+        name = "sources",
+        description = "Lists, adds, checks, pauses and removes source databases.",
+        subcommands = {
+            SourcesCommand.Ls.class,
+            SourceChangeCommands.Add.class,
+            SourceChangeCommands.Update.class,
+            SourceTableCommands.Check.class,
+            SourceTableCommands.Tables.class,
+            SourceTableCommands.AddTable.class,
+            SourceTableCommands.ReplicaIdentity.class,
+            SourceChangeCommands.Pause.class,
+            SourceChangeCommands.Resume.class,
+            SourceChangeCommands.TakeSlot.class,
+            SourceChangeCommands.Forget.class,
+            SourceChangeCommands.Remove.class,
+            SourcesCommand.AcceptGap.class,
+            SourcesCommand.Resync.class
+        })
+public final class SourcesCommand extends ParentCommand {
+
+    @Command(name = "ls", aliases = "list", description = "Lists all sources.")
+    static final class Ls extends ClientCommand implements Runnable {
+
+        @Override
+        public void run() {
+            if (session.isJson()) {
+                session.out().println(session.client().json("/v1/sources"));
+            } else {
+                print(session, session.client().sources().list());
+            }
+        }
+    }
+
+    /** Prints the data to standard output, and hints for operators to standard error. */
+    static void print(Session session, List<SourceInfo> sources) {
+        TextTable table = new TextTable(
+                "source", "database", "slot", "publication", "state", "code", "epoch", "lag", "confirmed");
+        sources.forEach(one -> table.row(
+                one.name(),
+                one.database(),
+                one.slot(),
+                one.publication(),
+                one.state(),
+                one.code(),
+                one.epoch(),
+                Quantities.lag(one.state(), one.lagBytes()),
+                one.confirmedLsn()));
+        table.print(session.out());
+        for (SourceInfo one : sources) {
+            if (one.stopReason() != null) {
+                session.err().println(one.name() + " is stopped: " + one.stopReason());
+                session.err()
+                        .println("  fix: penstock sources resync " + one.name() + " --yes (reads all rows of its"
+                                + " tables again), or accept-gap (continues without them)");
+            } else if (one.detail() != null) {
+                session.err().println(one.name() + ": " + one.detail());
+            }
+        }
+    }
+
+    @Command(
+            name = "accept-gap",
+            description =
+                    "Resumes a source that was stopped by a gap, without the missing changes. The gap event in the stream"
+                            + " has their range. A missing or unusable slot is replaced; a missing publication is created only"
+                            + " if the nodes' configuration has its tables.",
+            footer = {"", "Example: penstock sources accept-gap main --yes"})
+    static final class AcceptGap extends ClientCommand.OfSource implements Runnable {
+
+        @Mixin
+        private final ConfirmOption consent = new ConfirmOption();
+
+        @Override
+        public void run() {
+            consent.require(
+                    source,
+                    "changes of source '" + source + "' may be lost",
+                    "; penstock sources resync reads all rows again");
+            accept(session, source, false);
+        }
+    }
+
+    @Command(
+            name = "resync",
+            description =
+                    "Resumes a source that was stopped by a gap, and reads all rows of its tables. Then the last event of"
+                            + " each row has its latest state. Rows that were deleted within the gap are not reported.",
+            footer = {"", "Example: penstock sources resync main --yes"})
+    static final class Resync extends ClientCommand.OfSource implements Runnable {
+
+        @Mixin
+        private final ConfirmOption consent = new ConfirmOption();
+
+        @Override
+        public void run() {
+            consent.require(
+                    source, "all rows of all tables of source '" + source + "' would be read and become events", "");
+            accept(session, source, true);
+        }
+    }
+
+    private static void accept(Session session, String source, boolean resync) {
+        Sources.Accepted accepted = session.client().sources().acceptGap(source, resync);
+        if (session.isJson()) {
+            session.out().println(accepted.toJson());
+            return;
+        }
+        session.out()
+                .println("source " + source + " continues at " + accepted.fromLsn() + " in epoch " + accepted.epoch()
+                        + (accepted.slotCreated() ? ", with a new slot" : ""));
+        List<Long> backfills = accepted.backfills();
+        if (backfills != null) {
+            session.out()
+                    .println("backfills: "
+                            + backfills.stream().map(String::valueOf).collect(Collectors.joining(", "))
+                            + "; penstock backfill ls shows their progress");
+        }
+    }
+}

@@ -1,0 +1,136 @@
+package dev.penstock.broker.cli.streams;
+
+import dev.penstock.broker.cli.common.ClientCommand;
+import dev.penstock.broker.cli.common.CommandFailed;
+import dev.penstock.broker.cli.common.ExitCode;
+import dev.penstock.broker.cli.common.StartPositionOption;
+import dev.penstock.client.Event;
+import dev.penstock.client.EventQuery;
+import dev.penstock.client.EventSearch;
+import dev.penstock.client.StartAt;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Lists stored events: a search, one event, or a transaction. */
+@Command(
+        name = "events",
+        description = "Lists and searches the stored events, newest first.",
+        footer = {"", "Example: penstock events --table public.orders --where 'record.amount > 100' --limit 10"})
+public final class EventsCommand extends ClientCommand implements Runnable {
+
+    private static final int PAGE_EVENTS = 1_000;
+
+    /** Of a row in a line of text. */
+    private static final int PREVIEW_BYTES = 2_048;
+
+    @Mixin
+    private final SearchOptions options = new SearchOptions();
+
+    @Mixin
+    private final EventOptions events = new EventOptions();
+
+    @Option(names = "--where", paramLabel = "EXPRESSION", description = "Only events for which this filter is true.")
+    private String where = "";
+
+    @Option(names = "--oldest-first", description = "List from old to new.")
+    private boolean oldestFirst;
+
+    @Option(names = "--offset", paramLabel = "OFFSET", description = "Start at this offset.")
+    private @Nullable String offset;
+
+    @Option(
+            names = "--time",
+            paramLabel = "TIME",
+            description = "Start at this commit time, such as 2026-11-21T10:00:00Z or -15m.")
+    private @Nullable String time;
+
+    @Option(names = "--lsn", paramLabel = "LSN", description = "Start at this commit LSN, such as 0/16B3748.")
+    private @Nullable String lsn;
+
+    @Option(names = "--id", paramLabel = "EVENT", description = "Print only the event with this id or offset, as JSON.")
+    private @Nullable String id;
+
+    @Option(
+            names = "--transaction",
+            paramLabel = "EVENT",
+            description = "List the transaction of the event with this id or offset, oldest first.")
+    private @Nullable String transaction;
+
+    @Override
+    public void run() {
+        checkOptions();
+        EventSearch search = options.search(session);
+        if (id != null) {
+            session.out().println(search.event(id));
+            return;
+        }
+        List<Event> found = new ArrayList<>();
+        int left = options.limit();
+        String next = offset;
+        do {
+            EventSearch.Page page = page(search, next, Math.min(PAGE_EVENTS, left));
+            page.events().forEach(session.isJson() ? found::add : this::print);
+            left -= page.events().size();
+            next = page.scan().complete() ? null : page.next();
+            if (transaction == null) {
+                options.report(session, page.scan(), !oldestFirst);
+            }
+        } while (next != null && left > 0 && !session.out().checkError());
+        if (session.isJson()) {
+            session.printPage("events", found, next);
+        }
+        if (next != null) {
+            session.err().println("there may be more: --offset " + next);
+        } else if (left == options.limit()) {
+            session.err().println("no event was found");
+        }
+    }
+
+    private void checkOptions() {
+        if (Stream.of(offset, time, lsn).filter(Objects::nonNull).count() > 1) {
+            throw new CommandFailed(ExitCode.USAGE, "expected only one of --offset, --time and --lsn", "");
+        }
+        boolean searches = time != null
+                || lsn != null
+                || !where.isEmpty()
+                || !events.tables().isEmpty()
+                || !events.actions().isEmpty();
+        if ((id != null && (searches || offset != null || transaction != null)) || (transaction != null && searches)) {
+            throw new CommandFailed(
+                    ExitCode.USAGE, "expected --id or --transaction alone, without a filter or a start", "");
+        }
+    }
+
+    private EventSearch.Page page(EventSearch search, @Nullable String from, int limit) {
+        if (transaction != null) {
+            return search.transaction(transaction, from, limit);
+        }
+        EventQuery query = (oldestFirst ? EventQuery.OLDEST : EventQuery.NEWEST)
+                .filteredBy(events.tables(), events.actions(), where)
+                .withPreview(session.isJson() ? 0 : PREVIEW_BYTES);
+        if (from != null) {
+            query = query.startingAt(StartAt.offset(from));
+        } else if (time != null) {
+            query = query.startingAt(
+                    StartAt.time(StartPositionOption.time(time, "--time 2026-11-21T10:00:00Z or -15m")));
+        } else if (lsn != null) {
+            query = query.startingAt(StartAt.lsn(lsn));
+        }
+        return search.list(query, limit);
+    }
+
+    private void print(Event event) {
+        session.out().println(TailCommand.line(event));
+        if (event.json().has("filter_error")) {
+            session.err()
+                    .println("warning: the filter fails on event " + event.offset() + ": "
+                            + event.json().path("filter_error").asText());
+        }
+    }
+}

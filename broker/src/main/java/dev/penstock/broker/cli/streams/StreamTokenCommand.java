@@ -1,0 +1,60 @@
+package dev.penstock.broker.cli.streams;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.penstock.broker.cli.common.ClientCommand;
+import dev.penstock.broker.cli.groups.GroupsCommand;
+import dev.penstock.client.GroupSpec;
+import dev.penstock.client.StreamTokens;
+import dev.penstock.client.Transform;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Command {@code streams token}. */
+@Command(
+        name = "token",
+        description = "Prints a token with which a browser can follow a stream for a limited time.",
+        footer = {"", "Example: penstock streams token main --table public.users --include public.users=id,name"})
+final class StreamTokenCommand extends ClientCommand implements Runnable {
+
+    @Parameters(paramLabel = "STREAM", arity = "0..1", description = "Name of the stream. Default: the only stream.")
+    private String stream = "";
+
+    @Option(
+            names = "--expires-in",
+            paramLabel = "DURATION",
+            defaultValue = "10m",
+            description = "Lifetime of the token, at most a day. Default: ${DEFAULT-VALUE}.")
+    private Duration life = Duration.ofMinutes(10);
+
+    @Mixin
+    private final EventOptions events = new EventOptions();
+
+    @Option(names = "--where", paramLabel = "EXPRESSION", description = "Only events for which this filter is true.")
+    private @Nullable String where;
+
+    @Mixin
+    private final TransformOptions.Whole transform = new TransformOptions.Whole();
+
+    @Override
+    public void run() {
+        GroupSpec filter = events.narrow(GroupSpec.named("token"));
+        StreamTokens.Issued issued = session.client()
+                .streamTokens()
+                .create(
+                        stream.isEmpty() ? TailCommand.onlyOne(session.client().streams(), "STREAM") : stream,
+                        where == null ? filter : filter.matching(where),
+                        transform.over(Transform.none()),
+                        life);
+        GroupsCommand.warn(session, issued.warnings());
+        String json = JsonNodeFactory.instance
+                .objectNode()
+                .put("token", issued.token())
+                .put("expires_at", issued.expiresAt().toString())
+                .toString();
+        session.out().println(session.isJson() ? json : issued.token());
+    }
+}

@@ -1,0 +1,205 @@
+package dev.penstock.broker.cli.streams;
+
+import dev.penstock.broker.cli.common.ClientCommand;
+import dev.penstock.broker.cli.common.CommandFailed;
+import dev.penstock.broker.cli.common.ExitCode;
+import dev.penstock.broker.cli.common.StartPositionOption;
+import dev.penstock.broker.cli.groups.GroupsCommand;
+import dev.penstock.client.Event;
+import dev.penstock.client.EventPage;
+import dev.penstock.client.EventStream;
+import dev.penstock.client.FollowOptions;
+import dev.penstock.client.GroupSpec;
+import dev.penstock.client.PenstockClient;
+import dev.penstock.client.PenstockException;
+import dev.penstock.client.StreamInfo;
+import dev.penstock.client.Transform;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Follows a stream. Needs no group, and leases nothing. */
+@Command(
+        name = "tail",
+        description = "Prints the events of a stream as they arrive, until Ctrl-C.",
+        footer = {"", "Example: penstock tail --from -15m --table public.orders --where 'record.amount > 100'"})
+public final class TailCommand extends ClientCommand implements Runnable {
+
+    private static final int PAGE_EVENTS = 200;
+
+    /** Long, so that there are few requests, but shorter than the time-outs of proxies. */
+    private static final Duration WAIT = Duration.ofSeconds(20);
+
+    private static final String FORMS = "earliest, latest, an offset or a time (2026-11-21T10:00:00Z or -15m)";
+
+    @Parameters(paramLabel = "STREAM", arity = "0..1", description = "Name of the stream. Default: the only stream.")
+    private String stream = "";
+
+    @Option(
+            names = "--from",
+            paramLabel = "POSITION",
+            defaultValue = "latest",
+            description = "First event: " + FORMS + ". Default: ${DEFAULT-VALUE}, which prints new events only.")
+    private String from = "latest";
+
+    @Option(names = "--limit", paramLabel = "N", defaultValue = "0", description = "End after this number of events.")
+    private long limit;
+
+    @Mixin
+    private final EventOptions events = new EventOptions();
+
+    @Option(names = "--where", paramLabel = "EXPRESSION", description = "Only events for which this filter is true.")
+    private String where = "";
+
+    @Mixin
+    private final TransformOptions.Whole transformOptions = new TransformOptions.Whole();
+
+    private Transform transform = Transform.none();
+
+    /** Events are left out until the first one that was committed at this time or later. */
+    private Instant since = Instant.MIN;
+
+    private long left;
+
+    @Override
+    public void run() {
+        PenstockClient client = session.client();
+        if (stream.isEmpty()) {
+            stream = onlyOne(client.streams(), "STREAM");
+        }
+        left = limit > 0 ? limit : Long.MAX_VALUE;
+        transform = transformOptions.over(Transform.none());
+        String offset = transform.isShaped() ? exactly(client, firstOffset(client)) : firstOffset(client);
+        session.cli().endWithOutput().run();
+        if (events.tables().isEmpty() && events.actions().isEmpty() && where.isEmpty() && transform.isNone()) {
+            printAll(client, offset);
+        } else {
+            warnOfFilter(client);
+            printSelected(client, offset);
+        }
+    }
+
+    private void printAll(PenstockClient client, String first) {
+        String offset = first;
+        while (wantsMore()) {
+            int wanted = since.equals(Instant.MIN) ? (int) Math.min(PAGE_EVENTS, left) : PAGE_EVENTS;
+            EventPage page = client.events(stream, offset, wanted, WAIT);
+            page.events().forEach(this::print);
+            offset = page.next();
+        }
+    }
+
+    /** Only a live stream has a filter. It begins after an offset, which must be in the stream. */
+    private void printSelected(PenstockClient client, String first) {
+        long after = Long.parseLong(first) - 1;
+        while (after >= Long.parseLong(client.stream(stream).latest())) {
+            client.events(stream, Long.toString(after), 1, WAIT);
+        }
+        FollowOptions options = new FollowOptions(
+                Long.toString(after),
+                events.tables(),
+                events.actions(),
+                where,
+                TailCommand::failUnlessReconnecting,
+                transform);
+        try (EventStream live = client.follow(stream, options)) {
+            Iterator<Event> selected = live.iterator();
+            while (wantsMore() && selected.hasNext()) {
+                print(selected.next());
+            }
+        }
+    }
+
+    /** Like any other command, this one ends if no node can be reached. */
+    private static void failUnlessReconnecting(PenstockException failure) {
+        if (!failure.code().equals(PenstockException.NO_ANSWER)) {
+            throw failure;
+        }
+    }
+
+    /** A filter that can never match would look like an idle stream. */
+    private void warnOfFilter(PenstockClient client) {
+        GroupSpec filter = events.narrow(GroupSpec.named("tail").on(stream));
+        filter = where.isEmpty() ? filter : filter.matching(where);
+        GroupsCommand.warn(
+                session,
+                transform.isNone()
+                        ? client.testFilter(filter, 1).warnings()
+                        : client.transforms().test(transform, filter, null, 1).warnings());
+    }
+
+    private boolean wantsMore() {
+        return left > 0 && !session.out().checkError();
+    }
+
+    private void print(Event event) {
+        if (left > 0 && (since.equals(Instant.MIN) || !event.commitTimestamp().isBefore(since))) {
+            since = Instant.MIN;
+            left--;
+            session.out().println(session.isJson() || transform.isShaped() ? event.toString() : line(event));
+        }
+    }
+
+    /** @param argument the one that names a stream */
+    static String onlyOne(List<StreamInfo> streams, String argument) {
+        if (streams.size() != 1) {
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    streams.isEmpty()
+                            ? "there is no stream yet"
+                            : "expected " + argument + ", because there are several streams",
+                    streams.isEmpty()
+                            ? "penstock status shows whether a source is read"
+                            : "name one of "
+                                    + streams.stream().map(StreamInfo::name).collect(Collectors.joining(", ")));
+        }
+        return streams.get(0).name();
+    }
+
+    private String firstOffset(PenstockClient client) {
+        if (from.equals("latest")) {
+            return client.stream(stream).latest();
+        }
+        if (from.equals("earliest")) {
+            return client.stream(stream).earliest();
+        }
+        if (!from.matches("[0-9]{1,18}")) {
+            since = StartPositionOption.time(from, "--from " + FORMS);
+            return Long.toString(TimeSearch.shortlyBefore(client, client.stream(stream), since));
+        }
+        String end = client.stream(stream).latest();
+        if (Long.parseLong(from) > Long.parseLong(end)) {
+            session.err().println("waiting: stream " + stream + " ends at " + end + ", before this offset");
+        }
+        return from;
+    }
+
+    /** Skips the events before {@link #since} as native ones, because a shaped message need not have a time. */
+    private String exactly(PenstockClient client, String shortlyBefore) {
+        String offset = shortlyBefore;
+        while (!since.equals(Instant.MIN)) {
+            EventPage page = client.events(stream, offset, PAGE_EVENTS, WAIT);
+            Optional<Event> first = page.events().stream()
+                    .filter(event -> !event.commitTimestamp().isBefore(since))
+                    .findFirst();
+            offset = first.map(Event::offset).orElse(page.next());
+            since = first.isPresent() ? Instant.MIN : since;
+        }
+        return offset;
+    }
+
+    public static String line(Event event) {
+        String table = event.table().isEmpty() ? "-" : event.schema() + "." + event.table();
+        String time = event.metadata().path("commit_timestamp").asText("-");
+        String values =
+                event.error().isEmpty() ? Event.text(event.key()) + "  " + Event.text(event.row()) : event.error();
+        return event.offset() + "  " + time + "  " + event.action() + "  " + table + "  " + values;
+    }
+}

@@ -1,6 +1,0 @@
-package dev.penstock.broker.deliver;
-
-import java.util.List;
-
-/** One result per receipt, in order. A receipt that is not authentic is INVALID. */
-public record ReceiptResults(long logIndex, List<ItemOutcome> results) {}

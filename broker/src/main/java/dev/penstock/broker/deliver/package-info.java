@@ -1,5 +1,0 @@
-/** Receives, acknowledges, extends and releases messages; what every protocol is a view of. */
-@NullMarked
-package dev.penstock.broker.deliver;
-
-import org.jspecify.annotations.NullMarked;

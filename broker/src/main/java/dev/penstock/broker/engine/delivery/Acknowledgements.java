@@ -1,0 +1,278 @@
+package dev.penstock.broker.engine.delivery;
+
+import dev.penstock.broker.base.ports.AppliedState;
+import dev.penstock.broker.base.ports.CommandExecutor;
+import dev.penstock.broker.base.ports.GroupCommandExecutor;
+import dev.penstock.broker.base.ports.Readers;
+import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.DeadLetterCommand;
+import dev.penstock.storage.command.Reply;
+import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.LeaseRef;
+import dev.penstock.storage.model.RedrivenOffset;
+import dev.penstock.storage.model.UnsettledMessage;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
+
+/**
+ * Acknowledges, releases and extends: from receipts to leases to one result per receipt. Thread-safe, never blocks.
+ *
+ * <p>A receipt of an earlier generation than this node has applied is evaluated here. One of a later generation is not:
+ * this node may have lost the leadership without knowing, and then its view is old. It is evaluated after a command of
+ * this request was applied here, which only a leader's can be.
+ *
+ * <p>A message that the log reports as gone may be a dead letter: an ack of it drops the dead letter.
+ */
+final class Acknowledgements {
+
+    /**
+     * One kind of request.
+     *
+     * @param tooLong messages whose extension is refused
+     */
+    private record Operation(
+            boolean acks,
+            Optional<Predicate<UnsettledMessage>> tooLong,
+            BiFunction<GroupState, List<LeaseRef>, Command> command) {
+
+        boolean isTooLong(MachineView view, GroupState group, LeaseRef lease) {
+            return tooLong.isPresent()
+                    && view.unsettled(group, lease.offset())
+                            .filter(tooLong.get())
+                            .isPresent();
+        }
+    }
+
+    /** @param place of its receipt in the request */
+    private record Item(int place, LeaseRef lease) {}
+
+    private final GroupCommandExecutor commands;
+    private final ReceiptHandles receiptHandles;
+    private final AppliedState state;
+    private final Readers readers;
+    private final Activities activities;
+
+    Acknowledgements(
+            GroupCommandExecutor commands,
+            ReceiptHandles receiptHandles,
+            AppliedState state,
+            Readers readers,
+            Activities activities) {
+        this.commands = commands;
+        this.receiptHandles = receiptHandles;
+        this.state = state;
+        this.readers = readers;
+        this.activities = activities;
+    }
+
+    CompletableFuture<ReceiptResults> ack(String name, List<String> receipts) {
+        Operation ack = new Operation(
+                true, Optional.empty(), (group, leases) -> new Command.Ack(group.id(), group.generation(), leases));
+        return decideAll(name, receipts, ack, false);
+    }
+
+    CompletableFuture<ReceiptResults> nack(
+            String name, List<String> receipts, BiFunction<GroupState, List<LeaseRef>, Command> command) {
+        return decideAll(name, receipts, new Operation(false, Optional.empty(), command), false);
+    }
+
+    /** @param tooLong messages that are not to be extended by so much */
+    CompletableFuture<ReceiptResults> extend(
+            String name,
+            List<String> receipts,
+            Optional<Predicate<UnsettledMessage>> tooLong,
+            BiFunction<GroupState, List<LeaseRef>, Command> command) {
+        return decideAll(name, receipts, new Operation(false, tooLong, command), false);
+    }
+
+    /** @param fresh the view is as new as this request */
+    private CompletableFuture<ReceiptResults> decideAll(
+            String name, List<String> receipts, Operation operation, boolean fresh) {
+        return commands.withGroup(name, (view, group) -> {
+            Sorted sorted = sort(view, group, receipts, operation);
+            if (sorted.later && !fresh) {
+                return commands.execute(operation.command.apply(group, List.of()), (index, reply) -> index)
+                        .thenCompose(index -> decideAll(name, receipts, operation, true));
+            }
+            if (sorted.items.isEmpty()) {
+                return CompletableFuture.completedFuture(
+                        new ReceiptResults(view.appliedIndex(), List.of(sorted.outcomes)));
+            }
+            return new Request(group, operation, sorted.outcomes).decideAll(sorted.items);
+        });
+    }
+
+    /** Receipts by who decides: the log, or this node's view. */
+    private static final class Sorted {
+        private final ItemOutcome[] outcomes;
+        private final List<Item> items = new ArrayList<>();
+        private boolean later;
+
+        Sorted(int receipts) {
+            outcomes = new ItemOutcome[receipts];
+        }
+    }
+
+    private Sorted sort(MachineView view, GroupState group, List<String> receipts, Operation operation) {
+        Sorted sorted = new Sorted(receipts.size());
+        for (int i = 0; i < receipts.size(); i++) {
+            Optional<ReceiptHandles.Opened> opened = receiptHandles.open(receipts.get(i));
+            if (opened.isEmpty()) {
+                sorted.outcomes[i] = ItemOutcome.INVALID;
+                continue;
+            }
+            boolean ofGroup = opened.get().groupId() == group.id();
+            sorted.later |= opened.get().generation() > group.generation();
+            LeaseRef lease = opened.get().lease();
+            if (ofGroup && opened.get().generation() == group.generation()) {
+                if (operation.isTooLong(view, group, lease)) {
+                    sorted.outcomes[i] = ItemOutcome.TOO_LONG;
+                } else {
+                    sorted.items.add(new Item(i, lease));
+                }
+            } else {
+                sorted.outcomes[i] = ofGroup ? ofEarlierGeneration(group, opened.get()) : ItemOutcome.INVALID;
+            }
+        }
+        return sorted;
+    }
+
+    private static ItemOutcome ofEarlierGeneration(GroupState group, ReceiptHandles.Opened opened) {
+        // Redriven messages leave the group with any seek.
+        long offset = opened.lease().offset();
+        return offset < group.startOffset() || RedrivenOffset.isRedriven(offset)
+                ? ItemOutcome.PASSED_BY_SEEK
+                : ItemOutcome.LEASE_LOST;
+    }
+
+    /** One request. Used by one thread at a time. */
+    private final class Request {
+        private final GroupState group;
+        private final Operation operation;
+        private final ItemOutcome[] outcomes;
+
+        Request(GroupState group, Operation operation, ItemOutcome[] outcomes) {
+            this.group = group;
+            this.operation = operation;
+            this.outcomes = outcomes;
+        }
+
+        CompletableFuture<ReceiptResults> decideAll(List<Item> items) {
+            return submit(items).thenApply(index -> {
+                for (Item item : items) {
+                    boolean done = operation.acks && outcomes[item.place] == ItemOutcome.SETTLED;
+                    outcomes[item.place] = done ? ItemOutcome.OK : outcomes[item.place];
+                }
+                return new ReceiptResults(index, List.of(outcomes));
+            });
+        }
+
+        private CompletableFuture<Long> submit(List<Item> items) {
+            List<LeaseRef> leases = items.stream().map(Item::lease).toList();
+            return commands.execute(operation.command.apply(group, leases), (index, reply) -> {
+                        Reply.LeasesChanged changed = CommandExecutor.expect(Reply.LeasesChanged.class, reply);
+                        for (int i = 0; i < items.size(); i++) {
+                            outcomes[items.get(i).place] =
+                                    changed.gone()[i] ? ItemOutcome.SETTLED : outcomeOf(changed.results()[i]);
+                        }
+                        if (operation.acks) {
+                            activities.acknowledged(group.name(), accepted(items));
+                        }
+                        return index;
+                    })
+                    .thenCompose(index -> findDeadLetters(items, index));
+        }
+
+        private List<LeaseRef> accepted(List<Item> items) {
+            return items.stream()
+                    .filter(item -> outcomes[item.place] == ItemOutcome.OK)
+                    .map(Item::lease)
+                    .toList();
+        }
+
+        /** @param index Raft index of the command for the rest */
+        private CompletableFuture<Long> findDeadLetters(List<Item> items, long index) {
+            List<Item> gone = items.stream()
+                    .filter(item -> outcomes[item.place] == ItemOutcome.SETTLED)
+                    .toList();
+            boolean mayBeDeadLetters =
+                    group.config().maxDeliveries() > 0 || group.deadLetters() > 0 || group.redriven() > 0;
+            if (gone.isEmpty() || !mayBeDeadLetters) {
+                return CompletableFuture.completedFuture(index);
+            }
+            return readers.read(() -> find(gone))
+                    .thenCompose(found -> dropKept(gone, found.kept(), index)
+                            .thenCompose(last -> repeatForRedriven(gone, found.redriven(), last)));
+        }
+
+        private DeadLetterLookup.Found find(List<Item> gone) {
+            try (MachineView view = state.openView()) {
+                return view.group(group.id())
+                        .filter(now -> now.generation() == group.generation())
+                        .map(now -> new DeadLetterLookup(view, now)
+                                .find(gone.stream().map(Item::lease).toList()))
+                        .orElse(DeadLetterLookup.Found.NOTHING);
+            }
+        }
+
+        /**
+         * An ack drops the dead letter. In an ordered group the receipt was void before the deliveries were exhausted.
+         */
+        private CompletableFuture<Long> dropKept(List<Item> gone, Map<LeaseRef, Long> kept, long index) {
+            List<Item> dead =
+                    gone.stream().filter(item -> kept.containsKey(item.lease)).toList();
+            if (dead.isEmpty() || !operation.acks) {
+                return CompletableFuture.completedFuture(index);
+            }
+            if (group.config().ordering() == GroupConfig.Ordering.KEY) {
+                dead.forEach(item -> outcomes[item.place] = ItemOutcome.LEASE_LOST);
+                return CompletableFuture.completedFuture(index);
+            }
+            long[] deadLetters =
+                    kept.values().stream().mapToLong(Long::longValue).distinct().toArray();
+            return commands.execute(
+                            new DeadLetterCommand.DropDeadLetters(group.id(), deadLetters), (dropped, reply) -> {
+                                int count = CommandExecutor.expect(Reply.DeadLettersChanged.class, reply)
+                                        .count();
+                                return new Dropped(dropped, count == deadLetters.length);
+                            })
+                    // One was redriven or dropped meanwhile.
+                    .thenCompose(dropped -> dropped.all
+                            ? CompletableFuture.completedFuture(dropped.index)
+                            : findDeadLetters(dead, dropped.index));
+        }
+
+        private record Dropped(long index, boolean all) {}
+
+        /** Repeats the request for messages that were redriven, under their new offset. */
+        private CompletableFuture<Long> repeatForRedriven(List<Item> gone, Map<LeaseRef, Long> redriven, long index) {
+            List<Item> moved = new ArrayList<>();
+            for (Item item : gone) {
+                Long deadLetter = redriven.get(item.lease);
+                if (deadLetter != null) {
+                    moved.add(new Item(item.place, at(item.lease, deadLetter)));
+                }
+            }
+            return moved.isEmpty() ? CompletableFuture.completedFuture(index) : submit(moved);
+        }
+    }
+
+    private static LeaseRef at(LeaseRef lease, long deadLetter) {
+        return new LeaseRef(RedrivenOffset.of(deadLetter), lease.leaseIndex(), lease.leaseOrdinal());
+    }
+
+    private static ItemOutcome outcomeOf(Reply.ItemResult result) {
+        return switch (result) {
+            case OK -> ItemOutcome.OK;
+            case LEASE_LOST -> ItemOutcome.LEASE_LOST;
+            case SETTLED -> ItemOutcome.SETTLED;
+        };
+    }
+}

@@ -1,0 +1,118 @@
+package dev.penstock.broker.engine.delivery;
+
+import dev.penstock.broker.base.ports.ErrorCode;
+import dev.penstock.broker.base.ports.LeaderView;
+import dev.penstock.broker.base.ports.Refused;
+import dev.penstock.storage.model.LeaseRef;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * The activity of all groups since this node became the leader. It lives in the leader's memory only. Thread-safe, never
+ * blocks.
+ */
+public final class Activities {
+
+    private final Clock wallClock;
+    private final AtomicLong weightOfCommitTimes = new AtomicLong();
+    private final GroupActivity idle = new GroupActivity(weightOfCommitTimes);
+    private final Map<String, GroupActivity> byGroup = new ConcurrentHashMap<>();
+    private MessageCounts ofDeletedGroups = MessageCounts.NONE;
+    private long term;
+    private long sinceWallMillis;
+
+    Activities(LeaderView leader, Clock wallClock) {
+        this.wallClock = wallClock;
+        this.term = leader.leadership().term();
+        this.sinceWallMillis = wallClock.millis();
+        leader.onChange(() -> follow(leader.leadership()));
+    }
+
+    /** Starts anew with each term, because another leader may have deleted and created groups in between. */
+    private synchronized void follow(LeaderView.Leadership leadership) {
+        if (leadership.term() != term) {
+            term = leadership.term();
+            sinceWallMillis = wallClock.millis();
+            List.copyOf(byGroup.keySet()).forEach(this::deleted);
+            ofDeletedGroups = MessageCounts.NONE;
+        }
+    }
+
+    /** Returns the future itself, so that a cancellation reaches it. */
+    CompletableFuture<ReceiveResult> observe(String group, CompletableFuture<ReceiveResult> receive) {
+        GroupActivity activity = counted(group);
+        activity.receiveBegan(wallClock.millis());
+        CompletableFuture<?> unused = receive.whenComplete((result, failure) -> {
+            activity.receiveEnded(result == null ? List.of() : result.deliveries());
+            Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+            if (cause instanceof Refused refused && refused.code() == ErrorCode.UNKNOWN_GROUP) {
+                deleted(group);
+            }
+        });
+        return receive;
+    }
+
+    void acknowledged(String group, List<LeaseRef> leases) {
+        if (!leases.isEmpty()) {
+            counted(group).acknowledged(leases, ChronoUnit.MICROS.between(Instant.EPOCH, wallClock.instant()));
+        }
+    }
+
+    public void deadLettered(String group, int messages) {
+        counted(group).deadLettered(messages);
+    }
+
+    synchronized void deleted(String group) {
+        GroupActivity activity = byGroup.remove(group);
+        if (activity != null) {
+            ofDeletedGroups = ofDeletedGroups.plus(activity.counts());
+            activity.forgetLeases();
+        }
+    }
+
+    private GroupActivity counted(String group) {
+        return byGroup.computeIfAbsent(group, name -> new GroupActivity(weightOfCommitTimes));
+    }
+
+    public GroupActivity of(String group) {
+        return byGroup.getOrDefault(group, idle);
+    }
+
+    public synchronized long sinceWallMillis() {
+        return sinceWallMillis;
+    }
+
+    /**
+     * @param all includes the groups that were deleted
+     * @param byGroup without the groups that had no messages
+     */
+    public record Counts(MessageCounts all, Map<String, MessageCounts> byGroup) {
+
+        public static final Counts NONE = new Counts(MessageCounts.NONE, Map.of());
+
+        public MessageCounts of(String group) {
+            return byGroup.getOrDefault(group, MessageCounts.NONE);
+        }
+    }
+
+    public synchronized Counts counts() {
+        MessageCounts all = ofDeletedGroups;
+        Map<String, MessageCounts> counts = new HashMap<>();
+        for (Map.Entry<String, GroupActivity> group : byGroup.entrySet()) {
+            MessageCounts one = group.getValue().counts();
+            if (!one.equals(MessageCounts.NONE)) {
+                counts.put(group.getKey(), one);
+                all = all.plus(one);
+            }
+        }
+        return new Counts(all, counts);
+    }
+}

@@ -1,0 +1,46 @@
+package dev.penstock.broker.engine.delivery;
+
+import dev.penstock.broker.engine.events.RenderedEvent;
+import dev.penstock.storage.model.DeadLetter;
+import dev.penstock.storage.model.GroupState;
+import java.util.Optional;
+
+/**
+ * One delivered message.
+ *
+ * @param receipt opaque text naming its lease
+ * @param lease what the receipt names
+ * @param firstDeliveredWallMillis wall clock, milliseconds since 1970 UTC
+ * @param filterError why the group's filter failed on the event, which is delivered therefore; usually empty
+ * @param deadLetterOrigin origin of a dead letter that came from another group; usually empty
+ */
+public record DeliveredMessage(
+        String receipt,
+        ReceiptHandles.Opened lease,
+        int deliveryCount,
+        long firstDeliveredWallMillis,
+        RenderedEvent event,
+        Optional<String> filterError,
+        Optional<DeadLetterOrigin> deadLetterOrigin) {
+
+    /** Returns the message without the JSON of its event, for a holder that only has to settle it. */
+    public DeliveredMessage withoutJson() {
+        RenderedEvent metadata = new RenderedEvent(
+                event.offset(),
+                event.id(),
+                new byte[0],
+                event.action(),
+                event.schema(),
+                event.table(),
+                event.commitLsn(),
+                event.commitMicros());
+        return new DeliveredMessage(
+                receipt, lease, deliveryCount, firstDeliveredWallMillis, metadata, filterError, deadLetterOrigin);
+    }
+
+    /**
+     * @param group whose deliveries it exhausted; empty if that group is deleted
+     * @param deadLetter the message as it left that group
+     */
+    public record DeadLetterOrigin(Optional<GroupState> group, DeadLetter deadLetter) {}
+}

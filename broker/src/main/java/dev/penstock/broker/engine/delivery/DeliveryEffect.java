@@ -1,0 +1,39 @@
+package dev.penstock.broker.engine.delivery;
+
+import dev.penstock.broker.base.ports.Refused;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** Everything that the {@link DeliveryEngine} asks {@link ReceiveService} to do. */
+sealed interface DeliveryEffect {
+
+    /** Submits a round with its acknowledgements as one entry. The outcome returns as an event. */
+    record Propose(Round round, long term) implements DeliveryEffect {}
+
+    /** Submits an append, and after it in the same entry the rounds that rest on it. Each outcome returns as an event. */
+    record Append(DeliveryEvent.Appending append, List<Round> rounds) implements DeliveryEffect {}
+
+    /** Submits acknowledgements that have no round to go with. */
+    record Acknowledge(HeldCommands acks) implements DeliveryEffect {}
+
+    /** Reads the events of a committed grant, and responds with them. */
+    record Respond(PendingReceive receive, GrantResponder.Grant grant) implements DeliveryEffect {}
+
+    /** Responds with a grant that was committed before the receive came. A small one is read on the engine's thread. */
+    record RespondPrefetched(PendingReceive receive, GrantResponder.Grant grant, boolean small)
+            implements DeliveryEffect {}
+
+    record RespondEmpty(PendingReceive receive) implements DeliveryEffect {}
+
+    record Refuse(PendingReceive receive, Refused refused) implements DeliveryEffect {}
+
+    /** Releases prefetched messages uncounted. Whatever the outcome is, {@link DeliveryEvent.Released} follows. */
+    record Release(
+            List<GrantResponder.Grant> grants, @Nullable WaitingGroup waiting) implements DeliveryEffect {}
+
+    /** Tells clients' threads whether the group's acknowledgements should come to the engine, to share its next entry. */
+    record Gather(String group, boolean gathers) implements DeliveryEffect {}
+
+    record Complete(CompletableFuture<Void> future) implements DeliveryEffect {}
+}

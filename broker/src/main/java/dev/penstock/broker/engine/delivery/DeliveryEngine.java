@@ -1,0 +1,393 @@
+package dev.penstock.broker.engine.delivery;
+
+import dev.penstock.broker.base.ports.AppliedState;
+import dev.penstock.broker.base.ports.CommandSubmitter.SubmitResult;
+import dev.penstock.broker.base.ports.ErrorCode;
+import dev.penstock.broker.base.ports.GroupCommandExecutor;
+import dev.penstock.broker.base.ports.LeaderView;
+import dev.penstock.broker.base.ports.Refused;
+import dev.penstock.broker.engine.delivery.DeliveryEvent.Work;
+import dev.penstock.broker.engine.delivery.RoundPlanner.Plan;
+import dev.penstock.broker.engine.planning.BatchCache;
+import dev.penstock.broker.engine.planning.GrantPlanner;
+import dev.penstock.broker.engine.planning.GrantPlanner.Effort;
+import dev.penstock.broker.engine.planning.OrderedGrantPlanner;
+import dev.penstock.broker.engine.planning.QueueRetention;
+import dev.penstock.broker.engine.planning.UnorderedGrantPlanner;
+import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.Reply;
+import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.GroupState;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides what happens to receives: it keeps them while nothing is available, plans a {@link Round} when something is, and
+ * responds when the round is applied. Receives that arrive meanwhile share the next round. {@link Phase} has the invariants.
+ *
+ * <p>One thread calls {@link #step}, which returns what is to be done. The engine reads the applied state and the leadership.
+ * It reads no clock of its own, submits nothing and completes no future.
+ */
+final class DeliveryEngine {
+
+    /** The log does not report when a group is below the limit of this node's configuration again, so the group polls. */
+    private static final long LIMIT_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private final LeaderView leader;
+    private final AppliedState state;
+    private final BatchCache batches;
+    private final int maxInFlight;
+    private final Supplier<PrefetchPolicy> prefetchPolicy;
+    private final WaitingGroups groups;
+    private final Prefetcher prefetcher;
+    private final AppendGrants appendGrants;
+
+    /** The groups that have lingered and have been busy since. Their acknowledgements come here. */
+    private final Set<String> gathering = new HashSet<>();
+
+    /** The effects of a step that throws are returned by the next one. */
+    private final List<DeliveryEffect> effects = new ArrayList<>();
+
+    DeliveryEngine(
+            LeaderView leader,
+            AppliedState state,
+            BatchCache batches,
+            int maxInFlight,
+            DeliveryPolicies policies,
+            long nowNanos) {
+        this.leader = leader;
+        this.state = state;
+        this.batches = batches;
+        this.maxInFlight = maxInFlight;
+        this.prefetchPolicy = policies.prefetch() ? PrefetchDemand::new : () -> PrefetchPolicy.NEVER;
+        this.groups = new WaitingGroups(batches, nowNanos);
+        this.prefetcher = new Prefetcher(state, batches, effects::add, nowNanos);
+        this.appendGrants = new AppendGrants(batches, maxInFlight);
+    }
+
+    List<DeliveryEffect> step(DeliveryEvent event, long nowNanos) {
+        if (event instanceof Work work) {
+            work(work, nowNanos);
+        } else if (event instanceof DeliveryEvent.Requested requested) {
+            requested(requested, nowNanos);
+        } else if (event instanceof DeliveryEvent.RoundApplied applied) {
+            roundApplied(applied.round(), applied.result(), nowNanos);
+        } else if (event instanceof DeliveryEvent.RoundFailed failed) {
+            roundFailed(failed.round(), failed.refused(), nowNanos);
+        } else if (event instanceof DeliveryEvent.Applied applied) {
+            groups.applied(applied.result());
+        } else if (event instanceof DeliveryEvent.Appending append) {
+            appending(append, nowNanos);
+        } else if (event instanceof DeliveryEvent.AppendEnded ended) {
+            appendGrants.end(ended);
+        } else if (event instanceof DeliveryEvent.Released released) {
+            prefetcher.ended();
+            Optional.ofNullable(released.waiting()).ifPresent(this::landed);
+        } else if (event instanceof DeliveryEvent.GroupDeleted deleted) {
+            groups.named(deleted.group()).ifPresent(groups::replan);
+        } else if (event instanceof DeliveryEvent.HandingOver handOver) {
+            prefetcher.handOver(handOver.prepared(), nowNanos);
+        } else if (event instanceof DeliveryEvent.Aborted aborted) {
+            groups.all().forEach(group -> refuse(group, aborted.refused()));
+        } else if (event instanceof DeliveryEvent.LeadershipChanged) {
+            groups.all().forEach(leader.leadership().leads() ? groups::wake : this::refuseAsFollower);
+        }
+        List<DeliveryEffect> due = List.copyOf(effects);
+        effects.clear();
+        return due;
+    }
+
+    /** Whether a step of this kind would plan a group. */
+    boolean has(Work work) {
+        return groups.next(work).isPresent();
+    }
+
+    /** Returns how long there is no work if no event comes. */
+    long idleNanos(long nowNanos) {
+        return Math.min(groups.idleNanos(nowNanos), prefetcher.idleNanos(nowNanos));
+    }
+
+    private void work(Work work, long nowNanos) {
+        switch (work) {
+            case WAKE -> {
+                groups.wakeDue(nowNanos);
+                groups.readOn(state);
+            }
+            case PLAN, SEARCH, SAVE_POSITION -> groups.next(work).ifPresent(group -> plan(group, nowNanos));
+            case SETTLE -> {
+                prefetcher.releaseUnused(nowNanos, group -> groups.moveTo(group, Phase.RELEASING));
+                groups.settleEach(group -> settle(group, nowNanos));
+            }
+        }
+    }
+
+    // ---- requests ----
+
+    private void requested(DeliveryEvent.Requested request, long nowNanos) {
+        WaitingGroup group = groups.open(request.group(), prefetchPolicy, nowNanos);
+        PendingReceive receive = request.receive();
+        // The report that the leadership is lost may have overtaken this request.
+        boolean leads = leader.leadership().leads();
+        boolean served = false;
+        try {
+            served = leads
+                    && receive != null
+                    && request.acks().commands().isEmpty()
+                    && prefetcher.serve(group, receive, nowNanos);
+        } finally {
+            if (!served) {
+                group.add(receive, request.acks(), nowNanos);
+                groups.wake(group);
+            }
+        }
+        if (!leads) {
+            refuseAsFollower(group);
+        }
+    }
+
+    private void refuseAsFollower(WaitingGroup group) {
+        refuse(group, Refused.notLeading());
+        groups.replan(group);
+    }
+
+    /** At the in-flight limit some receives wait on, until a message is acknowledged or released, or expires. */
+    private void refuse(WaitingGroup group, Refused refused) {
+        submitAcks(group);
+        boolean atLimit = refused.code() == ErrorCode.IN_FLIGHT_LIMIT;
+        group.takeReceives(receive -> !atLimit || !receive.request().waitsAtLimit())
+                .forEach(receive -> effects.add(new DeliveryEffect.Refuse(receive, refused)));
+    }
+
+    private void submitAcks(WaitingGroup group) {
+        group.takeAcks().forEach(acks -> effects.add(new DeliveryEffect.Acknowledge(acks)));
+    }
+
+    private OptionalLong settle(WaitingGroup group, long nowNanos) {
+        Phase phase = group.phase();
+        if (group.linger.isOn() ? gathering.add(group.name) : !phase.isInFlight() && gathering.remove(group.name)) {
+            effects.add(new DeliveryEffect.Gather(group.name, group.linger.isOn()));
+        }
+        if (!phase.isInFlight() && group.hasDueAcks(nowNanos)) {
+            submitAcks(group);
+        }
+        if (group.endsWaitWithoutPlan(nowNanos)) {
+            try (MachineView view = state.openView()) {
+                group.sawExhausted(
+                        view.group(group.name).map(GroupState::exhausted).orElse(0L) > 0);
+            } catch (Refused refused) {
+                refuse(group, refused);
+            }
+        }
+        group.takeReceives(receive -> receive.response().isDone() || group.isOver(receive, nowNanos))
+                .forEach(receive -> effects.add(
+                        group.awaitsDeadLetters(receive)
+                                ? new DeliveryEffect.Refuse(receive, deadLettersLate(group))
+                                : new DeliveryEffect.RespondEmpty(receive)));
+        return group.nextTimer(nowNanos);
+    }
+
+    private static Refused deadLettersLate(WaitingGroup group) {
+        return new Refused(
+                ErrorCode.OVERLOADED,
+                "failed messages of group '" + group.name + "' were not stored as dead letters within "
+                        + PendingReceive.DEAD_LETTERS_MILLIS
+                        + " ms, because the log is busy or a disk is full; repeat the receive");
+    }
+
+    // ---- plans ----
+
+    private void plan(WaitingGroup group, long nowNanos) {
+        groups.moveTo(group, Phase.IDLE);
+        // The term is read before the view is opened, so that a plan on the view of an earlier leadership is refused.
+        long term = leader.leadership().term();
+        try (MachineView view = state.openView()) {
+            if (!group.receives().isEmpty() || !group.acks().isEmpty()) {
+                plan(group, view, term, nowNanos);
+            }
+        } catch (Refused refused) {
+            boolean atLimit = refused.code() == ErrorCode.IN_FLIGHT_LIMIT;
+            group.planned(
+                    Outlook.NOTHING, atLimit ? OptionalLong.of(nowNanos + LIMIT_POLL_NANOS) : OptionalLong.empty());
+            refuse(group, refused);
+        } catch (RuntimeException | VirtualMachineError e) {
+            Optional.ofNullable(group.cursor()).ifPresent(ReadCursor::dropBlocked);
+            throw e;
+        }
+    }
+
+    private void plan(WaitingGroup group, MachineView view, long term, long nowNanos) {
+        GroupState of = view.group(group.name).orElse(null);
+        if (of == null) {
+            groups.use(group, null);
+            throw GroupCommandExecutor.unknownGroup(view, group.name);
+        }
+        group.sawExhausted(of.exhausted() > 0);
+        ReadCursor cursor = cursorFor(group, of);
+        long logMillis = state.logTimeMillis();
+        List<Round.Expected> expected = List.of();
+        Plan plan = obstacle(group, of, cursor, view, logMillis).orElse(null);
+        if (plan == null) {
+            GrantPlanner grants = grantPlanner(group, of, cursor, view, term, logMillis);
+            List<PendingReceive> receives = group.receives();
+            plan = new RoundPlanner(view, of, grants, logMillis, nowNanos)
+                    .plan(receives, group.outlook(), group.backOffUntilNanos());
+            if (plan.served().size() == receives.size()) {
+                expected = prefetcher.plan(group, of, view, grants, plan, nowNanos);
+            }
+        }
+        List<Command> commands = new ArrayList<>(plan.commands());
+        expected.forEach(receive -> commands.add(receive.command()));
+        plan.evaluatedTo().ifPresent(cursor::evaluatedTo);
+        group.planned(plan.outlook(), plan.wakeNanos());
+        Round round = new Round(group, of, cursor.filter(), plan.served(), expected, commands, group.acks(), nowNanos);
+        follow(round, cursor, term);
+    }
+
+    private GrantPlanner grantPlanner(
+            WaitingGroup group, GroupState of, ReadCursor cursor, MachineView view, long term, long logMillis) {
+        Effort effort = group.outlook() == Outlook.UNREAD ? Effort.SEARCH : Effort.LOOK;
+        if (of.config().ordering() == GroupConfig.Ordering.NONE) {
+            return new UnorderedGrantPlanner(
+                    view, of, cursor.filter(), batches, cursor.evaluatedTo(), maxInFlight, logMillis, effort, null);
+        }
+        return new OrderedGrantPlanner(
+                view, of, cursor.filter(), batches, cursor.blocked(view, of, term), maxInFlight, logMillis, effort);
+    }
+
+    private ReadCursor cursorFor(WaitingGroup group, GroupState of) {
+        ReadCursor cursor = group.cursor();
+        if (cursor == null || !cursor.isValidFor(of)) {
+            cursor = new ReadCursor(of);
+            groups.use(group, cursor);
+        }
+        return cursor;
+    }
+
+    /** Returns the plan of a group that cannot serve receives yet. What removes the obstacle also wakes the group. */
+    private Optional<Plan> obstacle(
+            WaitingGroup group, GroupState of, ReadCursor cursor, MachineView view, long logMillis) {
+        boolean atLimit = of.leased() >= maxInFlight;
+        if (atLimit && group.acks().isEmpty()) {
+            throw new Refused(
+                            ErrorCode.IN_FLIGHT_LIMIT,
+                            "group '" + group.name + "' has " + of.leased()
+                                    + " messages in flight, the limit: ack some, or let their leases end")
+                    .withLogIndex(view.appliedIndex());
+        }
+        if (atLimit || of.paused()) {
+            return Optional.of(Plan.of(List.of(), Outlook.NOTHING));
+        }
+        // In an ordered group, evaluated events may be blocked.
+        long evaluatedTo = of.config().ordering() == GroupConfig.Ordering.NONE ? cursor.evaluatedTo() : 0;
+        return QueueRetention.trim(view, of, cursor.filter(), batches, evaluatedTo, logMillis)
+                .map(trim -> Plan.of(List.of(trim), Outlook.NOTHING));
+    }
+
+    /** Moves a group that was just planned to its next phase. */
+    private void follow(Round round, ReadCursor cursor, long term) {
+        WaitingGroup group = round.group();
+        if (!round.commands().isEmpty() || group.hasDueAcks(round.plannedNanos())) {
+            proposed(round);
+            effects.add(new DeliveryEffect.Propose(round, term));
+        } else if (group.outlook() == Outlook.END) {
+            groups.catchUp(group, cursor);
+        } else if (group.outlook() == Outlook.UNREAD) {
+            groups.wake(group);
+        }
+    }
+
+    private void proposed(Round round) {
+        round.group().proposed(round.served());
+        groups.moveTo(
+                round.group(), round.served().isEmpty() && round.acks().isEmpty() ? Phase.ADVANCING : Phase.GRANTING);
+    }
+
+    private void appending(DeliveryEvent.Appending append, long nowNanos) {
+        List<Round> rounds = List.of();
+        try {
+            Optional<Command.Append> batch = appendGrants.begin(append);
+            // A plan is valid only in the term of the append, and only if the view is of that term.
+            LeaderView.Leadership leadership = leader.leadership();
+            if (batch.isPresent()
+                    && leadership.leads()
+                    && leadership.term() == append.term()
+                    && groups.caughtUp().isAwaited(append.streamId())) {
+                groups.readOn(state);
+                try (MachineView view = state.openView()) {
+                    rounds = appendGrants.plan(view, batch.get(), groups.caughtUp(), state.logTimeMillis(), nowNanos);
+                }
+            }
+        } finally {
+            rounds.forEach(this::proposed);
+            effects.add(new DeliveryEffect.Append(append, rounds));
+        }
+    }
+
+    // ---- outcomes ----
+
+    private void roundApplied(Round round, SubmitResult result, long nowNanos) {
+        WaitingGroup group = round.group();
+        for (int i = round.served().size() - 1; i >= 0; i--) {
+            if (result.replies().get(i) instanceof Reply.Rejected rejected) {
+                rejected(group, round.served().get(i), rejected, result.index());
+            }
+        }
+        for (int i = 0; i < round.served().size(); i++) {
+            PendingReceive receive = round.served().get(i);
+            round.grant(result, i).ifPresent(grant -> effects.add(new DeliveryEffect.Respond(receive, grant)));
+        }
+        prefetcher.roundEnded(round, result, nowNanos);
+        group.linger.begin(round.requests(), Round.messages(result), nowNanos - round.plannedNanos(), nowNanos);
+        landed(group);
+        if (!result.replies().stream().allMatch(Reply.Granted.class::isInstance)) {
+            groups.replan(group);
+        }
+    }
+
+    private void rejected(WaitingGroup group, PendingReceive receive, Reply.Rejected rejected, long index) {
+        boolean isUnknown = rejected.reason() == Reply.Rejection.UNKNOWN_GROUP;
+        boolean atLimit = rejected.reason() == Reply.Rejection.IN_FLIGHT_LIMIT;
+        if (isUnknown || (atLimit && !receive.request().waitsAtLimit())) {
+            ErrorCode code = isUnknown ? ErrorCode.UNKNOWN_GROUP : ErrorCode.IN_FLIGHT_LIMIT;
+            effects.add(new DeliveryEffect.Refuse(receive, new Refused(code, rejected.detail()).withLogIndex(index)));
+        } else {
+            // A seek, a change of the group or a new term has made the plan stale.
+            group.putBack(receive);
+            Optional.ofNullable(group.cursor()).ifPresent(cursor -> cursor.evaluatedTo(0));
+        }
+    }
+
+    private void roundFailed(Round round, @Nullable Refused refused, long nowNanos) {
+        WaitingGroup group = round.group();
+        if (round.served().isEmpty()) {
+            // No receive has failed with the round, so the same round would be planned and refused again at once.
+            group.backOff(nowNanos);
+        }
+        for (int i = round.served().size() - 1; i >= 0; i--) {
+            if (refused == null) {
+                group.putBack(round.served().get(i));
+            } else {
+                effects.add(new DeliveryEffect.Refuse(round.served().get(i), refused));
+            }
+        }
+        prefetcher.roundEnded(round, null, nowNanos);
+        landed(group);
+        groups.replan(group);
+    }
+
+    /** Ends a phase in which commands were in flight. The group is planned again if it has requests. */
+    private void landed(WaitingGroup group) {
+        groups.moveTo(group, group.awakePhase());
+        if (!leader.leadership().leads()) {
+            refuseAsFollower(group);
+        }
+    }
+}

@@ -1,0 +1,260 @@
+package dev.penstock.broker.engine.delivery;
+
+import dev.penstock.broker.base.ports.CommandSubmitter;
+import dev.penstock.broker.base.ports.ErrorCode;
+import dev.penstock.broker.base.ports.Refused;
+import dev.penstock.broker.engine.events.ResponseMemory;
+import dev.penstock.broker.engine.planning.GroupFilter;
+import dev.penstock.broker.engine.planning.LargeEventTurn;
+import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.DeadLetterCommand;
+import dev.penstock.storage.command.Reply;
+import dev.penstock.storage.model.DeadLetter;
+import dev.penstock.storage.model.ErrorText;
+import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.LeaseRef;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Makes the response to a receive from a committed grant: reads the bodies once, on the node that responds, and
+ * releases the messages if the client is gone. Thread-safe; reads on the executor given.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // a release logs its own failure
+final class GrantResponder {
+
+    private static final Logger LOG = LoggerFactory.getLogger(GrantResponder.class);
+
+    private final CommandSubmitter submitter;
+    private final MessageReader reader;
+    private final ReceiptHandles receiptHandles;
+    private final FairScheduler readers;
+    private final ResponseMemory responseMemory;
+    private final FilterFailures failures;
+
+    GrantResponder(
+            CommandSubmitter submitter,
+            MessageReader reader,
+            ReceiptHandles receiptHandles,
+            Executor readers,
+            ResponseMemory responseMemory,
+            FilterFailures failures) {
+        this.submitter = submitter;
+        this.reader = reader;
+        this.receiptHandles = receiptHandles;
+        this.readers = new FairScheduler(readers);
+        this.responseMemory = responseMemory;
+        this.failures = failures;
+    }
+
+    /**
+     * A committed grant.
+     *
+     * @param filter of the group, as it was when the grant was planned
+     * @param index Raft index of the grant
+     */
+    record Grant(GroupState group, GroupFilter filter, long index, Reply.Granted granted, long plannedNanos) {}
+
+    /**
+     * The receive that a grant is for.
+     *
+     * @param again is asked if all messages became dead letters; true if the receive then waits for further messages
+     */
+    record Reading(ReceiveRequest request, CompletableFuture<ReceiveResult> response, BooleanSupplier again) {}
+
+    LargeEventTurn largeEvents() {
+        return responseMemory.turn();
+    }
+
+    void read(Grant grant, Reading reading) {
+        onReader(grant, reading, () -> readNow(grant, reading));
+    }
+
+    /** As {@link #read}, but on this thread if that is sure to be quick. The grant must have few bytes. */
+    void readSmall(Grant grant, Reading reading) {
+        if (reader.isShaped(grant.group)) {
+            read(grant, reading);
+        } else {
+            guarded(grant, reading, () -> readNow(grant, reading));
+        }
+    }
+
+    private void onReader(Grant grant, Reading reading, Runnable task) {
+        try {
+            readers.execute(grant.group.id(), () -> guarded(grant, reading, task));
+        } catch (RejectedExecutionException e) {
+            // The node stops. The messages are available again when their leases end, but the client must not wait for
+            // that.
+            reading.response.completeExceptionally(
+                    new Refused(ErrorCode.OUTCOME_UNKNOWN, "the node stops; repeat the receive elsewhere"));
+        }
+    }
+
+    private void guarded(Grant grant, Reading reading, Runnable task) {
+        try {
+            responseMemory.read(task);
+        } catch (Refused full) {
+            release(grant.group, grant.granted);
+            reading.response.completeExceptionally(full);
+        } catch (RuntimeException | VirtualMachineError e) {
+            LOG.error("Granted messages of group {} could not be read; they are released", grant.group.name(), e);
+            fail(grant, reading, "the receive failed inside the node; repeat it");
+        }
+    }
+
+    private void fail(Grant grant, Reading reading, String message) {
+        release(grant.group, grant.granted);
+        reading.response.completeExceptionally(new Refused(ErrorCode.OUTCOME_UNKNOWN, message));
+    }
+
+    private void readNow(Grant grant, Reading reading) {
+        GroupState group = grant.group;
+        Reply.Granted granted = grant.granted;
+        CompletableFuture<ReceiveResult> response = reading.response;
+        responseMemory.check();
+        if (response.isDone()) {
+            release(group, granted);
+        } else if (isAdmitted(grant, reading.request)) {
+            respond(grant, reading);
+        } else {
+            Refused full = new Refused(ErrorCode.OVERLOADED, "the receiver has no memory for these events");
+            release(group, granted).thenRun(() -> response.completeExceptionally(full));
+        }
+    }
+
+    private boolean isAdmitted(Grant grant, ReceiveRequest request) {
+        long[] offsets = grant.granted.offsets();
+        return request.gate()
+                .map(gate -> gate.admits(offsets.length, reader.bodyBytes(grant.group, offsets)))
+                .orElse(true);
+    }
+
+    /**
+     * Messages whose transform fails are rejected before the others go out. Otherwise such a message could come again after
+     * a change of the transform, when later changes of its row have been delivered.
+     */
+    private void respond(Grant grant, Reading reading) {
+        List<MessageReader.Read> events = reader.readAll(
+                grant.group,
+                grant.granted.offsets(),
+                grant.filter,
+                reading.request.followerIndex(),
+                reading.request.maxTransformedBytes(grant.group));
+        List<Command> rejections = rejections(grant, events);
+        if (rejections.isEmpty()) {
+            deliver(grant, events, reading.response);
+            return;
+        }
+        long bytes = events.stream()
+                .mapToLong(event -> event instanceof MessageReader.Evaluated read
+                        ? read.event().bytes()
+                        : 0)
+                .sum();
+        responseMemory.add(bytes);
+        reading.response.whenComplete((result, failure) -> responseMemory.add(-bytes));
+        submitter.submit(rejections).whenComplete((result, failure) -> {
+            if (failure != null) {
+                fail(grant, reading, "the node could not store a dead letter; repeat the receive");
+            } else if (!events.stream().allMatch(MessageReader.Failed.class::isInstance)
+                    || !reading.again.getAsBoolean()) {
+                onReader(grant, reading, () -> deliver(grant, events, reading.response));
+            }
+        });
+    }
+
+    private static List<Command> rejections(Grant grant, List<MessageReader.Read> events) {
+        Map<String, List<LeaseRef>> byReason = new LinkedHashMap<>();
+        for (int i = 0; i < events.size(); i++) {
+            if (events.get(i) instanceof MessageReader.Failed failed) {
+                byReason.computeIfAbsent(ErrorText.cut(failed.reason()), first -> new ArrayList<>())
+                        .add(leaseAt(grant.granted, i));
+            }
+        }
+        List<Command> commands = new ArrayList<>();
+        byReason.forEach((reason, leases) -> commands.add(new DeadLetterCommand.Reject(
+                grant.group.id(), grant.group.generation(), leases, DeadLetter.TRANSFORM_FAILED, reason)));
+        return commands;
+    }
+
+    private void deliver(Grant grant, List<MessageReader.Read> events, CompletableFuture<ReceiveResult> response) {
+        GroupState group = grant.group;
+        Reply.Granted granted = grant.granted;
+        List<DeliveredMessage> deliveries = new ArrayList<>(events.size());
+        for (int i = 0; i < events.size(); i++) {
+            if (!(events.get(i) instanceof MessageReader.Evaluated evaluated)) {
+                continue;
+            }
+            ReceiptHandles.Opened lease =
+                    new ReceiptHandles.Opened(group.id(), group.generation(), leaseAt(granted, i));
+            if (evaluated.filterError().isPresent() && granted.deliveries()[i] == 1) {
+                failures.count(group.id());
+            }
+            deliveries.add(new DeliveredMessage(
+                    receiptHandles.seal(group.id(), group.generation(), lease.lease()),
+                    lease,
+                    granted.deliveries()[i],
+                    granted.firstDeliveredWallMillis()[i],
+                    evaluated.event(),
+                    evaluated.filterError(),
+                    evaluated.origin()));
+        }
+        // This comes first, so that the next receive of the client finds the surplus.
+        releaseUnread(group, granted, events);
+        if (!response.complete(
+                new ReceiveResult(grant.index, grant.plannedNanos, granted.deadlineMillis(), deliveries))) {
+            release(group, granted);
+        }
+    }
+
+    /** Releases the surplus, and messages whose event was trimmed meanwhile, which are counted as lost. */
+    private void releaseUnread(GroupState group, Reply.Granted granted, List<MessageReader.Read> events) {
+        List<LeaseRef> unread = IntStream.range(0, events.size())
+                .filter(i -> events.get(i) instanceof MessageReader.Missing
+                        || events.get(i) instanceof MessageReader.Surplus)
+                .mapToObj(i -> leaseAt(granted, i))
+                .toList();
+        if (!unread.isEmpty()) {
+            release(new Command.Release(group.id(), group.generation(), unread), granted.deadlineMillis());
+        }
+    }
+
+    private static LeaseRef leaseAt(Reply.Granted granted, int i) {
+        return new LeaseRef(granted.offsets()[i], granted.leaseIndex(), granted.firstOrdinal() + i);
+    }
+
+    /** Completes when the release has an outcome. */
+    CompletableFuture<Void> release(GroupState group, Reply.Granted granted) {
+        List<LeaseRef> leases = new ArrayList<>(granted.offsets().length);
+        for (int i = 0; i < granted.offsets().length; i++) {
+            leases.add(leaseAt(granted, i));
+        }
+        return release(new Command.Release(group.id(), group.generation(), leases), granted.deadlineMillis());
+    }
+
+    /** Releases messages uncounted. If that fails, they are available again when their leases end; the future never fails. */
+    CompletableFuture<Void> release(Command.Release release, long deadlineMillis) {
+        if (deadlineMillis == ReceiveResult.KEPT) {
+            return CompletableFuture.completedFuture(null);
+        }
+        List<Command> commands = List.of(new Command.ReleaseGrant(release, deadlineMillis));
+        return CompletableFuture.completedFuture(commands)
+                .thenCompose(submitter::submit)
+                .handle((result, failure) -> {
+                    if (failure != null) {
+                        LOG.info(
+                                "A release of {} messages failed; they are available again at their deadline",
+                                release.leases().size());
+                    }
+                    return null;
+                });
+    }
+}

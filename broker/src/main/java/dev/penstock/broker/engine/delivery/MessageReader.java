@@ -1,0 +1,150 @@
+package dev.penstock.broker.engine.delivery;
+
+import dev.penstock.broker.base.ports.AppliedState;
+import dev.penstock.broker.engine.events.EventRenderer;
+import dev.penstock.broker.engine.events.RenderedEvent;
+import dev.penstock.broker.engine.events.StoredTransforms;
+import dev.penstock.broker.engine.planning.BatchCache;
+import dev.penstock.broker.engine.planning.GroupEvent;
+import dev.penstock.broker.engine.planning.GroupFilter;
+import dev.penstock.broker.expressions.FilterResult;
+import dev.penstock.broker.expressions.transforms.TransformFailed;
+import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.RedrivenOffset;
+import dev.penstock.storage.model.StreamState;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Reads the events of granted messages. Thread-safe; blocks on the store. */
+final class MessageReader {
+
+    private final AppliedState state;
+    private final BatchCache batches;
+    private final StoredTransforms transforms = new StoredTransforms();
+
+    MessageReader(AppliedState state, BatchCache batches) {
+        this.state = state;
+        this.batches = batches;
+    }
+
+    /** What became of one granted message. */
+    sealed interface Read {}
+
+    /**
+     * An event with the filter's error.
+     *
+     * @param origin origin of a dead letter that came from another group
+     */
+    record Evaluated(
+            RenderedEvent event, Optional<String> filterError, Optional<DeliveredMessage.DeadLetterOrigin> origin)
+            implements Read {}
+
+    /** The event was trimmed since it was granted, or it was redriven and has left the group. */
+    record Missing() implements Read {}
+
+    /** The transform has made the messages so large that the response has no room for this one. */
+    record Surplus() implements Read {}
+
+    /** The group's transform fails on the event. */
+    record Failed(String reason) implements Read {}
+
+    /**
+     * The events of the group's messages at {@code offsets}, which must all be stored unless they are {@link Missing}. A
+     * grant does not store the filter's result: the filter is evaluated again, so that an event is marked at each
+     * delivery, by any leader.
+     *
+     * @param followerIndex see {@link ReceiveRequest}
+     * @param maxBytes of the messages together; one always fits
+     */
+    List<Read> readAll(GroupState group, long[] offsets, GroupFilter filter, long followerIndex, long maxBytes) {
+        try (MachineView view = state.openView()) {
+            StreamState stream = view.stream(group.streamId())
+                    .orElseThrow(
+                            () -> new IllegalStateException("expected stream " + group.streamId() + " of a grant"));
+            List<Read> events = new ArrayList<>(offsets.length);
+            Function<GroupEvent, RenderedEvent> renderer = renderer(view, group, followerIndex);
+            long bytes = 0;
+            for (long offset : offsets) {
+                Optional<GroupEvent> event =
+                        offset < stream.earliest() ? Optional.empty() : batches.event(view, group, offset);
+                if (event.isEmpty() && offset >= stream.earliest() && !RedrivenOffset.isRedriven(offset)) {
+                    throw new IllegalStateException(
+                            "expected offset " + offset + " of stream '" + stream.name() + "' to be stored");
+                }
+                Read read = event.isEmpty()
+                        ? new Missing()
+                        : evaluated(renderer, event.get(), filter, origin(view, group, event.get()));
+                long more = read instanceof Evaluated message ? message.event().body().length : 0;
+                if (bytes > 0 && bytes + more > maxBytes) {
+                    events.addAll(Collections.nCopies(offsets.length - events.size(), new Surplus()));
+                    break;
+                }
+                bytes += more;
+                events.add(read);
+            }
+            return events;
+        }
+    }
+
+    /** Leaves to the follower the events that it has, if no transform applies: only the leader can act on a failing one. */
+    private Function<GroupEvent, RenderedEvent> renderer(MachineView view, GroupState group, long followerIndex) {
+        EventRenderer renderer = EventRenderer.forGroup(view, group, transforms);
+        if (followerIndex < group.generation() || !transforms.of(group).isNone()) {
+            return renderer::render;
+        }
+        return event -> event.deadLetter().isEmpty() && event.batch().logIndex() <= followerIndex
+                ? EventRenderer.metadata(event)
+                : renderer.render(event);
+    }
+
+    /** Returns whether the group's messages take a time to make that the size of their events does not bound. */
+    boolean isShaped(GroupState group) {
+        return transforms.of(group).isShaped();
+    }
+
+    /** Returns the size of the events at {@code offsets} without their envelopes. Reads only the index of their batches. */
+    long bodyBytes(GroupState group, long[] offsets) {
+        try (MachineView view = state.openView()) {
+            long earliest =
+                    view.stream(group.streamId()).map(StreamState::earliest).orElse(0L);
+            return Arrays.stream(offsets)
+                    .filter(offset -> offset >= earliest)
+                    .map(offset -> batches.event(view, group, offset)
+                            .map(GroupEvent::bodyLength)
+                            .orElse(0))
+                    .sum();
+        }
+    }
+
+    private static Optional<DeliveredMessage.DeadLetterOrigin> origin(
+            MachineView view, GroupState group, GroupEvent event) {
+        return event.deadLetter()
+                .filter(deadLetter -> deadLetter.origin() != group.id())
+                .map(deadLetter -> new DeliveredMessage.DeadLetterOrigin(view.group(deadLetter.origin()), deadLetter));
+    }
+
+    private static Read evaluated(
+            Function<GroupEvent, RenderedEvent> renderer,
+            GroupEvent event,
+            GroupFilter filter,
+            Optional<DeliveredMessage.DeadLetterOrigin> origin) {
+        RenderedEvent rendered;
+        try {
+            rendered = renderer.apply(event);
+        } catch (TransformFailed failed) {
+            return new Failed(failed.reason());
+        }
+        FilterResult filterResult = filter.evaluate(event.batch(), event.index());
+        return new Evaluated(
+                rendered,
+                filterResult.verdict() == FilterResult.Verdict.FAILED
+                        ? Optional.of(filterResult.reason())
+                        : Optional.empty(),
+                origin);
+    }
+}

@@ -1,0 +1,97 @@
+package dev.penstock.broker.engine.delivery;
+
+import dev.penstock.broker.base.ports.ErrorCode;
+import dev.penstock.broker.base.ports.Refused;
+import dev.penstock.broker.engine.planning.BlockedEvents;
+import dev.penstock.broker.engine.planning.GroupFilter;
+import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.GroupState;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How far the leader has evaluated a group's stream, which can be beyond the stored read position. It is valid for one
+ * generation and plan version of the group, and it can be dropped at any time, because the log has all that it knows.
+ */
+final class ReadCursor {
+
+    private final GroupState opened;
+    private final GroupFilter filter;
+    private long evaluatedTo;
+
+    /** The blocked events of an ordered group, as the leadership of {@link #blockedTerm} knows them. */
+    private @Nullable BlockedEvents blocked;
+
+    private long blockedTerm;
+
+    /** Throws {@link Refused} for a filter that only a newer version can read. */
+    ReadCursor(GroupState group) {
+        this.opened = group;
+        try {
+            this.filter = GroupFilter.of(group);
+        } catch (IllegalArgumentException unreadable) {
+            throw new Refused(
+                    ErrorCode.INVALID_REQUEST,
+                    "this node cannot read the filter of group '" + group.name() + "': " + unreadable.getMessage());
+        }
+    }
+
+    boolean isValidFor(GroupState group) {
+        return opened.id() == group.id()
+                && opened.generation() == group.generation()
+                && opened.planVersion() == group.planVersion();
+    }
+
+    int groupId() {
+        return opened.id();
+    }
+
+    int streamId() {
+        return opened.streamId();
+    }
+
+    GroupFilter filter() {
+        return filter;
+    }
+
+    long evaluatedTo() {
+        return evaluatedTo;
+    }
+
+    /** Notes that no event from the read position up to this offset is available to the group. */
+    void evaluatedTo(long offset) {
+        evaluatedTo = offset;
+    }
+
+    /** Notes that no event from the cursor up to this offset matches the filter. */
+    void skipTo(long offset) {
+        evaluatedTo = Math.max(evaluatedTo, offset);
+        if (blocked != null) {
+            blocked.skipTo(offset);
+        }
+    }
+
+    /** Returns the blocked events of an ordered group, and reads them from the state unless they continue it. */
+    BlockedEvents blocked(MachineView view, GroupState group, long term) {
+        if (blocked == null || blockedTerm != term || blocked.readPosition() != group.readPosition()) {
+            blocked = BlockedEvents.open(view, group);
+            blockedTerm = term;
+        }
+        return blocked;
+    }
+
+    boolean hasBlocked() {
+        return blocked != null;
+    }
+
+    void freed(Set<Long> keys) {
+        if (blocked != null) {
+            keys.forEach(blocked::freed);
+        }
+    }
+
+    /** Forgets the blocked events, because a plan that took some of them out was not committed. */
+    void dropBlocked() {
+        blocked = null;
+    }
+}

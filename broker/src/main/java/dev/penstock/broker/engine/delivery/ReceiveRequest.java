@@ -1,0 +1,131 @@
+package dev.penstock.broker.engine.delivery;
+
+import dev.penstock.broker.engine.events.ResponseMemory;
+import dev.penstock.broker.engine.planning.GrantPlan;
+import dev.penstock.broker.engine.planning.GrantPlanner;
+import dev.penstock.storage.codec.Digests;
+import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.ReceiveAttempt;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * @param max 1 to 1,000
+ * @param waitMillis how long to wait for the first message
+ * @param visibilityMillis length of the leases; empty = the group's default
+ * @param maxBytes limit of event bytes in the response; one event always fits
+ * @param waitsAtLimit whether it waits while the group is at its in-flight limit; else it is refused
+ * @param attempt the client's id of the attempt: repeated within five minutes it gets the same messages with the same
+ *     receipts, unless one was acknowledged or had its visibility timeout changed
+ * @param gate for a receiver with a budget of its own
+ * @param followerIndex Raft index up to which the node that forwards the request reads events itself, or 0. Messages may
+ *     then come without the JSON of their event
+ */
+public record ReceiveRequest(
+        String group,
+        int max,
+        long waitMillis,
+        OptionalLong visibilityMillis,
+        long maxBytes,
+        boolean waitsAtLimit,
+        Optional<String> attempt,
+        Optional<ReadGate> gate,
+        long followerIndex) {
+
+    /** Longest visibility timeout of a request or a group, as in SQS, and longest delay of a group or a nack. */
+    public static final long MAX_VISIBILITY_MILLIS = TimeUnit.HOURS.toMillis(12);
+
+    /** A transform makes at most 32 KiB more than four times an event. So each of these limits uses half of a response. */
+    private static final int MAX_UNRELEASABLE_MESSAGES = 50;
+
+    private static final long MAX_UNRELEASABLE_BYTES = ResponseMemory.MAX_EVENT_BYTES / 8;
+
+    /** A request without a gate. */
+    public ReceiveRequest(
+            String group,
+            int max,
+            long waitMillis,
+            OptionalLong visibilityMillis,
+            long maxBytes,
+            boolean waitsAtLimit,
+            Optional<String> attempt) {
+        this(group, max, waitMillis, visibilityMillis, maxBytes, waitsAtLimit, attempt, Optional.empty(), 0);
+    }
+
+    /** A request that is refused at the in-flight limit, and cannot be repeated. */
+    public ReceiveRequest(String group, int max, long waitMillis, OptionalLong visibilityMillis, long maxBytes) {
+        this(group, max, waitMillis, visibilityMillis, maxBytes, false, Optional.empty());
+    }
+
+    public ReceiveRequest withGate(ReadGate own) {
+        return new ReceiveRequest(
+                group,
+                max,
+                waitMillis,
+                visibilityMillis,
+                maxBytes,
+                waitsAtLimit,
+                attempt,
+                Optional.of(own),
+                followerIndex);
+    }
+
+    public ReceiveRequest withFollowerIndex(long index) {
+        return new ReceiveRequest(
+                group, max, waitMillis, visibilityMillis, maxBytes, waitsAtLimit, attempt, gate, index);
+    }
+
+    /** The request's visibility timeout, else the group's. */
+    long visibilityMillis(GroupState of) {
+        return visibilityMillis.orElse(of.config().visibilityMillis());
+    }
+
+    /** Plans the next grant. Where a surplus could not be released, it is so small that a transform leaves none. */
+    GrantPlan planWith(GrantPlanner grants, GroupState of) {
+        return !canReleaseSurplus(of) && hasTransform(of)
+                ? grants.next(Math.min(max, MAX_UNRELEASABLE_MESSAGES), Math.min(maxBytes, MAX_UNRELEASABLE_BYTES))
+                : grants.next(max, maxBytes);
+    }
+
+    /** Returns the size at which the messages of a grant are cut off, because the plan knows only their stored size. */
+    long maxTransformedBytes(GroupState of) {
+        return canReleaseSurplus(of) && hasTransform(of)
+                ? Math.max(maxBytes, ResponseMemory.MAX_EVENT_BYTES)
+                : Long.MAX_VALUE;
+    }
+
+    /** Without a lease the delivery counts at once, and an attempt can be repeated only with all of its messages. */
+    private boolean canReleaseSurplus(GroupState of) {
+        return visibilityMillis(of) > 0 && attempt.isEmpty();
+    }
+
+    private static boolean hasTransform(GroupState group) {
+        return group.config().settings().get(GroupConfig.TRANSFORM_TAG).length > 0;
+    }
+
+    /** Whether the same grant would do for both. An attempt is remembered with its own, and a gate has to see its own. */
+    boolean isLike(ReceiveRequest other) {
+        return max == other.max
+                && maxBytes == other.maxBytes
+                && visibilityMillis.equals(other.visibilityMillis)
+                && attempt.isEmpty()
+                && other.attempt.isEmpty()
+                && gate.isEmpty()
+                && other.gate.isEmpty();
+    }
+
+    /** The attempt under which the messages are remembered; empty without a name, or without leases to repeat. */
+    Optional<ReceiveAttempt> attemptIn(GroupState of) {
+        return visibilityMillis(of) > 0 ? attempt.map(this::digest) : Optional.empty();
+    }
+
+    private ReceiveAttempt digest(String name) {
+        byte[] text = ("receive\0" + group + '\0' + name).getBytes(StandardCharsets.UTF_8);
+        ByteBuffer digest = ByteBuffer.wrap(Digests.sha256().digest(text));
+        return new ReceiveAttempt(digest.getLong(), digest.getLong());
+    }
+}

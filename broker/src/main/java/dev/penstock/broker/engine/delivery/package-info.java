@@ -1,0 +1,5 @@
+/** Receives, acknowledges, extends and releases messages; what every protocol is a view of. */
+@NullMarked
+package dev.penstock.broker.engine.delivery;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,38 @@
+package dev.penstock.broker.engine.events;
+
+import dev.penstock.broker.base.ports.ErrorCode;
+import dev.penstock.broker.base.ports.Refused;
+import dev.penstock.storage.model.StreamState;
+
+/** Turns the offsets that clients send into stored ones, and refuses those that a restore has abandoned. Stateless. */
+public final class ClientOffsets {
+
+    private ClientOffsets() {}
+
+    /** For the offset that a reader wants next. */
+    public static long next(StreamState stream, long shown) {
+        if (stream.numbering().isAbandoned(shown)) {
+            throw abandoned(stream, shown);
+        }
+        return stream.stored(shown);
+    }
+
+    /** For the offset of one event. */
+    public static long event(StreamState stream, long shown) {
+        if (stream.numbering().skips(shown)) {
+            throw abandoned(stream, shown);
+        }
+        return stream.stored(shown);
+    }
+
+    private static Refused abandoned(StreamState stream, long shown) {
+        long first = stream.shown(Math.max(stream.stored(shown), stream.earliest()));
+        return new Refused(
+                ErrorCode.OFFSET_ABANDONED,
+                "the offset is of events that were stored after the backup from which this cluster was restored, and stream '"
+                        + stream.name() + "' has gone on differently; continue with the event at "
+                        + Offsets.format(first) + ", and recognise repeated changes by their ids",
+                first,
+                stream.shown(stream.end()));
+    }
+}

@@ -1,0 +1,120 @@
+package dev.penstock.broker.engine.events;
+
+import dev.penstock.broker.engine.planning.GroupEvent;
+import dev.penstock.storage.model.Action;
+import dev.penstock.storage.model.EventBatch;
+import dev.penstock.storage.model.Lsn;
+import dev.penstock.storage.model.Numbering;
+import dev.penstock.storage.model.SourcePosition;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.UUID;
+
+/**
+ * An event's id, computed on read. It begins with 48 bits of commit milliseconds, and has one of two forms:
+ *
+ * <ul>
+ *   <li>by position: a set bit, 47 bits of the salted commit LSN, 32 bits of ordinal. A change that a restored cluster reads again has
+ *       the same id at any offset.
+ *   <li>by offset, for events from before the cluster had a history: 16 bits of source epoch, 64 bits of offset.
+ * </ul>
+ *
+ * <p>Both lead to the event without an index. The text is a ULID (Crockford's base 32, 26 characters); the same 128 bits as a UUID
+ * are the SQS MessageId. Frozen: tests hold it.
+ */
+public final class EventId {
+
+    private static final String DIGITS = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
+    private static final byte[] ALPHABET = DIGITS.getBytes(StandardCharsets.US_ASCII);
+    static final int ULID_CHARACTERS = 26;
+    private static final int UUID_CHARACTERS = 36;
+
+    private static final long BY_POSITION = 0x8000;
+    private static final long LOW_HALF = 0xffff_ffffL;
+
+    /** The bits of an LSN that an id has. */
+    static final long LSN_MASK = (1L << 47) - 1;
+
+    private EventId() {}
+
+    static UUID of(GroupEvent event) {
+        EventBatch.Columns columns = event.batch().columns();
+        int i = event.index();
+        SourcePosition position = columns.position(i);
+        long commitMicros = columns.commitMicros(i);
+        Numbering.PositionIds ids = event.batch().numbering().ids();
+        if (!ids.cover(event.offset(), commitMicros)) {
+            return of(commitMicros, position.epoch(), event.shownOffset());
+        }
+        // A message outside a transaction has the time at which it was read, which differs when it is read again.
+        boolean hasNoCommit = columns.xid(i) == 0 && columns.action(i) == Action.MESSAGE;
+        long millis = hasNoCommit ? position.epoch() : Math.floorDiv(commitMicros, 1000L);
+        // An ordinal above 32 bits carries into the LSN, to bytes of its own commit record.
+        long lsn = (position.commitLsn().value() + ids.salt() + (position.ordinal() >>> 32)) & LSN_MASK;
+        return new UUID((millis << 16) | BY_POSITION | (lsn >>> 32), (lsn << 32) | (position.ordinal() & LOW_HALF));
+    }
+
+    public static UUID of(long commitMicros, int epoch, long offset) {
+        long millis = Math.floorDiv(commitMicros, 1000L);
+        return new UUID((millis << 16) | (epoch & 0xffffL), offset);
+    }
+
+    /** Returns the shown offset of an id that is made of one. */
+    public static OptionalLong offset(UUID id) {
+        return (id.getMostSignificantBits() & BY_POSITION) == 0
+                ? OptionalLong.of(id.getLeastSignificantBits())
+                : OptionalLong.empty();
+    }
+
+    /** Returns the position that an id is made of, with the epoch and the upper bits of the LSN of {@code near}. */
+    static SourcePosition position(UUID id, Numbering.PositionIds ids, SourcePosition near) {
+        long salted = (id.getMostSignificantBits() << 32) | (id.getLeastSignificantBits() >>> 32);
+        long lsn = (near.commitLsn().value() & ~LSN_MASK) | ((salted - ids.salt()) & LSN_MASK);
+        return new SourcePosition(near.epoch(), new Lsn(lsn), id.getLeastSignificantBits() & LOW_HALF);
+    }
+
+    /** Parses an id in either textual form, in upper or lower case; empty if it is none. */
+    public static Optional<UUID> parse(String text) {
+        if (text.length() == UUID_CHARACTERS) {
+            try {
+                return Optional.of(UUID.fromString(text))
+                        .filter(id -> id.toString().equalsIgnoreCase(text));
+            } catch (IllegalArgumentException notOne) {
+                return Optional.empty();
+            }
+        }
+        // 26 characters hold 130 bits: the first is below 8.
+        if (text.length() != ULID_CHARACTERS || text.charAt(0) > '7') {
+            return Optional.empty();
+        }
+        long high = 0;
+        long low = 0;
+        for (int i = 0; i < ULID_CHARACTERS; i++) {
+            int digit = DIGITS.indexOf(Character.toUpperCase(text.charAt(i)));
+            if (digit < 0) {
+                return Optional.empty();
+            }
+            high = (high << 5) | (low >>> 59);
+            low = (low << 5) | digit;
+        }
+        return Optional.of(new UUID(high, low));
+    }
+
+    public static String text(UUID id) {
+        return new String(ulid(id), StandardCharsets.US_ASCII);
+    }
+
+    /** The text in ASCII. */
+    static byte[] ulid(UUID id) {
+        byte[] ulid = new byte[ULID_CHARACTERS];
+        long high = id.getMostSignificantBits();
+        long low = id.getLeastSignificantBits();
+        for (int i = ULID_CHARACTERS - 1; i >= 0; i--) {
+            ulid[i] = ALPHABET[(int) (low & 31)];
+            low = (low >>> 5) | (high << 59);
+            high >>>= 5;
+        }
+        return ulid;
+    }
+}

@@ -1,0 +1,345 @@
+package dev.penstock.broker.engine.events;
+
+import dev.penstock.broker.engine.planning.GroupEvent;
+import dev.penstock.broker.engine.planning.LogBatch;
+import dev.penstock.broker.expressions.formats.MessageContext;
+import dev.penstock.broker.expressions.transforms.ColumnRewriter;
+import dev.penstock.broker.expressions.transforms.EventBody;
+import dev.penstock.broker.expressions.transforms.TableRules;
+import dev.penstock.broker.expressions.transforms.Transform;
+import dev.penstock.broker.expressions.transforms.TransformFailed;
+import dev.penstock.storage.codec.ByteWriter;
+import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.Action;
+import dev.penstock.storage.model.DeadLetter;
+import dev.penstock.storage.model.EventBatch;
+import dev.penstock.storage.model.EventSubject;
+import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.Lsn;
+import dev.penstock.storage.model.QueueConfig;
+import dev.penstock.storage.model.SourcePosition;
+import java.nio.charset.StandardCharsets;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The event object of the contract as a frozen function of (stream name, batch, offset): the same bytes on any node, any
+ * time, also after an upgrade (promise 8; golden files hold it). The fragments come final from the replicator and are
+ * copied. Only a {@link Transform} changes them.
+ *
+ * <p>{@link #render(GroupEvent)} is the one place where the values of an event leave the log, for every protocol, sink and
+ * listing. Whatever changes the shape of events for a reader belongs there, and {@code LayersTest} allows no way around it.
+ *
+ * <p>A renderer is for one thread. It keeps the text of the last table and transaction, which most events share with the next.
+ */
+public final class EventRenderer {
+
+    /** Bytes that the envelope adds to an event's fragments, about. */
+    public static final int ENVELOPE_BYTES = 384;
+
+    private static final byte[] ID = utf8("{\"id\":\"");
+    private static final byte[] OFFSET = utf8("\",\"offset\":\"");
+    private static final byte[] CHANGES = utf8(",\"changes\":");
+    private static final byte[] UNCHANGED = utf8(",\"unchanged\":");
+    private static final byte[] UNPARSED = utf8(",\"unparsed\":");
+    private static final byte[] END = utf8("}}");
+
+    /** From the end of the offset to the record, by action. */
+    private static final Map<Action, byte[]> ACTIONS = new EnumMap<>(Action.class);
+
+    static {
+        for (Action action : Action.values()) {
+            ACTIONS.put(action, utf8("\",\"action\":\"" + action.word() + "\",\"record\":"));
+        }
+    }
+
+    private static final byte[] NULL = utf8("null");
+    private static final byte[] EMPTY_OBJECT = utf8("{}");
+    private static final byte[] EMPTY_ARRAY = utf8("[]");
+    private static final byte[] NOTHING = new byte[0];
+
+    private static final byte[] ERROR_ACTION = utf8("\",\"action\":\"error\",\"record\":");
+    private static final int NO_VALUES_BYTES = EventBatch.FRAGMENTS * Integer.BYTES;
+    private static final EventBody NO_VALUES = new EventBody(new byte[NO_VALUES_BYTES], 0, NO_VALUES_BYTES, false);
+
+    /** The metadata up to the key. */
+    private record SubjectText(String database, EventSubject subject, byte[] text) {}
+
+    /** The metadata before and after the ordinal. */
+    private record CommitText(long lsn, long micros, int xid, byte[] before, byte[] after) {}
+
+    private final String stream;
+    private final String group;
+    private final List<Transform> transforms;
+    private final ColumnRewriter rewriter;
+
+    /** The transform that makes the messages. */
+    private final Transform shaping;
+
+    private final Function<DeadLetter, List<Transform>> ofEarlierGroups;
+    private final ByteWriter out = new ByteWriter(1_024);
+    private @Nullable SubjectText lastSubject;
+    private @Nullable CommitText lastCommit;
+
+    /** @param stream name of the group's stream, wherever the event stands */
+    public EventRenderer(String stream) {
+        this(stream, List.of());
+    }
+
+    /** @param transforms their rules for columns apply in this order, and the last format or body among them counts */
+    public EventRenderer(String stream, List<Transform> transforms) {
+        this(stream, "", transforms, deadLetter -> List.of());
+    }
+
+    private EventRenderer(
+            String stream, String group, List<Transform> all, Function<DeadLetter, List<Transform>> ofEarlierGroups) {
+        this.stream = stream;
+        this.group = group;
+        this.transforms = all;
+        this.rewriter = new ColumnRewriter(all);
+        this.ofEarlierGroups = ofEarlierGroups;
+        Transform last = Transform.NONE;
+        for (Transform transform : all) {
+            last = transform.isShaped() ? transform : last;
+        }
+        this.shaping = last;
+    }
+
+    /** Returns the renderer for all that shows a group's events: deliveries, lists of messages and dead letters. */
+    public static EventRenderer forGroup(MachineView view, GroupState group) {
+        return forGroup(view, group, new StoredTransforms());
+    }
+
+    /** The renderer reads from the view, which must stay open. */
+    public static EventRenderer forGroup(MachineView view, GroupState group, StoredTransforms stored) {
+        Transform own = stored.of(group);
+        return new EventRenderer(
+                view.stream(group.streamId()).orElseThrow().name(),
+                group.name(),
+                own.isNone() ? List.of() : List.of(own),
+                deadLetter -> view.earlierTransforms(deadLetter, group).stream()
+                        .map(earlier -> stored.of(earlier).onlyHiding())
+                        .toList());
+    }
+
+    /** Throws {@link TransformFailed}. */
+    public RenderedEvent render(LogBatch batch, long offset) {
+        return render(new GroupEvent(batch, Math.toIntExact(offset - batch.baseOffset()), offset));
+    }
+
+    /** Throws {@link TransformFailed}. */
+    public RenderedEvent render(GroupEvent event) {
+        EventSubject subject = subject(event);
+        ColumnRewriter columns = event.deadLetter().isEmpty()
+                ? rewriter
+                : rewriterOf(event.deadLetter().get());
+        EventBody body = columns.rewrite(subject, storedBody(event.batch(), event.index()));
+        byte[] key = write(event, body, Objects.requireNonNull(ACTIONS.get(action(event))));
+        byte[] json = out.raw(END).take();
+        // SQS delivers a message to a queue as it was sent.
+        boolean isSent = subject.kind() == EventSubject.Type.MESSAGE && QueueConfig.isPrefix(subject.name());
+        byte[] message = isSent || !shaping.isShaped() ? json : shaping.message(json, context(event));
+        return rendered(event, json, body.hidesKey() ? NOTHING : key, message, columns.rules(subject));
+    }
+
+    private MessageContext context(GroupEvent event) {
+        return new MessageContext(
+                group, event.batch().columns().position(event.index()).epoch());
+    }
+
+    /** For a list, which shows a message without its event if the transform fails. */
+    public RenderedEvent renderOrMetadata(GroupEvent event) {
+        try {
+            return render(event);
+        } catch (TransformFailed failed) {
+            return metadata(event);
+        }
+    }
+
+    /** For a reader of a stream, which gets an item with the action {@code error} and no values if the transform fails. */
+    public RenderedEvent renderOrError(GroupEvent event) {
+        try {
+            return render(event);
+        } catch (TransformFailed failed) {
+            write(event, NO_VALUES, ERROR_ACTION);
+            String error = "},\"error\":{\"code\":\"TRANSFORM_FAILED\",\"detail\":" + quoted(failed.reason());
+            byte[] json = out.raw(utf8(error)).raw(END).take();
+            return rendered(event, json, NOTHING, json, List.of());
+        }
+    }
+
+    /** The columns that the earlier groups of a dead letter hide stay hidden. */
+    private ColumnRewriter rewriterOf(DeadLetter deadLetter) {
+        List<Transform> earlier = ofEarlierGroups.apply(deadLetter);
+        return earlier.isEmpty()
+                ? rewriter
+                : new ColumnRewriter(
+                        Stream.concat(earlier.stream(), transforms.stream()).toList());
+    }
+
+    /** Only this package may have the values as they are stored. */
+    static EventBody storedBody(LogBatch batch, int i) {
+        EventBatch.Columns columns = batch.columns();
+        return new EventBody(batch.decoded().bodies(), columns.bodyStart(i), columns.bodyStart(i + 1), false);
+    }
+
+    /** Writes the event object up to the end of its metadata, which stays open. Returns the key. */
+    private byte[] write(GroupEvent event, EventBody body, byte[] action) {
+        int i = event.index();
+        EventBatch.Columns columns = event.batch().columns();
+        SourcePosition position = columns.position(i);
+        long commitMicros = columns.commitMicros(i);
+        CommitText commit = commitText(position.commitLsn(), commitMicros, columns.xid(i));
+
+        out.ensure(body.to() - body.from() + ENVELOPE_BYTES);
+        Json json = new Json(body.bytes(), body.from());
+        out.raw(ID).raw(EventId.ulid(EventId.of(event)));
+        out.raw(OFFSET).raw(Offsets.ascii(event.shownOffset()));
+        json.fragment(action, NULL);
+        json.fragment(CHANGES, EMPTY_OBJECT);
+        json.fragment(UNCHANGED, EMPTY_ARRAY);
+        int keyStart = json.at + Integer.BYTES;
+        json.fragment(subjectText(event.batch().header().database(), subject(event)), NULL);
+        byte[] key = Arrays.copyOfRange(body.bytes(), keyStart, json.at);
+        out.raw(commit.before).raw(utf8(Long.toString(position.ordinal()))).raw(commit.after);
+        if (json.at < body.to()) {
+            json.fragment(UNPARSED, EMPTY_ARRAY);
+        }
+        return key;
+    }
+
+    private static EventSubject subject(GroupEvent event) {
+        return event.batch().header().subjects().get(event.batch().columns().subject(event.index()));
+    }
+
+    private static Action action(GroupEvent event) {
+        return event.batch().columns().action(event.index());
+    }
+
+    private byte[] subjectText(String database, EventSubject subject) {
+        SubjectText known = lastSubject;
+        if (known == null || !known.subject.equals(subject) || !known.database.equals(database)) {
+            boolean isTable = subject.kind() == EventSubject.Type.TABLE;
+            String text = ",\"metadata\":{\"stream\":" + quoted(stream)
+                    + ",\"database\":" + quoted(database)
+                    + ",\"schema\":" + (isTable ? quoted(subject.schema()) : "null")
+                    + ",\"table\":" + (isTable ? quoted(subject.name()) : "null") + ",\"key\":";
+            known = new SubjectText(database, subject, utf8(text));
+            lastSubject = known;
+        }
+        return known.text;
+    }
+
+    private CommitText commitText(Lsn lsn, long micros, int xid) {
+        CommitText known = lastCommit;
+        if (known == null || known.lsn != lsn.value() || known.micros != micros || known.xid != xid) {
+            String before = ",\"commit_lsn\":\"" + lsn + "\",\"commit_ordinal\":";
+            String after = ",\"commit_timestamp\":\"" + timestamp(micros) + "\",\"xid\":"
+                    + (xid == 0 ? "null" : Integer.toUnsignedString(xid));
+            known = new CommitText(lsn.value(), micros, xid, utf8(before), utf8(after));
+            lastCommit = known;
+        }
+        return known;
+    }
+
+    /** The metadata without the JSON: nothing of the event's body is read. */
+    public static RenderedEvent metadata(GroupEvent event) {
+        return rendered(event, NOTHING, NOTHING, NOTHING, List.of());
+    }
+
+    private static RenderedEvent rendered(
+            GroupEvent event, byte[] json, byte[] key, byte[] body, List<TableRules> rules) {
+        LogBatch batch = event.batch();
+        int i = event.index();
+        EventBatch.Columns columns = batch.columns();
+        EventSubject subject = subject(event);
+        SourcePosition position = columns.position(i);
+        boolean isTable = subject.kind() == EventSubject.Type.TABLE;
+        return new RenderedEvent(
+                event.shownOffset(),
+                EventId.of(event),
+                json,
+                columns.action(i),
+                isTable ? subject.schema() : "",
+                isTable ? subject.name() : "",
+                position.epoch(),
+                position.commitLsn(),
+                columns.commitMicros(i),
+                key,
+                body,
+                rules);
+    }
+
+    /** RFC 3339, with microseconds. */
+    public static String timestamp(long micros) {
+        // A nanosecond more, so that all nine digits are there.
+        int nanos = (int) Math.floorMod(micros, 1_000_000L) * 1_000 + 1;
+        String text = LocalDateTime.ofEpochSecond(Math.floorDiv(micros, 1_000_000L), nanos, ZoneOffset.UTC)
+                .toString();
+        return text.substring(0, text.length() - 3) + "Z";
+    }
+
+    /** A JSON string; escapes what RFC 8259 §7 demands and nothing else. */
+    public static String quoted(String text) {
+        int plain = 0;
+        while (plain < text.length() && !isEscaped(text.charAt(plain))) {
+            plain++;
+        }
+        if (plain == text.length()) {
+            return '"' + text + '"';
+        }
+        StringBuilder out = new StringBuilder(text.length() + 8).append('"').append(text, 0, plain);
+        for (int i = plain; i < text.length(); i++) {
+            char c = text.charAt(i);
+            if (c < 0x20) {
+                out.append(String.format(Locale.ROOT, "\\u%04x", (int) c));
+            } else {
+                out.append(isEscaped(c) ? "\\" : "").append(c);
+            }
+        }
+        return out.append('"').toString();
+    }
+
+    private static boolean isEscaped(char c) {
+        return c < 0x20 || c == '"' || c == '\\';
+    }
+
+    private static byte[] utf8(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Puts text and the length-prefixed fragments of one body together. */
+    private final class Json {
+        private final byte[] bodies;
+        private int at;
+
+        Json(byte[] bodies, int at) {
+            this.bodies = bodies;
+            this.at = at;
+        }
+
+        void fragment(byte[] before, byte[] whenAbsent) {
+            out.raw(before);
+            int length = (bodies[at] & 0xff) << 24
+                    | (bodies[at + 1] & 0xff) << 16
+                    | (bodies[at + 2] & 0xff) << 8
+                    | (bodies[at + 3] & 0xff);
+            at += Integer.BYTES;
+            if (length == 0) {
+                out.raw(whenAbsent);
+            } else {
+                out.raw(bodies, at, length);
+            }
+            at += length;
+        }
+    }
+}

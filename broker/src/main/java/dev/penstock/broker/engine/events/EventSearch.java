@@ -1,0 +1,221 @@
+package dev.penstock.broker.engine.events;
+
+import dev.penstock.broker.base.ports.AppliedState;
+import dev.penstock.broker.base.ports.ErrorCode;
+import dev.penstock.broker.base.ports.GroupCommandExecutor;
+import dev.penstock.broker.base.ports.Refused;
+import dev.penstock.broker.engine.planning.BatchCache;
+import dev.penstock.broker.engine.planning.GroupEvent;
+import dev.penstock.broker.engine.planning.LogBatch;
+import dev.penstock.storage.codec.BatchCodec;
+import dev.penstock.storage.model.Lsn;
+import dev.penstock.storage.model.SourcePosition;
+import dev.penstock.storage.model.StartPosition;
+import dev.penstock.storage.model.StoredBatch;
+import dev.penstock.storage.model.StreamState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Searches the local log in either direction, on any node. Each call stops when its time is over, and says which range it has
+ * covered. Thread-safe; reads block on the store. Refusals are thrown as {@link Refused}.
+ */
+public final class EventSearch {
+
+    /**
+     * What goes into a page.
+     *
+     * @param form turns an event, as it is rendered and as it is stored, into what the page holds, such as a preview
+     */
+    public record Wanted(EventSelector selector, int limit, BiFunction<RenderedEvent, GroupEvent, byte[]> form) {}
+
+    /** @param filterError why the expression failed on the event, which is listed for that reason. It is empty for
+     *     a shaped message, which has no place for it */
+    public record Found(byte[] json, Optional<String> filterError) {}
+
+    public record Page(List<Found> events, StreamScan.Range scanned) {}
+
+    /**
+     * @param to exclusive
+     * @param whole false if retention has removed its first events, or its last ones are not stored yet
+     */
+    public record Transaction(Lsn commitLsn, long from, long to, long events, boolean whole, Page page) {}
+
+    private final AppliedState state;
+
+    public EventSearch(AppliedState state) {
+        this.state = state;
+    }
+
+    /** Opens a scan for a search of the caller's own. */
+    public StreamScan scan(String stream, BooleanSupplier timeOver) {
+        return StreamScan.open(state, stream, timeOver);
+    }
+
+    /** Opens a scan of the stream that the group reads. */
+    public StreamScan scanForGroup(String group, BooleanSupplier timeOver) {
+        return StreamScan.open(
+                state,
+                view -> view.stream(GroupCommandExecutor.named(view, group).streamId())
+                        .orElseThrow(),
+                timeOver);
+    }
+
+    /** Returns the events from the position on. */
+    public Page oldestFirst(String stream, StartPosition start, Wanted wanted, BooleanSupplier timeOver) {
+        try (StreamScan scan = scan(stream, timeOver)) {
+            StartLookup.requireStored(scan.view(), scan.stream(), start);
+            return new Walk(scan, wanted, 1)
+                    .page(offsetOf(scan, start), scan.stream().end());
+        }
+    }
+
+    /** Returns the events up to the position, including those at its offset, time or LSN. */
+    public Page newestFirst(String stream, StartPosition start, Wanted wanted, BooleanSupplier timeOver) {
+        try (StreamScan scan = scan(stream, timeOver)) {
+            // Backwards nothing is missed from an offset that a jump has left out, and the page before a jump begins at
+            // one.
+            if (!(start instanceof StartPosition.AtOffset at
+                    && scan.stream().numbering().skips(at.offset()))) {
+                StartLookup.requireStored(scan.view(), scan.stream(), start);
+            }
+            long to = Math.min(offsetOf(scan, after(start)), scan.stream().end());
+            return new Walk(scan, wanted, -1).page(to - 1, scan.stream().earliest() - 1);
+        }
+    }
+
+    /** @param event its id or its offset */
+    public RenderedEvent event(String stream, String event, EventSelector visible) {
+        try (StreamScan scan = scan(stream, () -> false)) {
+            GroupEvent found = scan.event(event);
+            if (!visible.new InBatch(found.batch()).has(found.index())) {
+                throw new Refused(
+                        ErrorCode.FORBIDDEN,
+                        "the event is a message to a queue, and the key lacks the scope consume for that queue");
+            }
+            return visible.renderer(stream).renderOrError(found);
+        }
+    }
+
+    /** Returns the events that were committed together with this one, from the offset on. */
+    public Transaction transaction(String stream, String event, long offset, Wanted wanted, BooleanSupplier timeOver) {
+        try (StreamScan scan = scan(stream, timeOver)) {
+            GroupEvent found = scan.event(event);
+            SourcePosition at = found.batch().columns().position(found.index());
+            SourcePosition first = new SourcePosition(at.epoch(), at.commitLsn(), 0);
+            SourcePosition last = new SourcePosition(at.epoch(), at.commitLsn(), Long.MAX_VALUE);
+            StartLookup lookup = lookup();
+            long from = lookup.ofPosition(scan.view(), scan.stream(), first);
+            long to = lookup.ofPosition(scan.view(), scan.stream(), last);
+            boolean begins =
+                    BatchCodec.header(scan.batchAt(from).encoded()).previous().compareTo(first) < 0
+                            || from > scan.stream().earliest();
+            boolean ends = to < scan.stream().end()
+                    || BatchCodec.header(scan.batchAt(to - 1).encoded()).endsTransaction();
+            StreamState of = scan.stream();
+            Page page = new Walk(scan, wanted, 1).page(Math.min(Math.max(of.stored(offset), from), to), to);
+            return new Transaction(
+                    at.commitLsn(), of.shown(from), of.shown(to - 1) + 1, to - from, begins && ends, page);
+        }
+    }
+
+    private static long offsetOf(StreamScan scan, StartPosition position) {
+        StreamState stream = scan.stream();
+        return lookup().resolved(scan.view(), stream, position).resolve(stream.earliest(), stream.end());
+    }
+
+    /** Its cache keeps only the last batch, for the same reason for which a {@link StreamScan} has none. */
+    private static StartLookup lookup() {
+        return new StartLookup(new BatchCache(0));
+    }
+
+    private static StartPosition after(StartPosition position) {
+        if (position instanceof StartPosition.AtOffset at && at.offset() < Long.MAX_VALUE) {
+            return new StartPosition.AtOffset(at.offset() + 1);
+        }
+        if (position instanceof StartPosition.AtTime at && at.micros() < Long.MAX_VALUE) {
+            return new StartPosition.AtTime(at.micros() + 1, StartPosition.UNRESOLVED);
+        }
+        // The LSN is unsigned, so -1 is the largest.
+        if (position instanceof StartPosition.AtLsn at && at.lsn().value() != -1) {
+            return new StartPosition.AtLsn(new Lsn(at.lsn().value() + 1), StartPosition.UNRESOLVED);
+        }
+        return new StartPosition.Latest();
+    }
+
+    /** Collects one page. */
+    private static final class Walk {
+
+        private final StreamScan scan;
+        private final Wanted wanted;
+        private final EventRenderer renderer;
+        private final List<Found> found = new ArrayList<>();
+
+        /** 1 towards newer events, -1 towards older ones. */
+        private final int step;
+
+        private long next;
+        private long bytes;
+        private boolean full;
+
+        Walk(StreamScan scan, Wanted wanted, int step) {
+            this.scan = scan;
+            this.wanted = wanted;
+            this.step = step;
+            this.renderer = wanted.selector().renderer(scan.stream().name());
+        }
+
+        /** @param stop the first offset in the direction of the walk that is not read */
+        Page page(long first, long stop) {
+            next = first;
+            while (isBefore(stop) && !full && (next == first || !scan.isSpent())) {
+                StoredBatch batch = scan.batchAt(next);
+                long batchStop = step > 0 ? Math.min(stop, batch.endOffset()) : Math.max(stop, batch.baseOffset() - 1);
+                if (wanted.selector().mayWant(BatchCodec.header(batch.encoded()))) {
+                    read(new LogBatch(batch), batchStop);
+                } else {
+                    next = batchStop;
+                }
+            }
+            boolean complete = !isBefore(stop);
+            return new Page(
+                    found, step > 0 ? scan.range(first, next, complete) : scan.range(next + 1, first + 1, complete));
+        }
+
+        private boolean isBefore(long stop) {
+            return step > 0 ? next < stop : next > stop;
+        }
+
+        /** Reads at least one event, unless the page is full. */
+        private void read(LogBatch batch, long stop) {
+            EventSelector.InBatch selected = wanted.selector().new InBatch(batch);
+            boolean evaluatesValues = wanted.selector().evaluatesValues();
+            while (isBefore(stop) && !full) {
+                int i = Math.toIntExact(next - batch.baseOffset());
+                boolean isSelected = selected.has(i);
+                if (isSelected && !add(batch, selected.filterError(i))) {
+                    full = true;
+                    return;
+                }
+                next += step;
+                if (isSelected || evaluatesValues) {
+                    scan.spend(batch.columns().bodyLength(i));
+                    full = found.size() == wanted.limit() || scan.isSpent();
+                }
+            }
+        }
+
+        /** Returns false if the event does not fit into the page. */
+        private boolean add(LogBatch batch, Optional<String> filterError) {
+            GroupEvent stored = new GroupEvent(batch, Math.toIntExact(next - batch.baseOffset()), next);
+            RenderedEvent event = renderer.renderOrError(stored);
+            byte[] json = wanted.form().apply(event, stored);
+            bytes += json.length;
+            return (found.isEmpty() || bytes <= ResponseMemory.MAX_EVENT_BYTES)
+                    && found.add(new Found(json, filterError.filter(error -> !event.isShaped())));
+        }
+    }
+}

@@ -1,0 +1,182 @@
+package dev.penstock.broker.engine.events;
+
+import dev.penstock.broker.engine.planning.GroupFilter;
+import dev.penstock.broker.engine.planning.LogBatch;
+import dev.penstock.broker.expressions.FilterResult;
+import dev.penstock.storage.model.Action;
+import dev.penstock.storage.model.BatchHeader;
+import dev.penstock.storage.model.EventFilter;
+import dev.penstock.storage.model.EventSubject;
+import dev.penstock.storage.model.QueueConfig;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Selects the events of a stream that a reader gets: those it asks for, among those it may see. An expression that
+ * fails on an event lets it through where it was asked for, as that of a group does, and withholds it where it limits
+ * what may be seen. Immutable.
+ *
+ * @param asked empty = all
+ * @param granted empty = all
+ * @param queues whether the messages to the queue of this name may be seen
+ * @param exclusiveRows whether the rows of backfills for one group are selected
+ * @param transforms what the reader gets of the selected events
+ */
+public record EventSelector(
+        Optional<GroupFilter> asked,
+        Optional<GroupFilter> granted,
+        Predicate<String> queues,
+        boolean exclusiveRows,
+        ReaderTransforms transforms) {
+
+    /** Selects events that are not transformed. */
+    public EventSelector(
+            Optional<GroupFilter> asked,
+            Optional<GroupFilter> granted,
+            Predicate<String> queues,
+            boolean exclusiveRows) {
+        this(asked, granted, queues, exclusiveRows, ReaderTransforms.NONE);
+    }
+
+    /** The log as it is, with the messages to all queues. */
+    public static final EventSelector ALL = withQueues(queue -> true);
+
+    /** The log without a filter, but with the messages to these queues only. */
+    public static EventSelector withQueues(Predicate<String> queues) {
+        return new EventSelector(Optional.empty(), Optional.empty(), queues, true);
+    }
+
+    /** For a reader that may see the whole stream. Throws {@link IllegalArgumentException} saying what is wrong with the filter. */
+    public static EventSelector of(EventFilter asked) {
+        boolean named = namesMessages(asked);
+        return new EventSelector(compile(asked), Optional.empty(), queue -> named, false);
+    }
+
+    /**
+     * For a reader that may see what {@code granted} selects. It gets messages to queues only if that filter names them,
+     * because the reader chooses {@code asked} itself. Throws as {@link #of(EventFilter)} does.
+     */
+    public static EventSelector of(EventFilter asked, EventFilter granted) {
+        boolean named = namesMessages(granted);
+        return new EventSelector(compile(asked), compile(granted), queue -> named, false);
+    }
+
+    public EventSelector with(ReaderTransforms given) {
+        return new EventSelector(asked, granted, queues, exclusiveRows, given);
+    }
+
+    EventRenderer renderer(String stream) {
+        return new EventRenderer(stream, transforms.inOrder());
+    }
+
+    private static boolean namesMessages(EventFilter filter) {
+        return filter.actions().contains(Action.MESSAGE.word());
+    }
+
+    private static Optional<GroupFilter> compile(EventFilter filter) {
+        return filter.equals(EventFilter.ALL) ? Optional.empty() : Optional.of(GroupFilter.compile(filter));
+    }
+
+    boolean evaluatesValues() {
+        return asked.filter(GroupFilter::evaluatesValues).isPresent()
+                || granted.filter(GroupFilter::evaluatesValues).isPresent();
+    }
+
+    /** False if the header shows that the batch has no event that is asked for. */
+    boolean mayWant(BatchHeader header) {
+        for (boolean wanted : subjects(asked, header)) {
+            if (wanted) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean[] subjects(Optional<GroupFilter> filter, BatchHeader header) {
+        if (filter.isPresent()) {
+            return filter.get().subjects(exclusiveRows ? forAllGroups(header) : header);
+        }
+        boolean[] all = new boolean[header.subjects().size()];
+        Arrays.fill(all, true);
+        return all;
+    }
+
+    private static BatchHeader forAllGroups(BatchHeader of) {
+        return new BatchHeader(
+                of.source(),
+                of.database(),
+                of.previous(),
+                of.first(),
+                of.last(),
+                of.endLsn(),
+                of.endsTransaction(),
+                of.eventCount(),
+                of.maxCommitMicros(),
+                of.subjects());
+    }
+
+    /** The selection within one batch. */
+    final class InBatch {
+        private final LogBatch batch;
+        private final boolean[] askedSubjects;
+
+        /** The subjects that the reader may see. */
+        private final boolean[] visibleSubjects;
+
+        private final GrantedValues grantedValues = new GrantedValues(transforms.granted());
+
+        InBatch(LogBatch batch) {
+            this.batch = batch;
+            this.askedSubjects = subjects(asked, batch.header());
+            this.visibleSubjects = subjects(granted, batch.header());
+            boolean isVisible = exclusiveRows || batch.header().groupId() == 0;
+            for (int i = 0; i < visibleSubjects.length; i++) {
+                visibleSubjects[i] &=
+                        isVisible && !isHiddenQueue(batch.header().subjects().get(i));
+            }
+        }
+
+        private boolean isHiddenQueue(EventSubject subject) {
+            return subject.kind() == EventSubject.Type.MESSAGE
+                    && QueueConfig.isPrefix(subject.name())
+                    && !queues.test(QueueConfig.groupOf(subject.name()));
+        }
+
+        /** False if no event of the batch can be wanted, whatever its values. */
+        boolean mayHaveSome() {
+            for (int subject = 0; subject < visibleSubjects.length; subject++) {
+                if (askedSubjects[subject] && visibleSubjects[subject]) {
+                    return true;
+                }
+            }
+            return false;
+        }
+
+        boolean has(int i) {
+            return visibleSubjects[batch.columns().subject(i)]
+                    && granted.filter(filter -> !isGranted(filter, i)).isEmpty()
+                    && asked.filter(filter -> !isAsked(filter, i)).isEmpty();
+        }
+
+        private boolean isAsked(GroupFilter filter, int i) {
+            if (!filter.evaluatesValues() || !grantedValues.differFromStored(batch, i)) {
+                return filter.matches(askedSubjects, batch, i);
+            }
+            return askedSubjects[batch.columns().subject(i)]
+                    && filter.wants(batch, i)
+                    && grantedValues.maySatisfy(filter.where().orElseThrow(), batch, i);
+        }
+
+        /** Returns why the expression that was asked for fails on the stored event, if it does. Not for a token. */
+        Optional<String> filterError(int i) {
+            return asked.map(filter -> filter.evaluate(batch, i))
+                    .filter(result -> result.verdict() == FilterResult.Verdict.FAILED)
+                    .map(FilterResult::reason);
+        }
+
+        private boolean isGranted(GroupFilter filter, int i) {
+            return filter.wants(batch, i) && filter.evaluate(batch, i).verdict() == FilterResult.Verdict.MATCHES;
+        }
+    }
+}

@@ -1,0 +1,63 @@
+package dev.penstock.broker.engine.events;
+
+import dev.penstock.broker.engine.planning.LogBatch;
+import dev.penstock.broker.expressions.EventAt;
+import dev.penstock.broker.expressions.FilterResult;
+import dev.penstock.broker.expressions.Where;
+import dev.penstock.broker.expressions.transforms.ColumnRewriter;
+import dev.penstock.broker.expressions.transforms.EventBody;
+import dev.penstock.broker.expressions.transforms.Transform;
+import dev.penstock.broker.expressions.transforms.TransformFailed;
+import dev.penstock.storage.model.EventBatch;
+import dev.penstock.storage.model.EventSubject;
+import dev.penstock.storage.model.MessageColumns;
+import java.util.List;
+
+/**
+ * Evaluates the expression of a reader on events as its token shows them. On the stored values an expression such as {@code
+ * record.secret < 'm'} would reveal a hidden column bit by bit. One thread.
+ */
+final class GrantedValues {
+
+    private final ColumnRewriter rewriter;
+
+    GrantedValues(Transform granted) {
+        this.rewriter = new ColumnRewriter(List.of(granted));
+    }
+
+    boolean differFromStored(LogBatch batch, int i) {
+        return !rewriter.rules(subject(batch, i)).isEmpty();
+    }
+
+    /** An event that cannot be transformed is selected, so that the reader gets the error. */
+    boolean maySatisfy(Where where, LogBatch batch, int i) {
+        try {
+            EventBody body = rewriter.rewrite(subject(batch, i), EventRenderer.storedBody(batch, i));
+            EventAt shown = new EventAt(batch.header(), alone(batch.columns(), i, body), 0, body::bytes);
+            return where.evaluate(shown).verdict() != FilterResult.Verdict.DOES_NOT_MATCH;
+        } catch (TransformFailed failed) {
+            return true;
+        }
+    }
+
+    private static EventSubject subject(LogBatch batch, int i) {
+        return batch.header().subjects().get(batch.columns().subject(i));
+    }
+
+    /** Returns the index of a batch that has only this event, without the hashes of its key. */
+    private static EventBatch.Columns alone(EventBatch.Columns all, int i, EventBody body) {
+        return new EventBatch.Columns(
+                new int[] {all.epochs()[i]},
+                new long[] {all.commitLsns()[i]},
+                new long[] {all.ordinals()[i]},
+                new byte[] {all.actions()[i]},
+                new int[] {all.subject(i)},
+                new long[] {all.commitMicros(i)},
+                new int[] {all.xid(i)},
+                new long[1],
+                new long[1],
+                new boolean[] {all.barrier(i)},
+                new int[] {body.from(), body.to()},
+                MessageColumns.NONE);
+    }
+}

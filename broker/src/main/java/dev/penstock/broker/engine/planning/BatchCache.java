@@ -1,0 +1,109 @@
+package dev.penstock.broker.engine.planning;
+
+import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.RedrivenOffset;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Caches the batches read last, decoded, so that many groups and readers at the end of a log share them. Batches never
+ * change, so a cached one is never stale. Thread-safe; the lock covers look-ups only, never reading or decoding.
+ */
+public final class BatchCache {
+
+    private record Key(int streamId, long baseOffset) {
+        // Each event that is read looks for its batch. Without the optimizing compiler those of a record take a
+        // microsecond.
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Key key && key.streamId == streamId && key.baseOffset == baseOffset;
+        }
+
+        @Override
+        public int hashCode() {
+            return 31 * streamId + Long.hashCode(baseOffset);
+        }
+    }
+
+    private final long maxBytes;
+    private final Map<Key, LogBatch> byAge = new LinkedHashMap<>(64, 0.75f, true);
+    private final Map<Integer, TreeMap<Long, LogBatch>> byOffset = new HashMap<>();
+    private long bytes;
+
+    public BatchCache(long maxBytes) {
+        this.maxBytes = maxBytes;
+    }
+
+    /** The batch that holds {@code offset}, from the cache or the view; empty if the view holds none. */
+    @SuppressWarnings("UnusedVariable") // the assignment of null is for the garbage collector
+    public Optional<LogBatch> at(MachineView view, int streamId, long offset) {
+        LogBatch cached = cached(streamId, offset);
+        if (cached != null && cached.bodyBytes() > LargeEventTurn.LARGE_BYTES) {
+            int bodyBytes = cached.bodyBytes();
+            // The wait must not keep a batch in memory that the cache evicts meanwhile.
+            cached = null;
+            LargeEventTurn.awaitFor(bodyBytes);
+            cached = cached(streamId, offset);
+        }
+        if (cached != null) {
+            return Optional.of(cached);
+        }
+        Optional<LogBatch> read = LogBatch.read(view, streamId, offset);
+        read.ifPresent(batch -> {
+            LargeEventTurn.awaitFor(batch.bodyBytes());
+            remember(streamId, batch);
+        });
+        return read;
+    }
+
+    /** The event of the group's message at {@code offset}; empty if it is not stored any more. */
+    public Optional<GroupEvent> event(MachineView view, GroupState group, long offset) {
+        if (!RedrivenOffset.isRedriven(offset)) {
+            return at(view, group.streamId(), offset)
+                    .map(batch -> new GroupEvent(batch, Math.toIntExact(offset - batch.baseOffset()), offset));
+        }
+        return view.deadLetter(group, RedrivenOffset.deadLetter(offset))
+                .flatMap(deadLetter -> at(view, deadLetter.streamId(), deadLetter.number())
+                        .map(batch -> new GroupEvent(batch, 0, deadLetter.offset(), Optional.of(deadLetter))));
+    }
+
+    private synchronized @Nullable LogBatch cached(int streamId, long offset) {
+        TreeMap<Long, LogBatch> stream = byOffset.get(streamId);
+        if (stream == null) {
+            return null;
+        }
+        Map.Entry<Long, LogBatch> found = stream.floorEntry(offset);
+        if (found == null || found.getValue().endOffset() <= offset) {
+            return null;
+        }
+        return byAge.get(new Key(streamId, found.getKey()));
+    }
+
+    private synchronized void remember(int streamId, LogBatch batch) {
+        Key key = new Key(streamId, batch.baseOffset());
+        if (byAge.putIfAbsent(key, batch) != null) {
+            return;
+        }
+        byOffset.computeIfAbsent(streamId, id -> new TreeMap<>()).put(batch.baseOffset(), batch);
+        bytes += batch.weightBytes();
+        evict();
+    }
+
+    private void evict() {
+        var oldest = byAge.entrySet().iterator();
+        while (bytes > maxBytes && byAge.size() > 1) {
+            Map.Entry<Key, LogBatch> victim = oldest.next();
+            oldest.remove();
+            TreeMap<Long, LogBatch> stream = byOffset.get(victim.getKey().streamId());
+            if (stream != null) {
+                stream.remove(victim.getKey().baseOffset());
+            }
+            bytes -= victim.getValue().weightBytes();
+        }
+    }
+}

@@ -1,0 +1,29 @@
+package dev.penstock.broker.engine.planning;
+
+import dev.penstock.storage.model.DeadLetter;
+import java.util.Optional;
+
+/**
+ * The event of a group's message, with the batch that holds it: of the group's stream, or, for a redriven message, of
+ * the dead letters' stream.
+ *
+ * @param index of it in the batch
+ * @param offset of the message in the group
+ * @param deadLetter of a redriven message; else empty
+ */
+public record GroupEvent(LogBatch batch, int index, long offset, Optional<DeadLetter> deadLetter) {
+
+    /** An event of the group's stream. */
+    public GroupEvent(LogBatch batch, int index, long offset) {
+        this(batch, index, offset, Optional.empty());
+    }
+
+    /** The offset by which clients know it. */
+    public long shownOffset() {
+        return batch.numbering().shown(offset);
+    }
+
+    public int bodyLength() {
+        return batch.columns().bodyLength(index);
+    }
+}

@@ -1,0 +1,266 @@
+package dev.penstock.broker.engine.planning;
+
+import dev.penstock.broker.expressions.EventAt;
+import dev.penstock.broker.expressions.EventShape;
+import dev.penstock.broker.expressions.FilterResult;
+import dev.penstock.broker.expressions.Where;
+import dev.penstock.storage.model.Action;
+import dev.penstock.storage.model.BatchHeader;
+import dev.penstock.storage.model.EventFilter;
+import dev.penstock.storage.model.EventSubject;
+import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.QueueConfig;
+import dev.penstock.storage.model.SendOptions;
+import dev.penstock.storage.model.TableFilter;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A group's filter, compiled. Evaluated on the leader by the planner, never in apply. Immutable.
+ *
+ * <p>The contract: a {@code tables} filter matches row events and truncates of these tables; a logical message reaches a
+ * group only if it has no tables filter or names the action; a gap passes every filter. Of what is left the expression
+ * decides; an event on which it fails matches. In
+ * mode rows no deletion and no truncate is wanted. Messages to queues are their queues' own: a group over changes gets them only
+ * if it names the action. A queue that is sent to gets the messages of its own name, and gaps. The rows of
+ * a backfill for one group match only the filter {@linkplain #of of} that group.
+ */
+public final class GroupFilter {
+
+    /** Actions that leave no row to deliver. */
+    private static final Set<Action> NO_ROWS = Set.of(Action.DELETE, Action.TRUNCATE);
+
+    /** Limits for evaluating a batch by values outside of a plan: some 20 events. */
+    private static final int MAX_LOOKED_AT = 200;
+
+    private static final long LOOK_BUDGET = 4 << 10;
+
+    private static final FilterResult MATCHES = new FilterResult(FilterResult.Verdict.MATCHES, "", 0);
+
+    private final TableFilter tables;
+    private final Set<Action> actions;
+    private final boolean namesMessages;
+
+    private final @Nullable Where where;
+    /** The text of {@link #where}; empty without it. */
+    private final String expression;
+
+    private final @Nullable GroupState queue;
+
+    /** 0 if the filter belongs to no group. */
+    private final int groupId;
+
+    private GroupFilter(
+            TableFilter tables,
+            Set<Action> actions,
+            boolean namesMessages,
+            @Nullable Where where,
+            String expression,
+            @Nullable GroupState queue,
+            int groupId) {
+        this.groupId = groupId;
+        this.tables = tables;
+        this.actions = actions;
+        this.namesMessages = namesMessages;
+        this.where = where;
+        this.expression = expression;
+        this.queue = queue;
+    }
+
+    /** The filter of a group as it is. Throws as {@link #compile} does. */
+    public static GroupFilter of(GroupState group) {
+        return group.config().queue().isPresent()
+                ? new GroupFilter(
+                        new TableFilter(List.of()), EnumSet.of(Action.MESSAGE), true, null, "", group, group.id())
+                : compile(group.config().filter(), group.config().mode(), group.id());
+    }
+
+    /** Empty if a newer version made the filter and this node cannot read it. */
+    public static Optional<GroupFilter> ifReadable(GroupState group) {
+        try {
+            return Optional.of(of(group));
+        } catch (IllegalArgumentException unreadable) {
+            return Optional.empty();
+        }
+    }
+
+    /** Throws {@link IllegalArgumentException} saying which part cannot be understood; of an expression, where in it. */
+    public static GroupFilter compile(GroupConfig config) {
+        return compile(config.filter(), config.mode(), 0);
+    }
+
+    /** Compiles a filter for the mode changes. */
+    public static GroupFilter compile(EventFilter filter) {
+        return compile(filter, GroupConfig.Mode.CHANGES, 0);
+    }
+
+    private static GroupFilter compile(EventFilter filter, GroupConfig.Mode mode, int groupId) {
+        TableFilter tables = new TableFilter(filter.tables());
+        Set<Action> actions = EnumSet.noneOf(Action.class);
+        for (String word : filter.actions()) {
+            actions.add(actionOf(word));
+        }
+        boolean namesMessages = actions.contains(Action.MESSAGE);
+        if (mode == GroupConfig.Mode.ROWS && !Collections.disjoint(actions, NO_ROWS)) {
+            throw new IllegalArgumentException(
+                    "expected no action delete or truncate in mode rows, which delivers rows as"
+                            + " they are now; the mode changes has them");
+        }
+        if (actions.isEmpty()) {
+            actions = EnumSet.allOf(Action.class);
+            if (mode == GroupConfig.Mode.ROWS) {
+                actions.removeAll(NO_ROWS);
+            }
+        }
+        Where where = filter.where().isEmpty() ? null : Where.compile(filter.where());
+        return new GroupFilter(tables, actions, namesMessages, where, filter.where(), null, groupId);
+    }
+
+    private static Action actionOf(String word) {
+        for (Action action : Action.values()) {
+            if (action.word().equals(word)) {
+                return action;
+            }
+        }
+        throw new IllegalArgumentException(
+                "expected an action (insert, update, delete, truncate, read, message), but got '" + word + "'");
+    }
+
+    /** Whether each of the batch's subjects can match at all, by number. */
+    public boolean[] subjects(BatchHeader header) {
+        List<EventSubject> subjects = header.subjects();
+        boolean[] wanted = new boolean[subjects.size()];
+        boolean isForOther = header.groupId() != 0 && header.groupId() != groupId;
+        for (int i = 0; i < wanted.length; i++) {
+            wanted[i] = !isForOther && wants(subjects.get(i));
+        }
+        return wanted;
+    }
+
+    /** Whether the batch has events that match, or it would take long to find out. */
+    public boolean mayMatch(LogBatch batch) {
+        if (batch.size() > MAX_LOOKED_AT) {
+            return true;
+        }
+        boolean[] wanted = subjects(batch.header());
+        ValueFilter values = new ValueFilter(this, LOOK_BUDGET);
+        for (int i = 0; i < batch.size(); i++) {
+            if (wanted[batch.columns().subject(i)]
+                    && wants(batch, i)
+                    && (values.isSpent() || values.matches(batch, i))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** How many events from one offset to another match; both lie in the batch. */
+    public long count(LogBatch batch, long from, long to) {
+        boolean[] wanted = subjects(batch.header());
+        long count = 0;
+        for (long offset = UnorderedGrantPlanner.any(wanted) ? from : to; offset < to; offset++) {
+            if (matches(wanted, batch, Math.toIntExact(offset - batch.baseOffset()))) {
+                count++;
+            }
+        }
+        return count;
+    }
+
+    /** @param wanted the batch's {@link #subjects} */
+    public boolean matches(boolean[] wanted, LogBatch batch, int i) {
+        return wanted[batch.columns().subject(i)]
+                && wants(batch, i)
+                && (where == null || new ValueFilter(this, ValueFilter.BUDGET).matches(batch, i));
+    }
+
+    /** Whether an event of the subject can match at all. */
+    boolean wants(EventSubject subject) {
+        return switch (subject.kind()) {
+            case TABLE -> queue == null && tables.wants(subject.schema(), subject.name());
+            case MESSAGE -> queue == null ? wantsPrefix(subject.name()) : isOwn(queue, subject.name());
+            case SOURCE -> true;
+        };
+    }
+
+    private boolean wantsPrefix(String prefix) {
+        return namesMessages || (tables.isEmpty() && !QueueConfig.isPrefix(prefix));
+    }
+
+    private static boolean isOwn(GroupState queue, String prefix) {
+        return QueueConfig.isPrefixOf(prefix, queue.name(), queue.config().ordering() == GroupConfig.Ordering.KEY);
+    }
+
+    /** Whether an event of a matching subject is wanted by its index. A queue does not want duplicates. */
+    public boolean wants(LogBatch batch, int i) {
+        return wants(batch.columns().action(i)) && (queue == null || !batch.isDuplicate(i));
+    }
+
+    /**
+     * Whether all events have the same delay, so that they become available in order. In other queues each message may
+     * have its own.
+     */
+    public boolean hasSingleDelay() {
+        return queue == null || queue.config().ordering() == GroupConfig.Ordering.KEY;
+    }
+
+    /**
+     * Log time from which the event may be delivered: its append plus the delay of its sender, or else of its group. In
+     * an ordered queue all have the same delay, or a message would overtake an earlier one of its group.
+     *
+     * @param groupDelayMillis of the group as it is now: it may change while the filter stays
+     */
+    public long dueMillis(LogBatch batch, int i, long groupDelayMillis) {
+        SendOptions options =
+                hasSingleDelay() ? SendOptions.NONE : batch.columns().messages().of(i);
+        long delayMillis = options.hasDelay() ? options.delaySeconds() * 1_000L : groupDelayMillis;
+        return delayMillis == 0 ? 0 : batch.stampMillis() + delayMillis;
+    }
+
+    public boolean wants(Action action) {
+        return action == Action.GAP || actions.contains(action);
+    }
+
+    /** Whether events are evaluated by their values too. */
+    public boolean evaluatesValues() {
+        return where != null;
+    }
+
+    /** False if the filter selects no event of this shape, whatever its values. */
+    public boolean mayMatch(EventShape shape) {
+        boolean ofSubject = shape.table().map(tables::wants).orElseGet(() -> namesMessages || tables.isEmpty());
+        return ofSubject && wants(shape.action()) && (where == null || where.mayBeTrue(shape));
+    }
+
+    public Optional<Where> where() {
+        return Optional.ofNullable(where);
+    }
+
+    /** Columns that the expression asks for. */
+    public Set<String> columns() {
+        return where == null ? Set.of() : where.columns();
+    }
+
+    /** Columns whose old values the expression asks for. */
+    public Set<String> oldValues() {
+        return where == null ? Set.of() : where.oldValues();
+    }
+
+    /** Filters with the same expression evaluate values alike. */
+    String expression() {
+        return expression;
+    }
+
+    /** Evaluates the values of an event whose subject and action match. A gap has none. */
+    public FilterResult evaluate(LogBatch batch, int i) {
+        if (where == null || batch.columns().action(i) == Action.GAP) {
+            return MATCHES;
+        }
+        return where.evaluate(new EventAt(
+                batch.header(), batch.columns(), i, () -> batch.decoded().bodies()));
+    }
+}

@@ -1,0 +1,99 @@
+package dev.penstock.broker.engine.planning;
+
+import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.KeyOrder;
+import dev.penstock.storage.model.RedrivenOffset;
+import java.util.HashSet;
+import java.util.Set;
+
+/**
+ * Decides whether a message of an ordered group is blocked: an earlier one with a key in common is blocked, unsettled,
+ * or granted to another receive of the same round.
+ */
+final class KeyBlocking {
+
+    private final MachineView view;
+    private final GroupState group;
+    private final BlockedEvents blocked;
+    private final UnsettledKeys unsettled;
+    private final Set<Long> keysOut = new HashSet<>();
+    private final Set<Long> subjectsOut = new HashSet<>();
+
+    KeyBlocking(MachineView view, GroupState group, BlockedEvents blocked) {
+        this.view = view;
+        this.group = group;
+        this.blocked = blocked;
+        this.unsettled = new UnsettledKeys(view, group);
+    }
+
+    /** The picked messages go to a receive of their own. */
+    void granted(KeyedPicks picks) {
+        keysOut.addAll(picks.keys);
+        subjectsOut.addAll(picks.subjects);
+    }
+
+    boolean isBlocked(KeyOrder order, long offset, KeyedPicks picks) {
+        boolean redriven = RedrivenOffset.isRedriven(offset);
+        return (!redriven && blocked.holds(order, offset))
+                || isOut(order)
+                || picks.barriers.contains(order.subject())
+                || (order.isBarrier() && (picks.subjects.contains(order.subject()) || waitsForOthers(order, offset)))
+                || isBehind(order.key(), offset, picks)
+                || (order.hasOldKey() && isBehind(order.oldKey(), offset, picks))
+                || (!order.isBarrier() && isBehind(order.subject(), offset, picks))
+                || (order.isBarrier() && !redriven && !blocked.reportsSubject(order.subject(), offset));
+    }
+
+    /** True if a receive planned before in this round has the key. */
+    private boolean isOut(KeyOrder order) {
+        return keysOut.contains(order.subject())
+                || keysOut.contains(order.key())
+                || (order.oldKey() != 0 && keysOut.contains(order.oldKey()))
+                || (order.isBarrier() && subjectsOut.contains(order.subject()));
+    }
+
+    /**
+     * An earlier message of the key is unsettled, and does not precede this one in the same response. Redriven messages
+     * come before all of the log, but would follow it in a response.
+     */
+    private boolean isBehind(long key, long offset, KeyedPicks picks) {
+        if (key == 0 || group.unsettledRows() == 0) {
+            return false;
+        }
+        boolean redriven = RedrivenOffset.isRedriven(offset);
+        if (!redriven && group.redriven() > 0 && isRedrivenUnsettled(key)) {
+            return true;
+        }
+        long from = redriven ? RedrivenOffset.BASE : picks.outBelow.getOrDefault(key, 0L);
+        for (long before : unsettled.ofKey(key, from, offset, picks.retries.size() + 1)) {
+            if (!picks.retries.containsKey(before)) {
+                return true;
+            }
+        }
+        if (!redriven) {
+            picks.outBelow.merge(key, offset, Math::max);
+        }
+        return false;
+    }
+
+    private boolean isRedrivenUnsettled(long key) {
+        return !unsettled.ofKey(key, RedrivenOffset.BASE, Long.MAX_VALUE, 1).isEmpty();
+    }
+
+    /** A redriven truncate waits only for messages redriven before it: those of the log wait for it. */
+    private boolean waitsForOthers(KeyOrder barrier, long offset) {
+        if (!RedrivenOffset.isRedriven(offset)) {
+            return isSubjectUnsettled(barrier, offset);
+        }
+        return view.unsettled(group, RedrivenOffset.BASE, 1, message -> true)
+                        .get(0)
+                        .offset()
+                < offset;
+    }
+
+    private boolean isSubjectUnsettled(KeyOrder barrier, long offset) {
+        int itself = view.unsettled(group, offset).isPresent() ? 1 : 0;
+        return unsettled.countOfSubject(barrier.subject()) > itself;
+    }
+}

@@ -1,0 +1,115 @@
+package dev.penstock.broker.engine.planning;
+
+import dev.penstock.storage.codec.BatchCodec;
+import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.BatchHeader;
+import dev.penstock.storage.model.EventBatch;
+import dev.penstock.storage.model.Numbering;
+import dev.penstock.storage.model.StoredBatch;
+import java.util.BitSet;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A stored batch with its header and index decoded; bodies are decoded when first asked for, so that reading past
+ * unwanted events never decompresses one. Thread-safe.
+ */
+public final class LogBatch {
+
+    private final StoredBatch stored;
+    private final BatchHeader header;
+    private final EventBatch.Columns columns;
+    private final BitSet duplicates = new BitSet();
+    private final FilterVerdicts verdicts;
+    private volatile @Nullable EventBatch decoded;
+
+    public LogBatch(StoredBatch stored) {
+        this.stored = stored;
+        this.header = BatchCodec.header(stored.encoded());
+        this.columns = BatchCodec.columns(stored.encoded());
+        this.verdicts = new FilterVerdicts(header.eventCount());
+        stored.duplicates().forEach(duplicates::set);
+    }
+
+    /** Reads the batch that holds the offset. For a large one it waits for the {@link LargeEventTurn}. */
+    public static Optional<LogBatch> read(MachineView view, int streamId, long offset) {
+        return view.batchAt(streamId, offset, LargeEventTurn::awaitFor).map(LogBatch::new);
+    }
+
+    public long baseOffset() {
+        return stored.baseOffset();
+    }
+
+    public long endOffset() {
+        return stored.endOffset();
+    }
+
+    public Numbering numbering() {
+        return stored.numbering();
+    }
+
+    public BatchHeader header() {
+        return header;
+    }
+
+    public EventBatch.Columns columns() {
+        return columns;
+    }
+
+    /** Raft index of its append. */
+    public long logIndex() {
+        return stored.logIndex();
+    }
+
+    /** Wall-clock time of its append, milliseconds, for people. */
+    public long wallMillis() {
+        return stored.wallMillis();
+    }
+
+    /** Log time at which it was appended, milliseconds. */
+    public long stampMillis() {
+        return stored.stampMillis();
+    }
+
+    /** Whether the event is a duplicate of an earlier message to its queue, by the log's decision. */
+    public boolean isDuplicate(int i) {
+        return duplicates.get(i);
+    }
+
+    public int size() {
+        return header.eventCount();
+    }
+
+    public EventBatch decoded() {
+        EventBatch batch = decoded;
+        LargeEventTurn.awaitFor(bodyBytes());
+        return batch != null ? batch : decodeOnce();
+    }
+
+    /** The readers of one round come to a new batch together. */
+    private synchronized EventBatch decodeOnce() {
+        EventBatch batch = decoded;
+        if (batch == null) {
+            batch = new EventBatch(header, columns, BatchCodec.bodies(stored.encoded(), columns));
+            decoded = batch;
+        }
+        return batch;
+    }
+
+    FilterVerdicts verdicts() {
+        return verdicts;
+    }
+
+    boolean isDecoded() {
+        return decoded != null;
+    }
+
+    int bodyBytes() {
+        return columns.bodyStart(size());
+    }
+
+    /** Heap bytes to reckon with once the bodies are decoded: encoded form, bodies, about 60 bytes of index an event, verdicts. */
+    long weightBytes() {
+        return stored.encoded().length + (long) bodyBytes() + (60L + FilterVerdicts.MAX_EXPRESSIONS) * size() + 512;
+    }
+}

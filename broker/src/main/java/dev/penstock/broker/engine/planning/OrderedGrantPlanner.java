@@ -1,0 +1,342 @@
+package dev.penstock.broker.engine.planning;
+
+import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.DelayPlan;
+import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.KeyOrder;
+import dev.penstock.storage.model.KeyPlan;
+import dev.penstock.storage.model.StreamState;
+import dev.penstock.storage.model.UnsettledMessage;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Plans the grants of an ordered group. First released and expired messages, then events whose keys were blocked, then
+ * new events. An event is granted if no earlier one with a key in common is unsettled or blocked, unless that one
+ * precedes it in the same response; else it is blocked, and its keys with it ({@link BlockedEvents}). A barrier is granted
+ * alone, once nothing of its subject is unsettled or blocked before it. A delayed event ends the plan: all that follow
+ * have to wait longer.
+ *
+ * <p>Reads the applied state and the log; changes only the blocked events. Apply checks every plan.
+ */
+public final class OrderedGrantPlanner implements GrantPlanner {
+
+    /** Ready messages read in one plan: most may be blocked by others in flight. */
+    private static final int READY_BUDGET = 2_000;
+
+    /** Blocked keys checked in one plan. */
+    private static final int WAITING_BUDGET = 10_000;
+
+    private final MachineView view;
+    private final GroupState group;
+    private final GroupFilter filter;
+    private final ValueFilter values;
+    private final EventOrders orders;
+    private final @Nullable RowVersions versions;
+    private final BatchCache batches;
+    private final BlockedEvents blocked;
+    private final KeyBlocking blocking;
+    private final long end;
+    private final long nowMillis;
+    private long notBeforeMillis = GrantPlan.NOW;
+    private long retryFrom;
+    private int room;
+
+    /**
+     * @param blocked of this group's generation and plan version, from the state's read position on
+     * @param maxInFlight messages the group may have under lease
+     * @param nowMillis log time
+     */
+    public OrderedGrantPlanner(
+            MachineView view,
+            GroupState group,
+            GroupFilter filter,
+            BatchCache batches,
+            BlockedEvents blocked,
+            int maxInFlight,
+            long nowMillis,
+            Effort effort) {
+        this.view = view;
+        this.group = group;
+        this.filter = filter;
+        this.values = new ValueFilter(filter, effort.valueBudget);
+        this.orders = EventOrders.of(group.config());
+        this.batches = batches;
+        this.blocked = blocked;
+        this.blocking = new KeyBlocking(view, group, blocked);
+        this.nowMillis = nowMillis;
+        StreamState stream = view.stream(group.streamId()).orElseThrow();
+        this.end = stream.end();
+        this.versions = group.config().mode() == GroupConfig.Mode.ROWS
+                ? new RowVersions(view, group, filter, values, batches, end, nowMillis)
+                : null;
+        blocked.trimmedTo(Math.max(stream.earliest(), group.startOffset()));
+        this.retryFrom = blocked.readyLook.from();
+        this.room = (int) Math.max(0, maxInFlight - group.leased());
+    }
+
+    @Override
+    public GrantPlan next(int max, long maxBytes) {
+        long readPosition = blocked.readPosition();
+        KeyedPicks picks = new KeyedPicks(Math.min(max, room), maxBytes);
+        readOn();
+        boolean readyLeft = pickReady(picks);
+        boolean waitingLeft = pickWaiting(picks);
+        long budgetEnd = blocked.evaluated() + UnorderedGrantPlanner.READ_BUDGET;
+        boolean goesOn = pickFresh(picks, budgetEnd);
+        List<KeyOrder> freshOrders =
+                new ArrayList<>(picks.events.tailMap(readPosition).values());
+        Map<Long, KeyOrder> unblocked = picks.events.headMap(readPosition);
+        KeyPlan keys = new KeyPlan(
+                freshOrders,
+                toArray(unblocked.keySet()),
+                List.copyOf(unblocked.values()),
+                blocked.blocks(picks.count() > 0));
+        room -= picks.count();
+        blocking.granted(picks);
+        return new GrantPlan(
+                readPosition,
+                blocked.evaluated(),
+                toArray(picks.events.tailMap(readPosition).keySet()),
+                toArray(picks.retries.keySet()),
+                keys,
+                DelayPlan.NONE,
+                notBeforeMillis,
+                goesOn || readyLeft || waitingLeft || blocked.wantsReading() || blocked.wantsReporting());
+    }
+
+    @Override
+    public void accept(GrantPlan plan) {
+        blocked.proposed();
+        values.renew();
+    }
+
+    // ---- released or expired ----
+
+    /** True if it ended before all was read, though there was capacity left. */
+    private boolean pickReady(KeyedPicks picks) {
+        int looked = 0;
+        while (group.ready() > 0 && !picks.full) {
+            if (looked >= READY_BUDGET) {
+                blocked.readyLook.endedAt(retryFrom, view.appliedIndex());
+                return true;
+            }
+            List<UnsettledMessage> ready = view.ready(group, retryFrom, Math.min(READY_BUDGET, picks.max * 2));
+            if (ready.isEmpty()) {
+                return blocked.readyLook.isStale(view.appliedIndex());
+            }
+            for (UnsettledMessage message : ready) {
+                looked++;
+                if (!blocking.isBlocked(message.order(), message.offset(), picks)) {
+                    if (!picks.takeRetry(message, bodyLength(message.offset()))) {
+                        break;
+                    }
+                    // What waits behind it may follow it in this response.
+                    for (long key : message.order().waitingKeys()) {
+                        blocked.candidateAgain(key);
+                    }
+                }
+                retryFrom = message.offset() + 1;
+            }
+        }
+        blocked.readyLook.restart();
+        return false;
+    }
+
+    // ---- what waited ----
+
+    /** True if it ended before all was read, though there was capacity left. */
+    private boolean pickWaiting(KeyedPicks picks) {
+        List<Long> again = new ArrayList<>();
+        int looked = 0;
+        while (!picks.full && looked < WAITING_BUDGET) {
+            Long key = blocked.nextCandidate();
+            if (key == null) {
+                break;
+            }
+            looked++;
+            if (!pickLine(picks, key)) {
+                again.add(key);
+            }
+        }
+        boolean left = !picks.full && blocked.hasCandidates();
+        again.forEach(blocked::candidateAgain);
+        return left;
+    }
+
+    /** False if the key must be checked again. */
+    private boolean pickLine(KeyedPicks picks, long key) {
+        BlockedOffsets line = blocked.line(key);
+        while (line != null && !line.isEmpty()) {
+            long offset = line.first();
+            LogBatch batch = batchAt(offset);
+            int i = (int) (offset - batch.baseOffset());
+            KeyOrder order = values.order(orders, batch, i, EventOrders.subjects(batch));
+            if (!blocked.isFirst(order, offset) || blocking.isBlocked(order, offset, picks)) {
+                return true;
+            }
+            if (isSupersededInLine(batch, i, line)) {
+                blocked.leaveOut(order, key);
+                line = blocked.line(key);
+                continue;
+            }
+            if (!picks.take(offset, order, batch.columns().bodyLength(i))) {
+                return false;
+            }
+            blocked.take(order);
+            blocked.noteOut(order, offset);
+            line = blocked.line(key);
+        }
+        return true;
+    }
+
+    /** In mode rows: what waits next behind the same key is a newer version of the same row. */
+    private boolean isSupersededInLine(LogBatch batch, int i, BlockedOffsets line) {
+        if (versions == null || line.size() < 2) {
+            return false;
+        }
+        LogBatch next = batchAt(line.second());
+        return versions.supersedes(next, (int) (line.second() - next.baseOffset()), batch, i);
+    }
+
+    /** Reads the blocked events of keys that have none in memory. */
+    private void readOn() {
+        if (!blocked.wantsReading()) {
+            return;
+        }
+        long at = blocked.readFrom();
+        long to = Math.min(blocked.evaluated(), at + UnorderedGrantPlanner.READ_BUDGET);
+        while (at < to && blocked.wantsReading() && !values.isSpent()) {
+            LogBatch batch = batchAt(at);
+            boolean[] wanted = filter.subjects(batch.header());
+            long[] subjects = EventOrders.subjects(batch);
+            long end = Math.min(to, batch.endOffset());
+            for (; at < end && blocked.wantsReading() && !values.isSpent(); at++) {
+                int i = (int) (at - batch.baseOffset());
+                if (matches(batch, i, wanted)) {
+                    blocked.read(values.order(orders, batch, i, subjects), at);
+                }
+            }
+        }
+        blocked.readTo(at);
+    }
+
+    // ---- what was never evaluated ----
+
+    /** True if it ended before all was evaluated, and more could be evaluated now. */
+    private boolean pickFresh(KeyedPicks picks, long budgetEnd) {
+        notBeforeMillis = GrantPlan.NOW;
+        NavigableSet<Long> leftToOthers =
+                group.config().queue().isPresent() ? leftToOthers(picks) : Collections.emptyNavigableSet();
+        long passed = leftToOthers.isEmpty() ? 0 : leftToOthers.last() + 1;
+        while ((!picks.full || blocked.evaluated() < passed) && blocked.evaluated() < Math.min(end, budgetEnd)) {
+            if (blocked.keys() >= BlockedEvents.MAX_KEYS) {
+                return false;
+            }
+            if (blocked.movedKeys() >= BlockedEvents.MAX_MOVED || values.isSpent()) {
+                return true;
+            }
+            long from = blocked.evaluated();
+            LogBatch batch = batchAt(from);
+            pickFresh(picks, batch, Math.min(batch.endOffset(), budgetEnd), leftToOthers);
+            if (notBeforeMillis != GrantPlan.NOW) {
+                return false;
+            }
+            if (blocked.evaluated() == from) {
+                return true;
+            }
+        }
+        return blocked.evaluated() < end;
+    }
+
+    /** Messages of a FIFO queue that this receive skips, to take more messages of the groups that it has begun. */
+    private NavigableSet<Long> leftToOthers(KeyedPicks picks) {
+        MessageGroupOrder messageGroups = new MessageGroupOrder();
+        long at = blocked.evaluated();
+        long to = Math.min(end, at + MessageGroupOrder.lookAhead(picks.room()));
+        boolean due = true;
+        while (at < to && due) {
+            LogBatch batch = batchAt(at);
+            boolean[] wanted = filter.subjects(batch.header());
+            long[] subjects = EventOrders.subjects(batch);
+            due = filter.dueMillis(batch, 0, group.config().delayMillis()) <= nowMillis;
+            for (; due && at < Math.min(to, batch.endOffset()); at++) {
+                int i = (int) (at - batch.baseOffset());
+                if (matches(batch, i, wanted)) {
+                    messageGroups.add(orders.at(batch, i, subjects), at);
+                }
+            }
+        }
+        return messageGroups.leftBy(picks.room(), (order, offset) -> blocking.isBlocked(order, offset, picks));
+    }
+
+    private void pickFresh(KeyedPicks picks, LogBatch batch, long to, NavigableSet<Long> leftToOthers) {
+        boolean[] wanted = filter.subjects(batch.header());
+        long[] subjects = EventOrders.subjects(batch);
+        for (long offset = blocked.evaluated(); offset < to && !values.isSpent(); offset++) {
+            int i = (int) (offset - batch.baseOffset());
+            if (!matches(batch, i, wanted)) {
+                blocked.evaluatedTo(offset + 1);
+                continue;
+            }
+            long dueMillis = filter.dueMillis(batch, i, group.config().delayMillis());
+            if (dueMillis > nowMillis) {
+                notBeforeMillis = dueMillis;
+                return;
+            }
+            KeyOrder order = values.order(orders, batch, i, subjects);
+            boolean isLeft = leftToOthers.contains(offset);
+            if (isLeft || blocking.isBlocked(order, offset, picks)) {
+                block(order, offset, isLeft);
+                if (blocked.movedKeys() >= BlockedEvents.MAX_MOVED || blocked.keys() >= BlockedEvents.MAX_KEYS) {
+                    return;
+                }
+            } else if (versions != null && versions.isSuperseded(batch, i)) {
+                blocked.evaluatedTo(offset + 1);
+            } else if (picks.take(offset, order, batch.columns().bodyLength(i))) {
+                blocked.noteOut(order, offset);
+                blocked.evaluatedTo(offset + 1);
+            } else if (leftToOthers.higher(offset) != null) {
+                block(order, offset, true);
+            } else {
+                return;
+            }
+        }
+    }
+
+    private void block(KeyOrder order, long offset, boolean isFree) {
+        blocked.block(order, offset);
+        if (isFree) {
+            for (long key : order.waitingKeys()) {
+                blocked.candidateAgain(key);
+            }
+        }
+    }
+
+    private boolean matches(LogBatch batch, int i, boolean[] wanted) {
+        return wanted[batch.columns().subject(i)] && filter.wants(batch, i) && values.matches(batch, i);
+    }
+
+    private LogBatch batchAt(long offset) {
+        return batches.at(view, group.streamId(), offset)
+                .orElseThrow(() -> new IllegalStateException("expected offset " + offset + " of stream "
+                        + group.streamId() + ", wanted by group " + group.id() + ", to be stored"));
+    }
+
+    private int bodyLength(long offset) {
+        return batches.event(view, group, offset)
+                .orElseThrow(() -> new IllegalStateException("expected offset " + offset + " of stream "
+                        + group.streamId() + ", ready in group " + group.id() + ", to be stored"))
+                .bodyLength();
+    }
+
+    private static long[] toArray(Set<Long> offsets) {
+        return offsets.stream().mapToLong(Long::longValue).toArray();
+    }
+}

@@ -1,0 +1,87 @@
+package dev.penstock.broker.engine.settings;
+
+import dev.penstock.storage.model.AddedSource;
+import dev.penstock.storage.model.TaggedFields;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The settings of the sources that are added while the cluster runs. A new one is a {@link Setting#tagged} constant in
+ * {@link #ALL}: CONTRIBUTING.md has the recipe. Stateless.
+ */
+public final class AddedSourceSettings {
+
+    /** Below this feature level the forms of numbers are stored as one text, in {@link SourceSetup#numeric}. */
+    public static final int TAGGED_LEVEL = 5;
+
+    public static final Setting<String> NUMERIC = Setting.tagged(
+                    1,
+                    1,
+                    "numeric",
+                    oneOf("string or number", "string", "number"),
+                    "Format of numeric values. A string keeps every digit in every parser.")
+            .byDefault("string");
+
+    public static final Setting<String> BIGINT = Setting.tagged(
+                    2,
+                    3,
+                    "bigint",
+                    oneOf("number, text or safe", "number", "text", "safe"),
+                    "Format of bigint values. JavaScript rounds large numbers: text writes all values as strings, safe"
+                            + " only those beyond 2^53.")
+            .byDefault("number");
+
+    public static final List<Setting<?>> ALL = List.of(NUMERIC, BIGINT);
+
+    private static final String BIGINT_SEPARATOR = " bigint=";
+
+    private AddedSourceSettings() {}
+
+    /** Returns the name to which the secrets of a source are bound. */
+    public static String owner(String source) {
+        return "source " + source;
+    }
+
+    /** Returns the settings of a source, whichever feature level has stored them. */
+    public static TaggedFields of(AddedSource source) {
+        String text = source.setup().numeric();
+        if (text.isEmpty()) {
+            return source.settings();
+        }
+        int at = text.indexOf(BIGINT_SEPARATOR);
+        TaggedFields fields = with(source.settings(), NUMERIC, at < 0 ? text : text.substring(0, at));
+        return at < 0 ? fields : with(fields, BIGINT, text.substring(at + BIGINT_SEPARATOR.length()));
+    }
+
+    /** Returns the text that stands for the settings below {@link #TAGGED_LEVEL}. */
+    public static String releasedText(TaggedFields fields) {
+        Optional<String> bigint = BIGINT.in(fields);
+        return NUMERIC.in(fields).orElseThrow()
+                + (bigint.equals(BIGINT.defaultValue()) ? "" : BIGINT_SEPARATOR + bigint.orElseThrow());
+    }
+
+    /** Returns the change that gives each known setting its value in these fields, and leaves unknown fields alone. */
+    public static TaggedFields replacingWith(TaggedFields fields) {
+        TaggedFields change = TaggedFields.NONE;
+        for (Setting<?> setting : ALL) {
+            change = change.with(setting.tag(), fields.get(setting.tag()));
+        }
+        return change;
+    }
+
+    private static TaggedFields with(TaggedFields fields, Setting<String> setting, String word) {
+        return fields.with(
+                setting.tag(), setting.type().writer().apply(word).toString().getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static ValueType<String> oneOf(String inWords, String... words) {
+        ValueType<String> listed = ValueType.words(words);
+        return ValueType.text(listed.label(), (text, name) -> {
+                    if (!List.of(words).contains(text)) {
+                        throw new IllegalArgumentException("expected " + inWords + " in '" + name + "'");
+                    }
+                })
+                .withSchemas(listed.requestSchema(), listed.responseSchema());
+    }
+}

@@ -1,0 +1,126 @@
+package dev.penstock.broker.engine.settings;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.BooleanNode;
+import dev.penstock.storage.model.TaggedFields;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+
+/**
+ * The definition of one setting of a group, a source or a type of sink. Its value is stored as JSON in a {@linkplain TaggedFields tagged
+ * field}, unless it equals the default. So the tag, the type and the default never change after a release.
+ *
+ * @param name the member in the HTTP API; the option of the command line has hyphens for its underscores
+ * @param tag 0 for a setting that has a place in the released form of a group
+ * @param level the feature level that the cluster needs before the setting can be given
+ * @param defaultMeaning what the default stands for, such as {@code no limit}; may be empty
+ * @param isSecret true if the value is sealed with the master key, and never shown
+ * @param isRequired true if a sink cannot be without a value
+ */
+public record Setting<T>(
+        String name,
+        ValueType<T> type,
+        String description,
+        int tag,
+        int level,
+        Optional<T> defaultValue,
+        String defaultMeaning,
+        boolean isSecret,
+        boolean isRequired) {
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    public static <T> Setting<T> tagged(int tag, int level, String name, ValueType<T> type, String description) {
+        return new Setting<>(name, type, description, tag, level, Optional.empty(), "", false, false);
+    }
+
+    static <T> Setting<T> released(String name, ValueType<T> type, String description) {
+        return tagged(0, 1, name, type, description);
+    }
+
+    public Setting<T> byDefault(T value) {
+        return byDefault(value, "");
+    }
+
+    public Setting<T> byDefault(T value, String meaning) {
+        return new Setting<>(name, type, description, tag, level, Optional.of(value), meaning, isSecret, isRequired);
+    }
+
+    public Setting<T> secret() {
+        return new Setting<>(name, type, description, tag, level, defaultValue, defaultMeaning, true, isRequired);
+    }
+
+    public Setting<T> required() {
+        return new Setting<>(name, type, description, tag, level, defaultValue, defaultMeaning, isSecret, true);
+    }
+
+    public boolean isTagged() {
+        return tag != 0;
+    }
+
+    /** Returns the stored value, or else the default. A secret is read with {@link SettingCodec#reveal}. */
+    public Optional<T> in(TaggedFields fields) {
+        if (isSecret || !isTagged()) {
+            throw new IllegalStateException("expected a tagged setting that is no secret, but got " + name);
+        }
+        byte[] stored = fields.get(tag);
+        return stored.length == 0 ? defaultValue : Optional.of(parse(new String(stored, StandardCharsets.UTF_8)));
+    }
+
+    /** Returns the member for a response. Of a secret it is {@code true} if there is one. */
+    public Optional<JsonNode> shownIn(TaggedFields fields) {
+        if (isSecret) {
+            return fields.get(tag).length == 0 ? Optional.empty() : Optional.of(BooleanNode.TRUE);
+        }
+        return in(fields).map(type.writer());
+    }
+
+    public Optional<JsonNode> defaultJson() {
+        return defaultValue.map(type.writer());
+    }
+
+    /** Returns the default as the help and the manual give it, such as {@code 0, no limit}. */
+    public String defaultInWords() {
+        if (isRequired) {
+            return "none, it is required";
+        }
+        String value = defaultJson()
+                .map(json -> json.isTextual() ? json.textValue() : json.toString())
+                .orElse("none");
+        return (value.isEmpty() ? "''" : value) + (defaultMeaning.isEmpty() ? "" : ", " + defaultMeaning);
+    }
+
+    public String option() {
+        return "--" + name.replace('_', '-') + (isReadFromFile() ? "-file" : "");
+    }
+
+    /** Returns the option that takes the name of an environment variable with the value of a secret. */
+    public String environmentOption() {
+        return "--" + name.replace('_', '-') + "-env";
+    }
+
+    /** Returns whether the option of the command line takes the name of a file with the value. */
+    public boolean isReadFromFile() {
+        return isSecret || type.argument() == ValueType.Argument.PEM;
+    }
+
+    T read(JsonNode value) {
+        return type.reader().apply(value, name);
+    }
+
+    /** Checks a value, and returns it as the writer writes it, so that equal values are stored as equal bytes. */
+    public JsonNode canonical(JsonNode value) {
+        return type.writer().apply(read(value));
+    }
+
+    T parse(String stored) {
+        try {
+            return read(JSON.readTree(stored));
+        } catch (IOException e) {
+            throw new UncheckedIOException("expected JSON as the stored value of " + name, e);
+        }
+    }
+}

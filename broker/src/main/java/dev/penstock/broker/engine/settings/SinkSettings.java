@@ -1,0 +1,40 @@
+package dev.penstock.broker.engine.settings;
+
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** The settings that all sinks have. They are stored among the tagged fields of the sink's group. Stateless. */
+public final class SinkSettings {
+
+    /** The feature level from which a group can be a sink's. */
+    public static final int LEVEL = 5;
+
+    /** Only the faults of an event count. This many deliveries take some six minutes. */
+    public static final int DEFAULT_MAX_DELIVERIES = 10;
+
+    private static final long MAX_TIMEOUT_MILLIS = TimeUnit.HOURS.toMillis(1);
+
+    public static final Setting<Long> TIMEOUT = Setting.tagged(
+                    12,
+                    LEVEL,
+                    "timeout",
+                    ValueType.duration(1_000, MAX_TIMEOUT_MILLIS),
+                    "Time that the destination may take for a batch, from 1s to 1h.")
+            .byDefault(30_000L);
+
+    public static final Setting<Integer> BATCH_SIZE = Setting.tagged(
+                    13, LEVEL, "batch_size", ValueType.integer(1, 1_000), "Maximum number of events in a batch.")
+            .byDefault(1_000);
+
+    public static final List<Setting<?>> SHARED = List.of(TIMEOUT, BATCH_SIZE);
+
+    /** The settings of a group that a new sink takes, with the defaults that they have there. */
+    public static final List<Setting<?>> OF_GROUP = GroupSettings.ALL.stream()
+            .filter(setting -> !setting.equals(GroupSettings.VISIBILITY_TIMEOUT))
+            .<Setting<?>>map(setting -> setting.equals(GroupSettings.MAX_DELIVERIES)
+                    ? GroupSettings.MAX_DELIVERIES.byDefault(DEFAULT_MAX_DELIVERIES)
+                    : setting)
+            .toList();
+
+    private SinkSettings() {}
+}

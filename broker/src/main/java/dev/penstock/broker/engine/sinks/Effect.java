@@ -1,0 +1,34 @@
+package dev.penstock.broker.engine.sinks;
+
+import dev.penstock.broker.engine.delivery.ReceiveResult;
+import dev.penstock.sinks.SinkBatch;
+import java.util.List;
+
+/** Something that a {@link Dispatcher} wants its runner to do. */
+sealed interface Effect {
+
+    record Receive(SinkSpec spec, PushMemory.Claim memory, int events, long bytes, long waitMillis) implements Effect {}
+
+    record CancelReceives() implements Effect {}
+
+    record Send(SinkBatch batch, Leases leases) implements Effect {}
+
+    record Ack(List<String> receipts) implements Effect {}
+
+    /** Counts a failed delivery of each message, which comes again after the delay. */
+    record Nack(List<String> receipts, long delayMillis, String error) implements Effect {}
+
+    /** Makes dead letters of the messages, whatever their number of deliveries is. */
+    record Reject(List<String> receipts, String error) implements Effect {}
+
+    /** Makes the messages available again without counting a delivery. */
+    record Release(ReceiveResult messages) implements Effect {}
+
+    record StepAt(long millis) implements Effect {}
+
+    record ShowPause(long untilWallMillis) implements Effect {}
+
+    record RecordFailingSince(SinkSpec spec, long wallMillis) implements Effect {}
+
+    record Disable(SinkSpec spec, String reason) implements Effect {}
+}

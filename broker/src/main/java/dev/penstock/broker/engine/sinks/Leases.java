@@ -1,0 +1,130 @@
+package dev.penstock.broker.engine.sinks;
+
+import dev.penstock.broker.engine.delivery.DeliveredMessage;
+import dev.penstock.broker.engine.delivery.ReceiveResult;
+import dev.penstock.broker.engine.events.RenderedEvent;
+import dev.penstock.sinks.SinkBatch;
+import dev.penstock.sinks.SinkEvent;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Leased messages of one receive, in order, with the memory that is claimed for them. */
+final class Leases {
+
+    /** A lease is this much longer than a batch's timeout. Half of it is for waiting, and half for the acknowledgement. */
+    static final long MARGIN_MILLIS = 10_000;
+
+    final SinkSpec spec;
+    final ArrayDeque<DeliveredMessage> messages;
+    final PushMemory.Claim memory;
+    /** The receive is kept without its messages, because their JSON must not outlive their batches. */
+    final ReceiveResult receive;
+
+    /** For a batch in flight, this is its size as the sink measures it. */
+    long batchBytes;
+
+    /** Whether the last batch that was taken had to leave out a message because of its target or a last delivery. */
+    boolean hasOtherTargets;
+
+    private final Map<Long, Object> targetsByOffset = new HashMap<>();
+    private long jsonBytes;
+
+    Leases(SinkSpec spec, ReceiveResult of, List<DeliveredMessage> messages, PushMemory.Claim memory) {
+        this.spec = spec;
+        this.receive = new ReceiveResult(of.logIndex(), of.plannedNanos(), of.deadlineMillis(), List.of());
+        this.messages = new ArrayDeque<>(messages);
+        this.memory = memory;
+        this.jsonBytes = jsonBytes(messages);
+    }
+
+    /**
+     * Takes the first message, and as many more with its target as fit. In an ordered group none may pass another. Each
+     * takes its JSON and an even part of the other memory along.
+     */
+    Leases take(long maxBytes, LastDeliveries last) {
+        SinkSpec.Limits limits = spec.limits();
+        List<DeliveredMessage> taken = new ArrayList<>();
+        long bytes = 0;
+        ArrayDeque<DeliveredMessage> passed = new ArrayDeque<>();
+        while (taken.size() < limits.events() && !messages.isEmpty() && (passed.isEmpty() || !spec.ordered())) {
+            if (!taken.isEmpty() && !goTogether(taken.get(0), messages.element(), last)) {
+                passed.push(messages.remove());
+                continue;
+            }
+            long more = limits.events() == 1 ? 0 : nextBytes();
+            if (bytes + more >= maxBytes && !taken.isEmpty()) {
+                break;
+            }
+            bytes += more;
+            taken.add(messages.remove());
+        }
+        hasOtherTargets = !passed.isEmpty();
+        passed.forEach(messages::addFirst);
+        long json = jsonBytes(taken);
+        long overhead = Math.max(0, memory.bytes - jsonBytes) * taken.size() / (taken.size() + messages.size());
+        jsonBytes -= json;
+        Leases batch = new Leases(spec, receive, taken, memory.split(json + overhead));
+        batch.batchBytes = bytes;
+        return batch;
+    }
+
+    /** Hands the events over to a sink, and keeps only what is needed to settle their messages. */
+    SinkBatch handOver() {
+        List<DeliveredMessage> all = List.copyOf(messages);
+        messages.clear();
+        all.forEach(message -> messages.add(message.withoutJson()));
+        List<SinkEvent> events = all.stream().map(Leases::sinkEvent).toList();
+        long held = jsonBytes;
+        return new SinkBatch(
+                events,
+                all.get(0).lease().generation(),
+                all.get(0).deliveryCount(),
+                SinkBatch.Origin.NONE,
+                0,
+                more -> memory.growTo(1, held + more));
+    }
+
+    private boolean goTogether(DeliveredMessage first, DeliveredMessage next, LastDeliveries last) {
+        return !last.goesAlone(first) && !last.goesAlone(next) && target(next).equals(target(first));
+    }
+
+    private Object target(DeliveredMessage message) {
+        return targetsByOffset.computeIfAbsent(
+                message.event().offset(), offset -> spec.limits().target().apply(sinkEvent(message)));
+    }
+
+    long nextBytes() {
+        return spec.limits().size().applyAsLong(sinkEvent(messages.element()));
+    }
+
+    private static SinkEvent sinkEvent(DeliveredMessage message) {
+        RenderedEvent event = message.event();
+        return new SinkEvent(
+                event.offset(),
+                event.ulid(),
+                event.action(),
+                event.schema(),
+                event.table(),
+                event.commitMicros(),
+                event.key(),
+                event.json(),
+                event.body());
+    }
+
+    /** Gives back all the memory, and returns the receive with only the given messages, so that they can be released. */
+    ReceiveResult end(Collection<DeliveredMessage> some) {
+        memory.giveBack();
+        return new ReceiveResult(
+                receive.logIndex(), receive.plannedNanos(), receive.deadlineMillis(), List.copyOf(some));
+    }
+
+    /** Returns the size of their JSON, and of the copies that the sink makes of it. */
+    private long jsonBytes(List<DeliveredMessage> messages) {
+        return messages.stream().mapToLong(one -> one.event().bytes()).sum()
+                + (spec.limits().copies() - 1) * PushMemory.valueBytes(messages);
+    }
+}

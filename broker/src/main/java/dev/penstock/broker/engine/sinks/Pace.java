@@ -1,0 +1,60 @@
+package dev.penstock.broker.engine.sinks;
+
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Says how many batches a destination gets at a time, and whether it is left alone. The window halves while the destination
+ * is overloaded or always fails, and grows with each success, so an outage uses up the deliveries of few messages.
+ *
+ * @param failures the number of failures in a row
+ * @param pauses the number of pauses in a row
+ */
+record Pace(int window, int failures, int pauses, long pausedUntilMillis) {
+
+    /** The longest delay of an event that a destination can ask for. */
+    static final long MAX_RETRY_AFTER_MILLIS = TimeUnit.HOURS.toMillis(12);
+
+    /** A destination that fails only for some events does not fail this often in a row. */
+    private static final int ALWAYS = 10;
+
+    private static final long FIRST_PAUSE_MILLIS = 250;
+    private static final long MAX_PAUSE_MILLIS = TimeUnit.SECONDS.toMillis(30);
+    private static final long HOUR_MILLIS = TimeUnit.HOURS.toMillis(1);
+
+    static Pace full(int concurrency) {
+        return new Pace(concurrency, 0, 0, Long.MIN_VALUE);
+    }
+
+    /** Returns the delay of a failed event. It doubles from a second up to an hour, of which jitter takes up to half. */
+    static long retryDelayMillis(int deliveries, long retryAfterMillis, double random) {
+        long backOff = Math.min(HOUR_MILLIS, 1_000L << (Math.min(deliveries, 30) - 1));
+        return Math.max(Math.round(backOff * (1 + random) / 2), Math.min(MAX_RETRY_AFTER_MILLIS, retryAfterMillis));
+    }
+
+    boolean isPaused(long nowMillis) {
+        return nowMillis < pausedUntilMillis;
+    }
+
+    /** Keeps the window, because the destination has not yet shown that it works. */
+    Pace unpaused() {
+        return new Pace(window, failures, 0, Long.MIN_VALUE);
+    }
+
+    Pace succeeded(int concurrency) {
+        return new Pace(Math.min(concurrency, window + 1), 0, 0, pausedUntilMillis);
+    }
+
+    /** @param overloaded whether this failure alone shows that the destination has too much to do */
+    Pace failed(boolean overloaded, long retryAfterMillis, long nowMillis) {
+        // A batch that ends during a pause was sent before it, and so says nothing new.
+        if (isPaused(nowMillis) || (!overloaded && failures + 1 < ALWAYS)) {
+            return new Pace(window, failures + 1, pauses, pausedUntilMillis);
+        }
+        long asked = Math.min(HOUR_MILLIS, retryAfterMillis);
+        if (window > 1 && asked == 0) {
+            return new Pace(window / 2, failures + 1, pauses, pausedUntilMillis);
+        }
+        long pause = Math.max(asked, Math.min(MAX_PAUSE_MILLIS, FIRST_PAUSE_MILLIS << Math.min(pauses, 10)));
+        return new Pace(Math.max(1, window / 2), failures + 1, pauses + 1, nowMillis + pause);
+    }
+}

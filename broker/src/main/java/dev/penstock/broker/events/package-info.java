@@ -1,5 +1,0 @@
-/** Events as clients see them: reads them from the log and renders them. */
-@NullMarked
-package dev.penstock.broker.events;
-
-import org.jspecify.annotations.NullMarked;

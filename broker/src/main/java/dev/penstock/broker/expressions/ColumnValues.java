@@ -1,0 +1,50 @@
+package dev.penstock.broker.expressions;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The values of some columns of a row as one text: equal for equal values. Immutable and thread-safe. */
+public final class ColumnValues {
+
+    private final Map<Fragment, MemberTree> members;
+    private final int columns;
+
+    public ColumnValues(List<String> names) {
+        MemberTree record = new MemberTree();
+        MemberTree changes = new MemberTree();
+        for (int i = 0; i < names.size(); i++) {
+            List<MemberTree.Step> path = List.of(new MemberTree.Step.Name(names.get(i)));
+            record.add(path, i, false);
+            changes.add(path, names.size() + i, false);
+        }
+        this.members = Map.of(Fragment.RECORD, record, Fragment.CHANGES, changes);
+        this.columns = names.size();
+    }
+
+    /** Empty if the event lacks one of them, or has another old value for one. */
+    public Optional<String> of(EventAt event) {
+        Evaluation evaluation = new Evaluation(event, members, 2 * columns);
+        TextBuilder text = new TextBuilder();
+        for (int i = 0; i < columns; i++) {
+            Value value = evaluation.member(Fragment.RECORD, i);
+            if (value == Value.Missing.ABSENT
+                    || value instanceof Value.Failed
+                    || evaluation.member(Fragment.CHANGES, columns + i) != Value.Missing.ABSENT) {
+                return Optional.empty();
+            }
+            text.append(value instanceof Value.Text ? "'" : "")
+                    .append(textOf(value))
+                    .append('\0');
+        }
+        return Optional.of(text.build());
+    }
+
+    /** Objects and arrays are not looked into: all of them are one. */
+    private static String textOf(Value value) {
+        if (value instanceof Value.Text is) {
+            return is.text();
+        }
+        return value instanceof Value.Numeric is ? is.text() : value.toString();
+    }
+}

@@ -1,0 +1,103 @@
+package dev.penstock.broker.expressions;
+
+import java.time.Instant;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The event that an expression reads: as it is stored for a filter, and as it is delivered for a value. One thread. */
+sealed interface EventValues {
+
+    /** The slice is empty if the event has the fragment's default. */
+    JsonSlice fragment(Fragment fragment);
+
+    Value metadata(MetadataMember member);
+
+    int bytes();
+
+    /** An event of a batch, whose bodies are decompressed only when a fragment is read. */
+    record Stored(EventAt event) implements EventValues {
+
+        /** Each fragment follows its length. */
+        @Override
+        public JsonSlice fragment(Fragment fragment) {
+            byte[] bodies = event.bodies().get();
+            int at = event.columns().bodyStart(event.index());
+            for (int i = 0; i < fragment.place(); i++) {
+                at += Integer.BYTES + intAt(bodies, at);
+            }
+            return new JsonSlice(bodies, at + Integer.BYTES, intAt(bodies, at));
+        }
+
+        @Override
+        public Value metadata(MetadataMember member) {
+            return member.of(event);
+        }
+
+        @Override
+        public int bytes() {
+            return event.columns().bodyLength(event.index());
+        }
+
+        private static int intAt(byte[] bytes, int at) {
+            return (bytes[at] & 0xff) << 24
+                    | (bytes[at + 1] & 0xff) << 16
+                    | (bytes[at + 2] & 0xff) << 8
+                    | (bytes[at + 3] & 0xff);
+        }
+    }
+
+    /** The native JSON of an event, which is parsed only if the expression reads it. */
+    final class Delivered implements EventValues {
+        private final JsonSlice json;
+        private @Nullable Map<String, JsonSlice> members;
+        private @Nullable Map<String, JsonSlice> metadata;
+
+        Delivered(byte[] json) {
+            this.json = JsonSlice.of(json);
+        }
+
+        @Override
+        public JsonSlice fragment(Fragment fragment) {
+            return switch (fragment) {
+                case RECORD -> member("record");
+                case CHANGES -> member("changes");
+                case UNCHANGED -> member("unchanged");
+                case KEY -> ofMetadata("key");
+                case EVENT -> json;
+            };
+        }
+
+        @Override
+        public Value metadata(MetadataMember member) {
+            JsonSlice value = member == MetadataMember.ACTION ? member("action") : ofMetadata(member.word());
+            if (value.isNull()) {
+                return Value.Missing.NULL;
+            }
+            String text = value.text();
+            Instant moment = member.kind() == ValueType.TIME ? Moments.parse(text) : null;
+            if (moment != null) {
+                return new Value.Time(moment);
+            }
+            return member.kind() == ValueType.NUMBER ? FragmentReader.number(text) : new Value.Text(text);
+        }
+
+        @Override
+        public int bytes() {
+            return json.length();
+        }
+
+        private JsonSlice member(String name) {
+            if (members == null) {
+                members = json.members();
+            }
+            return members.getOrDefault(name, JsonSlice.NULL);
+        }
+
+        private JsonSlice ofMetadata(String name) {
+            if (metadata == null) {
+                metadata = member("metadata").members();
+            }
+            return metadata.getOrDefault(name, JsonSlice.NULL);
+        }
+    }
+}

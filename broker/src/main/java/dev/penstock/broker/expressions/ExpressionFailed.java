@@ -1,0 +1,10 @@
+package dev.penstock.broker.expressions;
+
+/** An expression has no result for an event. The message is the reason, and never contains a value of the event. */
+public final class ExpressionFailed extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    public ExpressionFailed(String reason) {
+        super(reason, null, false, false);
+    }
+}

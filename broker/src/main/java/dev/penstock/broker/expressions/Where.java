@@ -1,0 +1,157 @@
+package dev.penstock.broker.expressions;
+
+import dev.penstock.broker.expressions.FilterResult.Verdict;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * A condition on an event's values, compiled: the {@code where} of a group's filter. Immutable and thread-safe; an
+ * evaluation does a bounded amount of work.
+ */
+public final class Where {
+
+    public static final int MAX_CHARACTERS = 4_096;
+
+    /** Nodes of a lower feature level cannot read an expression that {@link #computes}. */
+    public static final int COMPUTING_FEATURE_LEVEL = 5;
+
+    /** Nodes of a lower feature level cannot read an expression that {@link #hasSqlSyntax}. */
+    public static final int SQL_FEATURE_LEVEL = 6;
+
+    /**
+     * A condition that is not true for an event.
+     *
+     * @param isNull true if it is not false either, because a value is missing or null
+     */
+    public record Unmet(String condition, boolean isNull) {}
+
+    private final Expression expression;
+
+    /** The texts of the operands if the expression is an {@code and}, else its own. */
+    private final List<String> conditions;
+
+    private final Map<Fragment, MemberTree> members;
+    private final int slots;
+    private final Set<String> columns;
+    private final Set<String> oldValues;
+    private final List<String> quotedNames;
+    private final boolean sqlSyntax;
+
+    private Where(Expression expression, List<String> conditions, Parser parser) {
+        this.expression = expression;
+        this.conditions = conditions;
+        this.members = parser.members();
+        this.slots = parser.slots();
+        this.columns = Set.copyOf(columns(parser));
+        this.oldValues = Set.copyOf(names(parser, Fragment.CHANGES));
+        this.quotedNames = parser.quotedNames();
+        this.sqlSyntax = parser.hasSqlSyntax();
+    }
+
+    /** Throws {@link ExpressionRefused} saying what is wrong with the text, and where. */
+    public static Where compile(String text) {
+        if (text.length() > MAX_CHARACTERS) {
+            throw new ExpressionRefused(
+                    "expected at most " + MAX_CHARACTERS + " characters, but got " + text.length(), 1, 1);
+        }
+        Parser parser = new Parser(text, Purpose.FILTER);
+        Expression expression = parser.condition();
+        List<String> conditions = conjuncts(expression).size() > 1 ? parser.lastJoined() : List.of(text.strip());
+        return new Where(expression, conditions, parser);
+    }
+
+    private static List<Expression> conjuncts(Expression expression) {
+        return expression instanceof Expression.Joined joined && joined.decisive() == Value.Bool.FALSE
+                ? joined.parts()
+                : List.of(expression);
+    }
+
+    private static Set<String> columns(Parser parser) {
+        Set<String> columns = names(parser, Fragment.RECORD);
+        columns.removeAll(parser.optional());
+        columns.addAll(names(parser, Fragment.CHANGES));
+        return columns;
+    }
+
+    private static Set<String> names(Parser parser, Fragment fragment) {
+        MemberTree tree = parser.members().get(fragment);
+        return tree == null ? new TreeSet<>() : new TreeSet<>(tree.names().keySet());
+    }
+
+    /** Columns that a row has to have, or the expression misses them. */
+    public Set<String> columns() {
+        return columns;
+    }
+
+    /** Columns whose old values it reads. */
+    public Set<String> oldValues() {
+        return oldValues;
+    }
+
+    /** False if the expression is true for no event of this shape, whatever its values. */
+    public boolean mayBeTrue(EventShape shape) {
+        return new ShapeEvaluation(shape).of(expression).mayBeTrue();
+    }
+
+    /** The members that the result depends on for events of this shape, in the order of the text. */
+    public Set<RowMember> members(EventShape shape) {
+        Set<RowMember> read = new LinkedHashSet<>();
+        new ShapeEvaluation(shape).addMembers(expression, read);
+        return read;
+    }
+
+    /** Whether the expression has arithmetic, concatenation, {@code ? :}, an object, a list or a function. */
+    public boolean computes() {
+        return computes(expression);
+    }
+
+    private static boolean computes(Expression part) {
+        return part instanceof Computed
+                || ShapeEvaluation.operands(part).stream().anyMatch(Where::computes);
+    }
+
+    /** Whether the expression has {@code =}, {@code <>}, {@code IS}, {@code BETWEEN} or {@code IN (…)}. */
+    public boolean hasSqlSyntax() {
+        return sqlSyntax;
+    }
+
+    /** Returns the texts in double quotes, as they are written, that it tests against constants as if they were columns. */
+    public List<String> quotedNames() {
+        return quotedNames;
+    }
+
+    public AskedNames askedNames() {
+        return AskedNames.in(expression);
+    }
+
+    public FilterResult evaluate(EventAt event) {
+        Evaluation evaluation = new Evaluation(event, members, slots);
+        Value value;
+        try {
+            value = expression.on(evaluation);
+        } catch (Steps.Exceeded exceeded) {
+            value = new Value.Failed("the evaluation took " + exceeded.getMessage());
+        }
+        if (value instanceof Value.Failed failed) {
+            return new FilterResult(Verdict.FAILED, failed.reason(), evaluation.cost());
+        }
+        Verdict verdict = value == Value.Bool.TRUE ? Verdict.MATCHES : Verdict.DOES_NOT_MATCH;
+        return new FilterResult(verdict, "", evaluation.cost());
+    }
+
+    /** Returns the first condition that keeps the event out. Call it only if {@link #evaluate} says that it does not match. */
+    public Unmet unmet(EventAt event) {
+        Evaluation evaluation = new Evaluation(event, members, slots);
+        List<Expression> parts = conjuncts(expression);
+        for (int i = 0; i < parts.size(); i++) {
+            Value value = parts.get(i).on(evaluation);
+            if (value != Value.Bool.TRUE && !(value instanceof Value.Failed)) {
+                return new Unmet(conditions.get(i), value != Value.Bool.FALSE);
+            }
+        }
+        throw new IllegalStateException("expected an event that does not match");
+    }
+}

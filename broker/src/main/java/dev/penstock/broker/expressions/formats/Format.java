@@ -1,0 +1,43 @@
+package dev.penstock.broker.expressions.formats;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** The ready-made forms of a message, which docs/recipes/formats.md describes. */
+public enum Format implements MessageShape {
+    NATIVE,
+    ROW,
+    CLOUDEVENTS,
+    DEBEZIUM,
+    SEQUIN;
+
+    public String word() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns whether those who read this format expect the old values of all columns. */
+    public boolean promisesOldValues() {
+        return this == DEBEZIUM || this == SEQUIN;
+    }
+
+    public static Optional<Format> named(String word) {
+        return Arrays.stream(values()).filter(one -> one.word().equals(word)).findFirst();
+    }
+
+    public static List<String> words() {
+        return Arrays.stream(values()).map(Format::word).toList();
+    }
+
+    @Override
+    public byte[] message(byte[] event, MessageContext context) {
+        return switch (this) {
+            case NATIVE -> event;
+            case ROW -> BareRow.of(event);
+            case CLOUDEVENTS -> CloudEvent.of(new NativeEvent(event)).around(event);
+            case DEBEZIUM -> DebeziumEnvelope.of(new NativeEvent(event));
+            case SEQUIN -> SequinEnvelope.of(event, context, stream -> Optional.empty(), ours -> {});
+        };
+    }
+}

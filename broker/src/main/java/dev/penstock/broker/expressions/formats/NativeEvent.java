@@ -1,0 +1,45 @@
+package dev.penstock.broker.expressions.formats;
+
+import dev.penstock.broker.expressions.JsonSlice;
+import dev.penstock.storage.model.Action;
+import java.time.Instant;
+import java.util.Locale;
+import java.util.Map;
+
+/** The members of an event's native JSON. One that the event lacks is null. Immutable. */
+final class NativeEvent {
+
+    private final Map<String, JsonSlice> members;
+    private final Map<String, JsonSlice> metadata;
+
+    NativeEvent(byte[] json) {
+        this.members = JsonSlice.of(json).members();
+        this.metadata = member("metadata").members();
+    }
+
+    /** Reads only as far as the action, which precedes the row. */
+    static boolean isGap(byte[] json) {
+        return JsonSlice.of(json).member("action").text().equals(Action.GAP.word());
+    }
+
+    JsonSlice member(String name) {
+        return members.getOrDefault(name, JsonSlice.NULL);
+    }
+
+    JsonSlice metadata(String name) {
+        return metadata.getOrDefault(name, JsonSlice.NULL);
+    }
+
+    Action action() {
+        return Action.valueOf(member("action").text().toUpperCase(Locale.ROOT));
+    }
+
+    /** Returns the schema or the table, which is empty for a message or a gap. */
+    String name(String part) {
+        return metadata(part).isNull() ? "" : metadata(part).text();
+    }
+
+    Instant committed() {
+        return Instant.parse(metadata("commit_timestamp").text());
+    }
+}

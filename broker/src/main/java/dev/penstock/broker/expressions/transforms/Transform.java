@@ -1,0 +1,59 @@
+package dev.penstock.broker.expressions.transforms;
+
+import dev.penstock.broker.expressions.ExpressionFailed;
+import dev.penstock.broker.expressions.formats.Format;
+import dev.penstock.broker.expressions.formats.MessageContext;
+import dev.penstock.broker.expressions.formats.MessageShape;
+
+/**
+ * What a reader gets of each event: first the rules for columns are applied, then the shape makes a message of the result.
+ * {@link TransformJson} reads and writes one. Immutable, thread-safe, and equal by value.
+ *
+ * @param allowsUnknown whether it may name tables and columns that look like typing errors
+ */
+public record Transform(ColumnRules columns, MessageShape shape, boolean allowsUnknown) {
+
+    public static final Transform NONE = new Transform(ColumnRules.NONE, Format.NATIVE, false);
+
+    /** A node of an earlier level would ignore a transform, and so show what it hides. */
+    public static final int FEATURE_LEVEL = 5;
+
+    private static final int SEQUIN_FEATURE_LEVEL = 6;
+
+    /** Returns the level from which all nodes can read this transform. */
+    public int featureLevel() {
+        return shape == Format.SEQUIN ? SEQUIN_FEATURE_LEVEL : FEATURE_LEVEL;
+    }
+
+    public boolean isNone() {
+        return columns.rules().isEmpty() && !isShaped();
+    }
+
+    /** Returns whether its messages differ in form from native events. */
+    public boolean isShaped() {
+        return !shape.isNative();
+    }
+
+    /** Returns whether an expression builds its messages, which may then lack any value of the event. */
+    public boolean hasBody() {
+        return shape instanceof MessageShape.Body;
+    }
+
+    /** Returns the part that goes with a dead letter into another group. */
+    public Transform onlyHiding() {
+        return new Transform(columns.withoutRenaming(), Format.NATIVE, allowsUnknown);
+    }
+
+    /**
+     * Returns one JSON value, or throws {@link TransformFailed}.
+     *
+     * @param event the native JSON, after the rules for columns
+     */
+    public byte[] message(byte[] event, MessageContext context) {
+        try {
+            return shape.message(event, context);
+        } catch (ExpressionFailed failed) {
+            throw new TransformFailed((hasBody() ? "body: " : "format: ") + failed.getMessage());
+        }
+    }
+}

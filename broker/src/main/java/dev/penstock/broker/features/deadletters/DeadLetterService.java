@@ -1,0 +1,350 @@
+package dev.penstock.broker.features.deadletters;
+
+import dev.penstock.broker.base.ports.AppliedState;
+import dev.penstock.broker.base.ports.CommandExecutor;
+import dev.penstock.broker.base.ports.ErrorCode;
+import dev.penstock.broker.base.ports.GroupCommandExecutor;
+import dev.penstock.broker.base.ports.LeaderView;
+import dev.penstock.broker.base.ports.Readers;
+import dev.penstock.broker.base.ports.Refused;
+import dev.penstock.broker.engine.events.EventRenderer;
+import dev.penstock.broker.engine.events.RenderedEvent;
+import dev.penstock.broker.engine.events.ResponseMemory;
+import dev.penstock.broker.engine.planning.GroupEvent;
+import dev.penstock.broker.engine.planning.GroupFilter;
+import dev.penstock.broker.engine.planning.LogBatch;
+import dev.penstock.broker.expressions.FilterResult;
+import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.DeadLetterCommand;
+import dev.penstock.storage.command.Reply;
+import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.DeadLetter;
+import dev.penstock.storage.model.EventFilter;
+import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.MoveTask;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+
+/**
+ * Lists, redrives and drops the dead letters of a group, on a ready leader only. Each call does a bounded piece of work
+ * and returns where to continue, so that callers can pace and repeat it; dead letters that are gone are skipped.
+ * Thread-safe; reads on the executor given, {@link #list} on the caller's.
+ */
+public final class DeadLetterService {
+
+    /** Dead letters in one page. */
+    public static final int MAX_LISTED = 1_000;
+
+    /** Dead letters that one call redrives or drops. */
+    public static final int MAX_CHANGED = 10_000;
+
+    /** Bounds the work of one command. */
+    static final int MAX_PER_COMMAND = 1_000;
+
+    /** Dead letters read for one command or search, of which few may match. */
+    static final int MAX_LOOKED = 10_000;
+
+    /** Time on a reader thread, about. */
+    private static final long MAX_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private static final int ROWS_AT_ONCE = 200;
+
+    /**
+     * @param from the first number wanted
+     * @param limit 1 to {@link #MAX_LISTED}
+     * @param events with their JSON
+     * @param newestFirst by falling numbers
+     */
+    public record Query(String group, long from, int limit, boolean events, boolean newestFirst) {
+
+        public Query(String group, long from, int limit, boolean events) {
+            this(group, from, limit, events, false);
+        }
+    }
+
+    /** @param event without JSON unless that was asked for */
+    public record Listed(DeadLetter deadLetter, RenderedEvent event, Optional<String> lastError) {}
+
+    /**
+     * In order of their numbers.
+     *
+     * @param next what to ask for next; empty at the end
+     */
+    public record Page(long logIndex, List<Listed> deadLetters, OptionalLong next) {
+        public Page {
+            deadLetters = List.copyOf(deadLetters);
+        }
+    }
+
+    /**
+     * Selects dead letters.
+     *
+     * @param filter tables, actions and expression; an event on which the expression fails is not among them
+     * @param numbers only these, if not empty
+     * @param from no lower number
+     * @param max 1 to {@link #MAX_CHANGED}
+     */
+    public record Selection(String group, EventFilter filter, List<Long> numbers, long from, int max) {
+        public Selection {
+            numbers = List.copyOf(numbers);
+        }
+    }
+
+    /**
+     * @param changed how many were redriven or dropped
+     * @param looked how many were read
+     * @param next where to continue; empty if all were read
+     */
+    public record Changed(long logIndex, int changed, int looked, OptionalLong next) {}
+
+    private final GroupCommandExecutor commands;
+    private final LeaderView leader;
+    private final AppliedState state;
+    private final Readers readers;
+    private final LongSupplier nanoTime;
+
+    public DeadLetterService(
+            GroupCommandExecutor commands,
+            LeaderView leader,
+            AppliedState state,
+            Readers readers,
+            LongSupplier nanoTime) {
+        this.commands = commands;
+        this.leader = leader;
+        this.state = state;
+        this.readers = readers;
+        this.nanoTime = nanoTime;
+    }
+
+    /** Blocks on the store. */
+    public Page list(Query query) {
+        return list(query, query.limit(), listed -> true);
+    }
+
+    /** Lists those that are wanted, among a bounded number. So a page can be empty without being the last. Blocks on the store. */
+    public Page search(Query query, Predicate<Listed> wanted) {
+        return list(query, MAX_LOOKED, wanted);
+    }
+
+    private Page list(Query query, int maxLooked, Predicate<Listed> wanted) {
+        long until = nanoTime.getAsLong() + MAX_NANOS;
+        try (MachineView view = openView()) {
+            GroupState group = GroupCommandExecutor.named(view, query.group());
+            EventRenderer renderer = EventRenderer.forGroup(view, group);
+            List<Listed> listed = new ArrayList<>();
+            long bytes = 0;
+            int looked = 0;
+            List<DeadLetter> found = query.newestFirst()
+                    ? NewestDeadLetters.read(view, group, query.from(), maxLooked + 1)
+                    : view.deadLetters(group, query.from(), maxLooked + 1);
+            for (DeadLetter deadLetter : found) {
+                boolean full = listed.size() == query.limit() || looked == maxLooked;
+                if (full || (looked > 0 && (bytes > ResponseMemory.MAX_EVENT_BYTES || isOver(until)))) {
+                    return new Page(view.appliedIndex(), listed, OptionalLong.of(deadLetter.number()));
+                }
+                GroupEvent event = event(view, deadLetter);
+                RenderedEvent rendered =
+                        query.events() ? renderer.renderOrMetadata(event) : EventRenderer.metadata(event);
+                Listed one = new Listed(deadLetter, rendered, view.lastError(deadLetter));
+                looked++;
+                if (!wanted.test(one)) {
+                    continue;
+                }
+                bytes += rendered.bytes();
+                if (!listed.isEmpty() && bytes > ResponseMemory.MAX_EVENT_BYTES) {
+                    return new Page(view.appliedIndex(), listed, OptionalLong.of(deadLetter.number()));
+                }
+                listed.add(one);
+            }
+            return new Page(view.appliedIndex(), listed, OptionalLong.empty());
+        }
+    }
+
+    /**
+     * Starts a task that moves dead letters: those that the group keeps, and those it has from other groups that are
+     * not in flight. A leader task does the work. Empty if another task of the group runs.
+     *
+     * @param destination another group of the same stream and ordering; empty = each to the group whose deliveries it
+     *     exhausted
+     * @param perSecond at most so many; 0 = unlimited
+     */
+    public CompletableFuture<Optional<MoveTask>> startMove(String group, Optional<String> destination, int perSecond) {
+        return commands.onGroup(
+                group,
+                found -> new DeadLetterCommand.StartMove(found.id(), destination.orElse(""), perSecond),
+                (found, index, reply) -> taskOf(reply));
+    }
+
+    /** Empty if it does not run. */
+    public CompletableFuture<Optional<MoveTask>> cancelMove(int groupId, long task) {
+        return commands.execute(new DeadLetterCommand.CancelMove(groupId, task), (index, reply) -> taskOf(reply));
+    }
+
+    private static Optional<MoveTask> taskOf(Reply reply) {
+        return reply instanceof Reply.Rejected rejected && rejected.reason() == Reply.Rejection.NOT_AVAILABLE
+                ? Optional.empty()
+                : Optional.of(
+                        CommandExecutor.expect(Reply.MoveChanged.class, reply).task());
+    }
+
+    /** The running task and some finished ones, the newest first. Blocks on the store. */
+    public List<MoveTask> moves(String group) {
+        try (MachineView view = openView()) {
+            return view.moves(GroupCommandExecutor.named(view, group));
+        }
+    }
+
+    /** Makes dead letters available again, as if never delivered. */
+    public CompletableFuture<Changed> redrive(Selection selection) {
+        return change(selection, (group, deadLetters) -> new DeadLetterCommand.Redrive(group, group, deadLetters));
+    }
+
+    public CompletableFuture<Changed> drop(Selection selection) {
+        return change(selection, DeadLetterCommand.DropDeadLetters::new);
+    }
+
+    private interface Change {
+        Command of(int groupId, long[] deadLetters);
+    }
+
+    private CompletableFuture<Changed> change(Selection selection, Change change) {
+        GroupFilter filter;
+        try {
+            filter = GroupFilter.compile(selection.filter());
+        } catch (IllegalArgumentException e) {
+            return CompletableFuture.failedFuture(
+                    new Refused(ErrorCode.INVALID_REQUEST, String.valueOf(e.getMessage())));
+        }
+        Changed nothing = new Changed(0, 0, 0, OptionalLong.of(selection.from()));
+        return goOn(selection, filter, change, nothing, nanoTime.getAsLong() + MAX_NANOS);
+    }
+
+    /** Submits command by command, until nothing or enough is done. */
+    private CompletableFuture<Changed> goOn(
+            Selection selection, GroupFilter filter, Change change, Changed done, long untilNanos) {
+        return readers.read(() -> pick(selection, filter, done)).thenCompose(picked -> {
+            if (picked.deadLetters.length == 0) {
+                return CompletableFuture.completedFuture(
+                        new Changed(picked.logIndex, done.changed(), done.looked() + picked.looked, picked.next));
+            }
+            return commands.execute(change.of(picked.groupId, picked.deadLetters), (index, reply) -> {
+                        int count = CommandExecutor.expect(Reply.DeadLettersChanged.class, reply)
+                                .count();
+                        return new Changed(index, done.changed() + count, done.looked() + picked.looked, picked.next);
+                    })
+                    .thenCompose(now -> now.next().isEmpty() || now.changed() >= selection.max() || isOver(untilNanos)
+                            ? CompletableFuture.completedFuture(now)
+                            : goOn(selection, filter, change, now, untilNanos));
+        });
+    }
+
+    /** @param next where to continue; empty if all were read */
+    private record Picked(long logIndex, int groupId, long[] deadLetters, int looked, OptionalLong next) {}
+
+    private Picked pick(Selection selection, GroupFilter filter, Changed done) {
+        long until = nanoTime.getAsLong() + MAX_NANOS;
+        int max = Math.min(MAX_PER_COMMAND, selection.max() - done.changed());
+        try (MachineView view = openView()) {
+            GroupState group = GroupCommandExecutor.named(view, selection.group());
+            Picking picking = new Picking(view, group, filter, max, until);
+            OptionalLong next = selection.numbers().isEmpty()
+                    ? picking.from(done.next().orElse(selection.from()))
+                    : picking.of(selection.numbers(), done.next().orElse(selection.from()));
+            long[] deadLetters =
+                    picking.deadLetters.stream().mapToLong(Long::longValue).toArray();
+            return new Picked(view.appliedIndex(), group.id(), deadLetters, picking.looked, next);
+        }
+    }
+
+    /** Picks the dead letters for one command. One thread. */
+    private final class Picking {
+        private final MachineView view;
+        private final GroupState group;
+        private final GroupFilter filter;
+        private final int max;
+        private final long untilNanos;
+        private final List<Long> deadLetters = new ArrayList<>();
+        private int looked;
+
+        Picking(MachineView view, GroupState group, GroupFilter filter, int max, long untilNanos) {
+            this.view = view;
+            this.group = group;
+            this.filter = filter;
+            this.max = max;
+            this.untilNanos = untilNanos;
+        }
+
+        OptionalLong from(long first) {
+            long at = first;
+            while (true) {
+                List<DeadLetter> rows = view.deadLetters(group, at, ROWS_AT_ONCE);
+                for (DeadLetter deadLetter : rows) {
+                    if (isEnough()) {
+                        return OptionalLong.of(deadLetter.number());
+                    }
+                    look(deadLetter);
+                    at = deadLetter.number() + 1;
+                }
+                if (rows.size() < ROWS_AT_ONCE) {
+                    return OptionalLong.empty();
+                }
+            }
+        }
+
+        OptionalLong of(List<Long> numbers, long first) {
+            for (long number : numbers.stream().distinct().sorted().toList()) {
+                if (number >= first) {
+                    if (isEnough()) {
+                        return OptionalLong.of(number);
+                    }
+                    view.deadLetters(group, number, 1).stream()
+                            .filter(deadLetter -> deadLetter.number() == number)
+                            .forEach(this::look);
+                }
+            }
+            return OptionalLong.empty();
+        }
+
+        private boolean isEnough() {
+            return deadLetters.size() >= max || looked >= MAX_LOOKED || (looked > 0 && isOver(untilNanos));
+        }
+
+        private void look(DeadLetter deadLetter) {
+            looked++;
+            if (matches(event(view, deadLetter))) {
+                deadLetters.add(deadLetter.number());
+            }
+        }
+
+        private boolean matches(GroupEvent event) {
+            LogBatch batch = event.batch();
+            return filter.subjects(batch.header())[batch.columns().subject(event.index())]
+                    && filter.wants(batch, event.index())
+                    && filter.evaluate(batch, event.index()).verdict() == FilterResult.Verdict.MATCHES;
+        }
+    }
+
+    private static GroupEvent event(MachineView view, DeadLetter deadLetter) {
+        return LogBatch.read(view, deadLetter.streamId(), deadLetter.number())
+                .map(batch -> new GroupEvent(batch, 0, deadLetter.offset(), Optional.of(deadLetter)))
+                .orElseThrow(
+                        () -> new IllegalStateException("expected the payload of dead letter " + deadLetter.number()));
+    }
+
+    private boolean isOver(long untilNanos) {
+        return nanoTime.getAsLong() - untilNanos >= 0;
+    }
+
+    private MachineView openView() {
+        if (!leader.leadership().leads()) {
+            throw Refused.notLeading();
+        }
+        return state.openView();
+    }
+}

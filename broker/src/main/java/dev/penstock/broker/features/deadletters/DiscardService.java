@@ -1,0 +1,91 @@
+package dev.penstock.broker.features.deadletters;
+
+import dev.penstock.broker.base.ports.AppliedState;
+import dev.penstock.broker.base.ports.CommandExecutor;
+import dev.penstock.broker.base.ports.ErrorCode;
+import dev.penstock.broker.base.ports.GroupCommandExecutor;
+import dev.penstock.broker.base.ports.Readers;
+import dev.penstock.broker.base.ports.Refused;
+import dev.penstock.broker.engine.events.ClientOffsets;
+import dev.penstock.broker.engine.events.Offsets;
+import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.Reply;
+import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.DeadLetter;
+import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.RedrivenOffset;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Removes one message from a group for an operator, who has no receipt. Thread-safe, never blocks; on a ready leader only.
+ * Futures complete exceptionally with {@link Refused} only.
+ */
+public final class DiscardService {
+
+    private static final int ROWS_AT_ONCE = 1_000;
+
+    private final GroupCommandExecutor commands;
+    private final AppliedState state;
+    private final Readers readers;
+
+    public DiscardService(GroupCommandExecutor commands, AppliedState state, Readers readers) {
+        this.commands = commands;
+        this.state = state;
+        this.readers = readers;
+    }
+
+    /**
+     * Completes with the command's Raft index.
+     *
+     * @param offset of the message's event
+     */
+    public CompletableFuture<Long> discard(String name, long offset) {
+        return commands.withGroup(name, (view, group) -> readers.read(() -> command(name, offset)))
+                .thenCompose(command -> commands.execute(command, (index, reply) -> {
+                    if (reply instanceof Reply.Rejected rejected
+                            && rejected.reason() == Reply.Rejection.NOT_AVAILABLE) {
+                        throw notFound(name, offset, "it was acknowledged, or became a dead letter, a moment ago");
+                    }
+                    CommandExecutor.expect(Reply.Done.class, reply);
+                    return index;
+                }));
+    }
+
+    /** Blocks on the store. */
+    private Command command(String name, long shown) {
+        try (MachineView view = state.openView()) {
+            GroupState group = GroupCommandExecutor.named(view, name);
+            long offset = ClientOffsets.event(view.stream(group.streamId()).orElseThrow(), shown);
+            long stored = view.unsettled(group, offset).isPresent() ? offset : redriven(view, group, offset);
+            return new Command.Discard(group.id(), group.generation(), stored);
+        }
+    }
+
+    /** Users know a redriven message by the offset of its event, which is not the offset under which it is stored. */
+    private static long redriven(MachineView view, GroupState group, long offset) {
+        List<DeadLetter> page = view.redriven(group, 0, ROWS_AT_ONCE);
+        while (!page.isEmpty()) {
+            for (DeadLetter deadLetter : page) {
+                // A seek leaves such rows without their messages until they are swept.
+                if (deadLetter.offset() == offset
+                        && view.unsettled(group, RedrivenOffset.of(deadLetter.number()))
+                                .isPresent()) {
+                    return RedrivenOffset.of(deadLetter.number());
+                }
+            }
+            page = view.redriven(group, page.get(page.size() - 1).number() + 1, ROWS_AT_ONCE);
+        }
+        String why = offset >= group.readPosition()
+                ? "the group has not read that far yet"
+                : "the event is acknowledged, a dead letter, blocked by an earlier message, or not selected; its trace shows which";
+        throw notFound(group.name(), view.numbering(group.streamId()).shown(offset), why)
+                .withLogIndex(view.appliedIndex());
+    }
+
+    private static Refused notFound(String group, long offset, String why) {
+        return new Refused(
+                ErrorCode.NOT_FOUND,
+                "group '" + group + "' has no message at offset " + Offsets.format(offset) + ": " + why);
+    }
+}

@@ -1,0 +1,100 @@
+package dev.penstock.broker.features.destinations;
+
+import dev.penstock.sinks.Outcome;
+import dev.penstock.sinks.Restore;
+import dev.penstock.sinks.Sink;
+import dev.penstock.sinks.SinkBatch;
+import dev.penstock.sinks.SinkEvent;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+
+/** Keeps the secrets of a sink out of its reasons and exceptions, which are logged, stored and shown. */
+final class RedactingSink implements Sink {
+
+    /** Stands for another exception, whose causes and stack may not be logged. */
+    private static final class Failure extends RuntimeException {
+
+        private static final long serialVersionUID = 1;
+
+        Failure(String message) {
+            super(message, null, false, false);
+        }
+
+        @Override
+        @SuppressWarnings("OverrideThrowableToString") // The message begins with the class of the other exception.
+        public String toString() {
+            return String.valueOf(getMessage());
+        }
+    }
+
+    private final Secrets secrets;
+    private final Sink sink;
+
+    RedactingSink(Supplier<Sink> sinks, Secrets secrets) {
+        this.secrets = secrets;
+        this.sink = call(secrets, sinks::get);
+    }
+
+    @Override
+    public Outcome open(long term) {
+        return redacted(call(secrets, () -> sink.open(term)));
+    }
+
+    @Override
+    public CompletableFuture<Outcome> check() {
+        return redacted(call(secrets, sink::check), this::redacted);
+    }
+
+    @Override
+    public CompletableFuture<Outcome> check(List<SinkEvent> samples) {
+        return redacted(call(secrets, () -> sink.check(samples)), this::redacted);
+    }
+
+    @Override
+    public CompletableFuture<List<Outcome>> send(SinkBatch batch) {
+        return redacted(
+                call(secrets, () -> sink.send(batch)),
+                outcomes -> outcomes.stream().map(this::redacted).toList());
+    }
+
+    @Override
+    public void close() {
+        Sink unused = call(secrets, () -> {
+            sink.close();
+            return sink;
+        });
+    }
+
+    private Outcome redacted(Outcome outcome) {
+        // The runner knows that reason by its text, in which a password such as "backup" must not be hidden.
+        return outcome.isAccepted() || outcome.equals(Restore.UNCERTAIN)
+                ? outcome
+                : new Outcome(
+                        outcome.fault(),
+                        secrets.hideIn(outcome.reason()),
+                        outcome.counts(),
+                        outcome.retryAfterMillis());
+    }
+
+    private <T> CompletableFuture<T> redacted(CompletableFuture<T> future, UnaryOperator<T> redact) {
+        return future.handle((result, failure) -> {
+            if (failure != null) {
+                Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+                throw new Failure(secrets.hideIn(String.valueOf(cause)));
+            }
+            return redact.apply(result);
+        });
+    }
+
+    private static <T> T call(Secrets secrets, Callable<T> call) {
+        try {
+            return call.call();
+        } catch (Exception | LinkageError | AssertionError e) {
+            throw new Failure(secrets.hideIn(e.toString()));
+        }
+    }
+}

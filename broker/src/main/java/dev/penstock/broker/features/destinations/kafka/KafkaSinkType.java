@@ -1,0 +1,292 @@
+package dev.penstock.broker.features.destinations.kafka;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.penstock.broker.base.tls.PemFiles;
+import dev.penstock.broker.engine.settings.GroupSettings;
+import dev.penstock.broker.engine.settings.Setting;
+import dev.penstock.broker.engine.settings.ValueType;
+import dev.penstock.broker.expressions.ValueExpression;
+import dev.penstock.broker.expressions.formats.Format;
+import dev.penstock.broker.expressions.formats.MessageShape;
+import dev.penstock.broker.features.destinations.types.Destination;
+import dev.penstock.broker.features.destinations.types.EventTexts;
+import dev.penstock.broker.features.destinations.types.SinkConfig;
+import dev.penstock.broker.features.destinations.types.SinkPorts;
+import dev.penstock.broker.features.destinations.types.SinkType;
+import dev.penstock.sinks.SinkEvent;
+import dev.penstock.sinks.kafka.KafkaAccess;
+import dev.penstock.sinks.kafka.KafkaSettings;
+import dev.penstock.sinks.kafka.KafkaSink;
+import dev.penstock.sinks.kafka.RecordRules;
+import dev.penstock.sinks.kafka.RecordRules.Envelope;
+import java.io.IOException;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** The sink that writes to Kafka. */
+public final class KafkaSinkType implements SinkType {
+
+    private static final long BATCH_BYTES = 4 << 20;
+
+    /** The batches in flight share transactions, whose commits would otherwise limit the rate. */
+    private static final int CONCURRENCY = 8;
+
+    private static final ValueType<String> EXPRESSION =
+            ValueType.text("EXPRESSION", (text, name) -> ValueExpression.compileText(text));
+
+    private static final Setting<List<String>> BROKERS = Setting.tagged(
+                    1,
+                    5,
+                    "brokers",
+                    ValueType.texts("HOST:PORT", (broker, name) -> KafkaAccess.checkBroker(broker)),
+                    "Some brokers of the cluster, each as host:port.")
+            .required();
+    private static final Setting<String> TOPIC_PREFIX = Setting.tagged(
+            2,
+            5,
+            "topic_prefix",
+            ValueType.text("PREFIX"),
+            "Each table has the topic PREFIX.SCHEMA.TABLE. Without this, the prefix is the name of the sink.");
+    private static final Setting<String> TOPIC = Setting.tagged(
+            3,
+            5,
+            "topic",
+            EXPRESSION,
+            "An expression that gives the topic of each event. A constant needs quotes, as in 'orders'.");
+    private static final Setting<String> KEY = Setting.tagged(
+            4, 5, "key", EXPRESSION, "An expression that gives the key of each record, in place of the row's key.");
+    private static final Setting<Boolean> TOMBSTONES = Setting.tagged(
+                    5,
+                    5,
+                    "tombstones",
+                    ValueType.flag(),
+                    "Whether a deleted or changed key gets a record without a value.")
+            .byDefault(true);
+    private static final Setting<Boolean> TRUNCATE = Setting.tagged(
+                    6,
+                    5,
+                    "truncate",
+                    ValueType.flag(),
+                    "Whether a truncate is written, to each partition of its topic.")
+            .byDefault(false);
+    private static final Setting<Boolean> CREATE_TOPICS = Setting.tagged(
+                    7,
+                    5,
+                    "create_topics",
+                    ValueType.flag(),
+                    "Whether the sink creates missing topics. Without this, only the broker may create them.")
+            .byDefault(false);
+    private static final Setting<Integer> PARTITIONS = Setting.tagged(
+                    8,
+                    5,
+                    "partitions",
+                    ValueType.integer(0, 10_000),
+                    "The partitions of a topic that the sink creates.")
+            .byDefault(0, "the broker's default");
+    private static final Setting<Integer> REPLICATION_FACTOR = Setting.tagged(
+                    9,
+                    5,
+                    "replication_factor",
+                    ValueType.integer(0, 100),
+                    "The replicas of a topic that the sink creates.")
+            .byDefault(0, "the broker's default");
+    private static final Setting<Boolean> COMPACT = Setting.tagged(
+                    10,
+                    5,
+                    "compact",
+                    ValueType.flag(),
+                    "Whether a topic that the sink creates is compacted, if its first record has a key.")
+            .byDefault(false);
+    private static final Setting<String> COMPRESSION = Setting.tagged(
+                    11, 5, "compression", ValueType.words("none", "gzip", "lz4", "zstd"), "How records are compressed.")
+            .byDefault("none");
+    private static final Setting<String> TRANSACTIONAL_ID = Setting.tagged(
+            12,
+            5,
+            "transactional_id",
+            ValueType.text(
+                    "ID",
+                    (id, name) -> ValueType.require(
+                            id.matches("[A-Za-z0-9._-]{1,200}"),
+                            "1 to 200 letters, digits, dots, hyphens and underscores",
+                            name)),
+            "No other producer may use this id. Without this, it is penstock-CLUSTER-SINK.");
+    private static final Setting<Boolean> TLS = Setting.tagged(
+                    13,
+                    5,
+                    "tls",
+                    ValueType.flag(),
+                    "Whether connections use TLS. They also do if tls_ca or tls_certificate is given.")
+            .byDefault(false);
+    private static final Setting<String> TLS_CA = Setting.tagged(
+            14,
+            5,
+            "tls_ca",
+            ValueType.pem(),
+            "The authorities of the brokers' certificates, in place of those that Java trusts.");
+    private static final Setting<String> TLS_CERTIFICATE = Setting.tagged(
+            15, 5, "tls_certificate", ValueType.pem(), "The client's certificate, followed by its intermediates.");
+    private static final Setting<String> TLS_KEY = Setting.tagged(
+                    16,
+                    5,
+                    "tls_key",
+                    ValueType.pem(),
+                    "The key of the client's certificate, in PKCS #8 and not encrypted.")
+            .secret();
+    private static final Setting<String> SASL = Setting.tagged(
+            17, 5, "sasl", ValueType.words("plain", "scram-sha-256", "scram-sha-512"), "The mechanism of the login.");
+    private static final Setting<String> USER =
+            Setting.tagged(18, 5, "user", ValueType.text("NAME"), "The user of the login.");
+    private static final Setting<String> PASSWORD = Setting.tagged(
+                    19, 5, "password", ValueType.text("PASSWORD"), "The password of the login.")
+            .secret();
+
+    @Override
+    public String name() {
+        return "kafka";
+    }
+
+    @Override
+    public String description() {
+        return "Writes each change as a record to Kafka.";
+    }
+
+    @Override
+    public List<Setting<?>> settings() {
+        return List.of(
+                BROKERS,
+                TOPIC_PREFIX,
+                TOPIC,
+                KEY,
+                TOMBSTONES,
+                TRUNCATE,
+                CREATE_TOPICS,
+                PARTITIONS,
+                REPLICATION_FACTOR,
+                COMPACT,
+                COMPRESSION,
+                TRANSACTIONAL_ID,
+                TLS,
+                TLS_CA,
+                TLS_CERTIFICATE,
+                TLS_KEY,
+                SASL,
+                USER,
+                PASSWORD);
+    }
+
+    @Override
+    public Destination destination(SinkConfig config, SinkPorts ports) {
+        KafkaSettings settings = settingsOf(config, ports);
+        return new Destination(
+                String.join(",", settings.access().brokers()),
+                config.limits(BATCH_BYTES, CONCURRENCY, true),
+                () -> new KafkaSink(settings, ports.confirmLeader()));
+    }
+
+    static KafkaSettings settingsOf(SinkConfig config, SinkPorts ports) {
+        return new KafkaSettings(
+                new KafkaAccess(config.get(BROKERS), tls(config), sasl(config), ports.addresses()),
+                config.find(TRANSACTIONAL_ID).orElse("penstock-" + config.cluster() + "-" + config.name()),
+                records(config),
+                newTopics(config),
+                config.get(COMPRESSION),
+                config.timeoutMillis());
+    }
+
+    private static RecordRules records(SinkConfig config) {
+        require(
+                config.find(TOPIC).isEmpty() || config.find(TOPIC_PREFIX).isEmpty(),
+                "expected 'topic' or 'topic_prefix', but not both");
+        return new RecordRules(
+                config.find(TOPIC_PREFIX).orElse(config.name()),
+                expression(config, TOPIC),
+                expression(config, KEY),
+                config.get(TOMBSTONES),
+                config.get(TRUNCATE),
+                envelopeOf(GroupSettings.transformOf(config.group()).shape()));
+    }
+
+    private static Envelope envelopeOf(MessageShape shape) {
+        if (shape == Format.DEBEZIUM) {
+            return Envelope.DEBEZIUM;
+        }
+        return shape == Format.CLOUDEVENTS ? Envelope.CLOUDEVENTS : Envelope.OTHER;
+    }
+
+    private static Optional<Function<SinkEvent, String>> expression(SinkConfig config, Setting<String> setting) {
+        return config.find(setting).map(text -> EventTexts.of(setting, text));
+    }
+
+    private static Optional<KafkaSettings.NewTopics> newTopics(SinkConfig config) {
+        int partitions = config.get(PARTITIONS);
+        int replicas = config.get(REPLICATION_FACTOR);
+        boolean compact = config.get(COMPACT);
+        if (!config.get(CREATE_TOPICS)) {
+            require(
+                    partitions == 0 && replicas == 0 && !compact,
+                    "'partitions', 'replication_factor' and 'compact' apply only to topics that the sink creates; set 'create_topics' too");
+            return Optional.empty();
+        }
+        require(
+                !(compact && config.get(TRUNCATE)),
+                "expected 'compact' or 'truncate', but not both, because a compacted topic takes no record without a key");
+        return Optional.of(new KafkaSettings.NewTopics(partitions, replicas, compact));
+    }
+
+    private static Optional<KafkaAccess.Sasl> sasl(SinkConfig config) {
+        boolean wanted = config.find(SASL).isPresent();
+        require(
+                config.find(USER).isPresent() == wanted && config.find(PASSWORD).isPresent() == wanted,
+                "expected all of 'sasl', 'user' and 'password', or none of them");
+        return config.find(SASL)
+                .map(word -> KafkaAccess.Mechanism.valueOf(
+                        word.toUpperCase(Locale.ROOT).replace('-', '_')))
+                .map(mechanism -> new KafkaAccess.Sasl(mechanism, config.get(USER), config.get(PASSWORD)));
+    }
+
+    private static Optional<KafkaAccess.Tls> tls(SinkConfig config) {
+        Optional<String> authorities = config.find(TLS_CA);
+        Optional<String> certificate = config.find(TLS_CERTIFICATE);
+        require(
+                certificate.isPresent() == config.find(TLS_KEY).isPresent(),
+                "expected both 'tls_certificate' and 'tls_key', or neither");
+        if (!config.get(TLS) && authorities.isEmpty() && certificate.isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            if (authorities.isPresent()) {
+                certificatesOf(authorities.get(), TLS_CA);
+            }
+            if (certificate.isPresent()) {
+                require(
+                        PemFiles.belongTogether(
+                                certificatesOf(certificate.get(), TLS_CERTIFICATE)
+                                        .get(0),
+                                PemFiles.key(config.get(TLS_KEY).getBytes(UTF_8), "'tls_key'")),
+                        "expected the key of the first certificate of 'tls_certificate' in 'tls_key'");
+            }
+        } catch (IOException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+        return Optional.of(new KafkaAccess.Tls(
+                authorities, certificate.map(chain -> new KafkaAccess.Identity(chain, config.get(TLS_KEY)))));
+    }
+
+    private static List<X509Certificate> certificatesOf(String pem, Setting<String> setting) throws IOException {
+        require(
+                !pem.contains("PRIVATE KEY"),
+                "expected no private key in '" + setting.name() + "', because responses show this setting");
+        return PemFiles.certificates(pem.getBytes(UTF_8), "'" + setting.name() + "'");
+    }
+
+    private static void require(boolean valid, String problem) {
+        if (!valid) {
+            throw new IllegalArgumentException(problem);
+        }
+    }
+}

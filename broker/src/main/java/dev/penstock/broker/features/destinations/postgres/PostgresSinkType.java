@@ -1,0 +1,190 @@
+package dev.penstock.broker.features.destinations.postgres;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.broker.engine.settings.GroupSettings;
+import dev.penstock.broker.engine.settings.Setting;
+import dev.penstock.broker.engine.settings.ValueType;
+import dev.penstock.broker.expressions.ValueExpression;
+import dev.penstock.broker.expressions.transforms.Transform;
+import dev.penstock.broker.features.destinations.types.Destination;
+import dev.penstock.broker.features.destinations.types.EventTexts;
+import dev.penstock.broker.features.destinations.types.SinkConfig;
+import dev.penstock.broker.features.destinations.types.SinkPorts;
+import dev.penstock.broker.features.destinations.types.SinkType;
+import dev.penstock.broker.features.destinations.types.TransformedSource;
+import dev.penstock.sinks.postgres.PostgresSettings;
+import dev.penstock.sinks.postgres.PostgresSettings.Mode;
+import dev.penstock.sinks.postgres.PostgresSettings.Option;
+import dev.penstock.sinks.postgres.PostgresSink;
+import dev.penstock.sinks.postgres.Server;
+import dev.penstock.storage.model.GroupConfig;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** The sink that writes copies of tables, or an audit table, to a Postgres. */
+public final class PostgresSinkType implements SinkType {
+
+    private static final long BATCH_BYTES = 4 << 20;
+
+    private static final Setting<String> DATABASE = Setting.tagged(
+                    1,
+                    5,
+                    "database",
+                    ValueType.text("URL", PostgresUrl::check),
+                    "The connection string, as the provider shows it. A password in it is moved to `password`.")
+            .required();
+
+    private static final Setting<String> PASSWORD = Setting.tagged(
+                    2, 5, "password", ValueType.text("PASSWORD"), "The password of the connection string's role.")
+            .secret();
+
+    private static final Setting<String> TLS_CA = Setting.tagged(
+            3, 5, "tls_ca", ValueType.pem(), "The authorities with which the server's certificate is verified.");
+
+    private static final Setting<String> WRITE_MODE = Setting.tagged(
+                    4,
+                    5,
+                    "write_mode",
+                    ValueType.words("copy", "audit"),
+                    "Whether the sink keeps a copy of each table, or appends each event to an audit table.")
+            .byDefault("copy");
+
+    private static final Setting<String> TARGET_SCHEMA = Setting.tagged(
+            5,
+            5,
+            "target_schema",
+            ValueType.text("SCHEMA", PostgresSinkType::checkSchema),
+            "The schema of all tables that the sink writes. Without it, a copy has the schema of its source, and all"
+                    + " other tables are in `public`.");
+
+    private static final Setting<String> TARGET_TABLE = Setting.tagged(
+            6,
+            5,
+            "target_table",
+            ValueType.text("EXPRESSION", (text, name) -> ValueExpression.compileText(text)),
+            "An expression for the name of an event's table, such as `'shop_' + metadata.table`. Without it, a copy has"
+                    + " the name of its source, and the audit table is `penstock_audit`.");
+
+    private static final Setting<Boolean> CREATE_TABLES = flag(
+            7, "create_tables", "Whether the sink creates missing schemas, tables and columns. Otherwise it stops.");
+
+    private static final Setting<Boolean> TRUNCATE = flag(
+            8, "truncate", "Whether a truncate at the source empties the copy. Otherwise the copy keeps its rows.");
+
+    private static final Setting<Boolean> SKIP_TRIGGERS = flag(
+            9,
+            "skip_triggers",
+            "Whether the sink writes without triggers and without checks of foreign keys, as a subscription does.");
+
+    private static Setting<Boolean> flag(int tag, String name, String description) {
+        return Setting.tagged(tag, 5, name, ValueType.flag(), description).byDefault(false);
+    }
+
+    private static void checkSchema(String schema, String name) {
+        ValueType.require(PostgresSettings.isName(schema), "a name of 1 to 63 bytes", name);
+    }
+
+    @Override
+    public String name() {
+        return "postgres";
+    }
+
+    @Override
+    public String description() {
+        return "Keeps copies of tables in a Postgres, or appends events to an audit table, exactly once.";
+    }
+
+    @Override
+    public List<Setting<?>> settings() {
+        return List.of(
+                DATABASE,
+                PASSWORD,
+                TLS_CA,
+                WRITE_MODE,
+                TARGET_SCHEMA,
+                TARGET_TABLE,
+                CREATE_TABLES,
+                TRUNCATE,
+                SKIP_TRIGGERS);
+    }
+
+    @Override
+    public Map<String, ValueExpression> expressions(Function<Setting<?>, Optional<?>> values) {
+        Map<String, ValueExpression> all = new TreeMap<>(SinkType.super.expressions(values));
+        if (values.apply(WRITE_MODE).filter("audit"::equals).isPresent()) {
+            all.put("write_mode audit", ValueExpression.compile("changes"));
+        }
+        return all;
+    }
+
+    @Override
+    public void normalize(ObjectNode request) {
+        JsonNode given = request.path(DATABASE.name());
+        if (given.isTextual()) {
+            PostgresUrl url = PostgresUrl.parse(given.textValue());
+            request.put(DATABASE.name(), url.text());
+            if (!url.password().isEmpty() && !request.hasNonNull(PASSWORD.name())) {
+                request.put(PASSWORD.name(), url.password());
+            }
+        }
+    }
+
+    @Override
+    public Destination destination(SinkConfig config, SinkPorts ports) {
+        Mode mode = config.get(WRITE_MODE).equals("audit") ? Mode.AUDIT : Mode.COPY;
+        Transform transform = GroupSettings.transformOf(config.group());
+        checkGroup(config.group(), mode, transform);
+        PostgresUrl url = PostgresUrl.parse(config.get(DATABASE));
+        String password = config.find(PASSWORD).orElse("");
+        Server server = url.server(
+                () -> ports.postgresPassword().apply(url.text(), password),
+                config.find(TLS_CA).orElse(""),
+                ports.addresses());
+        PostgresSettings settings = new PostgresSettings(
+                config.name(),
+                server,
+                mode,
+                config.find(TARGET_SCHEMA),
+                config.find(TARGET_TABLE).map(text -> EventTexts.of(TARGET_TABLE, text)),
+                options(config),
+                config.timeoutMillis());
+        return new Destination(
+                url.toString(),
+                config.limits(BATCH_BYTES, 1, true),
+                () -> new PostgresSink(
+                        settings,
+                        new TransformedSource(ports.sources().apply(config.stream()), transform.columns()),
+                        () -> System.nanoTime() / 1_000_000));
+    }
+
+    private static void checkGroup(GroupConfig group, Mode mode, Transform transform) {
+        if (transform.isShaped()) {
+            throw new IllegalArgumentException(
+                    "a Postgres sink writes columns, so its transform can have no 'format' and no 'body'");
+        }
+        if (mode == Mode.COPY
+                && (group.ordering() != GroupConfig.Ordering.KEY
+                        || !group.keyColumns().isEmpty())) {
+            throw new IllegalArgumentException("a copy needs the changes of each row in order, so 'ordering' must be"
+                    + " \"key\", without 'key_columns'");
+        }
+    }
+
+    private static Set<Option> options(SinkConfig config) {
+        return Map.of(
+                        Option.CREATE_TABLES, CREATE_TABLES,
+                        Option.APPLY_TRUNCATES, TRUNCATE,
+                        Option.SKIP_TRIGGERS, SKIP_TRIGGERS)
+                .entrySet()
+                .stream()
+                .filter(option -> config.get(option.getValue()))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+    }
+}

@@ -1,0 +1,178 @@
+package dev.penstock.broker.features.destinations.search;
+
+import static dev.penstock.broker.engine.settings.ValueType.require;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.broker.base.httpclient.EndpointAddress;
+import dev.penstock.broker.engine.settings.GroupSettings;
+import dev.penstock.broker.engine.settings.Setting;
+import dev.penstock.broker.engine.settings.ValueType;
+import dev.penstock.broker.expressions.ValueExpression;
+import dev.penstock.broker.expressions.formats.Format;
+import dev.penstock.broker.expressions.formats.MessageContext;
+import dev.penstock.broker.expressions.transforms.Transform;
+import dev.penstock.broker.expressions.transforms.TransformFailed;
+import dev.penstock.broker.features.destinations.types.Destination;
+import dev.penstock.broker.features.destinations.types.EventTexts;
+import dev.penstock.broker.features.destinations.types.SinkConfig;
+import dev.penstock.broker.features.destinations.types.SinkPorts;
+import dev.penstock.broker.features.destinations.types.SinkType;
+import dev.penstock.sinks.InvalidEventException;
+import dev.penstock.sinks.SinkEvent;
+import dev.penstock.sinks.search.SearchEngine;
+import dev.penstock.sinks.search.SearchSettings;
+import dev.penstock.sinks.search.SearchSettings.Credentials;
+import dev.penstock.sinks.search.SearchSettings.Mapping;
+import dev.penstock.storage.model.GroupConfig;
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The types of sinks that keep a search index. They differ only in their credentials. */
+public record SearchType(String name, String product, SearchEngine engine) implements SinkType {
+
+    public static final SearchType ELASTICSEARCH =
+            new SearchType("elasticsearch", "Elasticsearch", SearchEngine.ELASTICSEARCH);
+    public static final SearchType OPENSEARCH = new SearchType("opensearch", "OpenSearch", SearchEngine.ELASTICSEARCH);
+    public static final SearchType MEILISEARCH = new SearchType("meilisearch", "Meilisearch", SearchEngine.MEILISEARCH);
+    public static final SearchType TYPESENSE = new SearchType("typesense", "Typesense", SearchEngine.TYPESENSE);
+
+    private static final long BATCH_BYTES = 4 << 20;
+    private static final Pattern LITERAL = Pattern.compile("\\s*(['\"])([^'\"\\\\]*)\\1\\s*");
+
+    private static final ValueType<String> EXPRESSION =
+            ValueType.text("EXPRESSION", (text, name) -> ValueExpression.compileText(text));
+
+    private static final Setting<URI> ENDPOINT = Setting.tagged(
+                    1, 5, "endpoint", ValueType.url("http", "https"), "The URL of the server.")
+            .required();
+    private static final Setting<String> INDEX = Setting.tagged(
+            2,
+            5,
+            "index",
+            EXPRESSION,
+            "The name of the index, or an expression for it. Without it each table has its own index.");
+    private static final Setting<String> ID = Setting.tagged(
+            3, 5, "id", EXPRESSION, "An expression for the id of the document. Without it the row's key is the id.");
+    private static final Setting<Boolean> TRUNCATE = Setting.tagged(
+                    4,
+                    5,
+                    "truncate",
+                    ValueType.flag(),
+                    "Whether a truncate deletes all documents of its table's index, also those of other tables.")
+            .byDefault(false);
+    private static final Setting<String> API_KEY = Setting.tagged(
+                    5, 5, "api_key", ValueType.text("KEY", SearchType::checkKey), "The API key.")
+            .secret();
+    private static final Setting<String> REQUIRED_API_KEY = API_KEY.required();
+    private static final Setting<String> USER =
+            Setting.tagged(6, 5, "user", ValueType.text("NAME"), "The user for basic authentication.");
+    private static final Setting<String> PASSWORD = Setting.tagged(
+                    7, 5, "password", ValueType.text("PASSWORD"), "The password of the user.")
+            .secret();
+
+    @Override
+    public String description() {
+        return "Keeps indexes of " + product + " equal to tables.";
+    }
+
+    @Override
+    public List<Setting<?>> settings() {
+        return engine == SearchEngine.ELASTICSEARCH
+                ? List.of(ENDPOINT, USER, PASSWORD, apiKey(), INDEX, ID, TRUNCATE)
+                : List.of(ENDPOINT, apiKey(), INDEX, ID, TRUNCATE);
+    }
+
+    @Override
+    public boolean usesOffsetsAsVersions() {
+        return engine == SearchEngine.ELASTICSEARCH;
+    }
+
+    private Setting<String> apiKey() {
+        return engine == SearchEngine.TYPESENSE ? REQUIRED_API_KEY : API_KEY;
+    }
+
+    /** A plain name that is no expression can only mean itself, so it needs no quotes. */
+    @Override
+    public void normalize(ObjectNode request) {
+        String index = request.path(INDEX.name()).asText("");
+        if (index.matches("[A-Za-z][A-Za-z0-9_-]*")) {
+            try {
+                ValueExpression.compileText(index);
+            } catch (IllegalArgumentException noExpression) {
+                request.put(INDEX.name(), "'" + index + "'");
+            }
+        }
+    }
+
+    @Override
+    public Destination destination(SinkConfig config, SinkPorts ports) {
+        GroupConfig group = config.group();
+        if (group.ordering() != GroupConfig.Ordering.KEY || !group.keyColumns().isEmpty()) {
+            throw new IllegalArgumentException("a search sink needs the ordering key and no key_columns,"
+                    + " because an older state of a row could otherwise replace a newer one");
+        }
+        URI endpoint = config.get(ENDPOINT);
+        String origin = EndpointAddress.of(endpoint).origin();
+        config.find(INDEX).ifPresent(this::checkConstant);
+        // The expression id is the id of the event, which would make a new document of each change.
+        require(
+                !config.find(ID).orElse("").strip().equals("id"),
+                "record.id, which is the column, or string(id), which is the id of the event,",
+                ID.name());
+        Mapping mapping = new Mapping(
+                config.find(INDEX).map(index -> EventTexts.of(INDEX, index)),
+                config.find(ID).map(id -> EventTexts.of(ID, id)),
+                body(GroupSettings.transformOf(group)),
+                config.get(TRUNCATE));
+        SearchSettings settings = new SearchSettings(endpoint, credentials(config), mapping, config.timeoutMillis());
+        return new Destination(
+                origin + endpoint.getRawPath(),
+                config.limits(BATCH_BYTES, 1, true),
+                () -> engine.sink(settings, ports.searchHttp()));
+    }
+
+    /** An illegal name that does not depend on the event would make every event a dead letter. */
+    private void checkConstant(String index) {
+        Matcher literal = LITERAL.matcher(index);
+        if (literal.matches()) {
+            engine.ruleBrokenBy(literal.group(2)).ifPresent(rule -> require(false, "a name of " + rule, INDEX.name()));
+        }
+    }
+
+    private static Optional<Function<SinkEvent, byte[]>> body(Transform transform) {
+        if (!transform.hasBody()) {
+            if (transform.isShaped() && transform.shape() != Format.ROW) {
+                throw new IllegalArgumentException(
+                        "a search sink takes no format, because its document is the row, or what the body builds");
+            }
+            return Optional.empty();
+        }
+        return Optional.of(event -> {
+            try {
+                return transform.message(event.json(), MessageContext.NONE);
+            } catch (TransformFailed failed) {
+                throw new InvalidEventException(String.valueOf(failed.getMessage()));
+            }
+        });
+    }
+
+    private Credentials credentials(SinkConfig config) {
+        String apiKey = config.find(apiKey()).orElse("");
+        String user = config.find(USER).orElse("");
+        String password = config.find(PASSWORD).orElse("");
+        if (user.isEmpty() != password.isEmpty() || !(user.isEmpty() || apiKey.isEmpty())) {
+            throw new IllegalArgumentException("expected 'user' with 'password', or 'api_key', or none of them");
+        }
+        require(user.indexOf(':') < 0, "a name without a colon", USER.name());
+        return new Credentials(apiKey, user, password);
+    }
+
+    /** The key goes into a header field. */
+    private static void checkKey(String key, String name) {
+        require(key.matches("[!-~]([ -~]{0,4094}[!-~])?"), "1 to 4096 printable characters of ASCII", name);
+    }
+}

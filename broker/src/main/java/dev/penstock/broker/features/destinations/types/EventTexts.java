@@ -1,0 +1,26 @@
+package dev.penstock.broker.features.destinations.types;
+
+import dev.penstock.broker.engine.settings.Setting;
+import dev.penstock.broker.expressions.ExpressionFailed;
+import dev.penstock.broker.expressions.ValueExpression;
+import dev.penstock.sinks.InvalidEventException;
+import dev.penstock.sinks.SinkEvent;
+import java.util.function.Function;
+
+/** Turns a setting that is an expression, such as a topic, into what a sink calls for each event. */
+public final class EventTexts {
+
+    private EventTexts() {}
+
+    /** The function throws {@link InvalidEventException} if the expression fails on an event. */
+    public static Function<SinkEvent, String> of(Setting<?> setting, String text) {
+        ValueExpression expression = ValueExpression.compileText(text);
+        return event -> {
+            try {
+                return expression.text(event.json());
+            } catch (ExpressionFailed failed) {
+                throw new InvalidEventException(setting.name() + ": " + failed.getMessage());
+            }
+        };
+    }
+}

@@ -1,0 +1,43 @@
+package dev.penstock.broker.features.destinations.types;
+
+import dev.penstock.broker.engine.settings.Setting;
+import dev.penstock.broker.engine.settings.SettingValues;
+import dev.penstock.broker.engine.settings.SinkSettings;
+import dev.penstock.broker.engine.sinks.SinkSpec;
+import dev.penstock.storage.model.GroupConfig;
+import java.util.Optional;
+
+/**
+ * The settings of one sink, as its type reads them.
+ *
+ * @param name the name of the sink and of its group
+ * @param cluster the id of the cluster
+ * @param values the values of the type's settings, with the secrets in plain text
+ */
+public record SinkConfig(String name, String cluster, String stream, GroupConfig group, SettingValues values) {
+
+    /** Returns the value of one of the type's settings, or else its default. */
+    public <T> Optional<T> find(Setting<T> setting) {
+        return values.get(setting).or(setting::defaultValue);
+    }
+
+    /** Returns the value of a setting that is required or has a default. */
+    public <T> T get(Setting<T> setting) {
+        return find(setting)
+                .orElseThrow(() -> new IllegalArgumentException("the member '" + setting.name() + "' is missing"));
+    }
+
+    public long timeoutMillis() {
+        return SinkSettings.TIMEOUT.in(group.settings()).orElseThrow();
+    }
+
+    public int batchSize() {
+        return SinkSettings.BATCH_SIZE.in(group.settings()).orElseThrow();
+    }
+
+    /** Returns limits with the batch size and the timeout that the user has chosen. */
+    public SinkSpec.Limits limits(long bytes, int concurrency, boolean blocks) {
+        return new SinkSpec.Limits(
+                batchSize(), bytes, SinkSpec.Limits.DEFAULT.size(), concurrency, timeoutMillis(), blocks);
+    }
+}

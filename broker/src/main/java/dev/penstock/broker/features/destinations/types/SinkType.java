@@ -1,0 +1,61 @@
+package dev.penstock.broker.features.destinations.types;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.broker.engine.settings.Setting;
+import dev.penstock.broker.expressions.ValueExpression;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/**
+ * One type of sink. Validation, the JSON of requests and responses, the stored form, the options of the command line, the
+ * OpenAPI document and the manual follow from it. It is stateless, and {@code SinkTypes} lists it.
+ */
+public interface SinkType {
+
+    /** Returns the word for {@code type} in the API. It is stored, so it never changes. */
+    String name();
+
+    /** Returns one sentence that says what the sink does. */
+    String description();
+
+    /** Returns {@linkplain Setting#tagged tagged} settings. Each type has tags of its own, which begin with 1. */
+    List<Setting<?>> settings();
+
+    /**
+     * Returns the destination of a sink with these settings. It does no IO and loads no class of a client library, because
+     * it is called on threads that must not wait.
+     *
+     * @throws IllegalArgumentException with a message for the user if the settings do not fit together
+     */
+    Destination destination(SinkConfig config, SinkPorts ports);
+
+    /**
+     * Returns whether the destination ignores an event if it has seen a higher offset. Such a sink waits for an operator after a
+     * restore, because the restored cluster may give the same offsets to other events.
+     */
+    default boolean usesOffsetsAsVersions() {
+        return false;
+    }
+
+    /** Returns what the sink reads of each event, by the name of the setting, so that it is warned of missing old values. */
+    default Map<String, ValueExpression> expressions(Function<Setting<?>, Optional<?>> values) {
+        Map<String, ValueExpression> all = new TreeMap<>();
+        for (Setting<?> setting : settings()) {
+            if (setting.type().label().equals("EXPRESSION")) {
+                values.apply(setting)
+                        .ifPresent(text -> all.put(setting.name(), ValueExpression.compileText(text.toString())));
+            }
+        }
+        return all;
+    }
+
+    /**
+     * Rewrites a request before its members are read, for example to move the password of a URL into a secret setting.
+     *
+     * @throws IllegalArgumentException with a message for the user
+     */
+    default void normalize(ObjectNode request) {}
+}

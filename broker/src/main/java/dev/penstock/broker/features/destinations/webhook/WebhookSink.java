@@ -1,0 +1,120 @@
+package dev.penstock.broker.features.destinations.webhook;
+
+import dev.penstock.broker.base.httpclient.EndpointClient;
+import dev.penstock.broker.base.httpclient.EndpointResponse;
+import dev.penstock.broker.engine.events.EventId;
+import dev.penstock.broker.engine.events.EventRenderer;
+import dev.penstock.broker.engine.events.Offsets;
+import dev.penstock.sinks.Outcome;
+import dev.penstock.sinks.Sink;
+import dev.penstock.sinks.SinkBatch;
+import dev.penstock.sinks.SinkEvent;
+import dev.penstock.storage.model.Action;
+import dev.penstock.storage.model.ForeignText;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.slf4j.LoggerFactory;
+
+/** Sends each batch to an endpoint as one signed request, and reports it as an attempt. It never blocks. */
+record WebhookSink(Endpoint endpoint, EndpointClient client, Clock wallClock, Consumer<Attempt> attempts)
+        implements Sink {
+
+    private static final EndpointResponse BROKEN = EndpointResponse.failed("the request failed inside the node", 0);
+
+    @Override
+    public Outcome open(long term) {
+        return Outcome.ACCEPTED;
+    }
+
+    @Override
+    public CompletableFuture<Outcome> check() {
+        return test().thenApply(response -> response.isSuccess() ? Outcome.ACCEPTED : failure(response, 1));
+    }
+
+    /** Sends an event that is in no stream. It has no row, so if its route fails, it goes to the plain URL. */
+    CompletableFuture<EndpointResponse> test() {
+        long micros = wallClock.millis() * 1_000;
+        UUID id = EventId.of(micros, 0, 0);
+        byte[] json = ("{\"id\":\"" + EventId.text(id) + "\",\"offset\":\"" + Offsets.format(0)
+                        + "\",\"action\":\"message\",\"record\":{\"prefix\":\"penstock:test\",\"content\":\"This is a test.\","
+                        + "\"transactional\":false},\"changes\":{},\"unchanged\":[],\"metadata\":{\"commit_timestamp\":\""
+                        + EventRenderer.timestamp(micros) + "\"}}")
+                .getBytes(StandardCharsets.UTF_8);
+        SinkEvent event = new SinkEvent(0, EventId.text(id), Action.MESSAGE, "", "", micros, new byte[0], json, json);
+        EventRoutes.Route route = endpoint.routes().of(event);
+        return client.send(endpoint.request(List.of(endpoint.shapedTest(event)), route, micros / 1_000));
+    }
+
+    @Override
+    public CompletableFuture<List<Outcome>> send(SinkBatch batch) {
+        // The runner puts only events with equal routes into a batch.
+        EventRoutes.Route route = endpoint.routes().of(batch.events().get(0));
+        if (!route.failure().isEmpty()) {
+            return CompletableFuture.completedFuture(
+                    Collections.nCopies(batch.events().size(), Outcome.invalid(route.failure())));
+        }
+        long wallMillis = wallClock.millis();
+        // The callback keeps only the ids, so that a request in flight holds its events once, in its body.
+        List<String> ids = batch.events().stream().map(SinkEvent::id).toList();
+        List<Long> offsets = batch.events().stream().map(SinkEvent::offset).toList();
+        int deliveries = batch.deliveries();
+        return CompletableFuture.completedFuture(batch.events())
+                .thenCompose(events -> client.send(endpoint.request(events, route, wallMillis)))
+                .handle((response, bug) -> {
+                    if (bug != null) {
+                        LoggerFactory.getLogger(WebhookSink.class)
+                                .error("A request to {} failed inside the node", endpoint, ForeignText.forLog(bug));
+                    }
+                    return responded(bug == null ? response : BROKEN, ids, offsets, wallMillis, deliveries);
+                });
+    }
+
+    private List<Outcome> responded(
+            EndpointResponse got, List<String> ids, List<Long> offsets, long sent, int deliveries) {
+        FailedEvents failed = FailedEvents.of(got, ids, endpoint.webhook().batchSize() > 1);
+        Outcome failure = failed.ids().isEmpty() ? Outcome.ACCEPTED : ofPath(failure(got, ids.size()));
+        List<Outcome> outcomes = ids.stream()
+                .map(id -> failed.ids().contains(id) ? failure : Outcome.ACCEPTED)
+                .toList();
+        int again = endpoint.ordered() && !failure.isAccepted()
+                ? ids.size() - outcomes.indexOf(failure)
+                : failed.ids().size();
+        String why = failed.doubt().isEmpty() ? got.failure() : failed.doubt();
+        byte[] body = Arrays.copyOf(got.body(), Math.min(got.body().length, Attempt.MAX_BODY_BYTES));
+        attempts.accept(new Attempt(
+                sent, ids, offsets, deliveries, again, got.status(), why, got.millis(), got.headers(), body));
+        return outcomes;
+    }
+
+    /** If each event chooses its path, a 410 is about that path and must not disable the webhook. */
+    private Outcome ofPath(Outcome failure) {
+        return failure.fault() == Outcome.Fault.CONFIGURATION
+                        && endpoint.routes().path().isPresent()
+                ? Outcome.rejected(failure.reason())
+                : failure;
+    }
+
+    /** A status code seldom says whose fault a failure is, so every failed request counts as a delivery of its events. */
+    static Outcome failure(EndpointResponse response, int events) {
+        if (response.equals(BROKEN)) {
+            return Outcome.unavailable(response.error());
+        }
+        Outcome.Fault fault = switch (response.status()) {
+            case 410 -> Outcome.Fault.CONFIGURATION;
+            case 413 -> events > 1 ? Outcome.Fault.BATCH_SIZE : Outcome.Fault.UNKNOWN;
+            case 0, 429, 502, 504 -> Outcome.Fault.DESTINATION;
+            default -> response.isSuccess() ? Outcome.Fault.EVENT : Outcome.Fault.UNKNOWN;
+        };
+        long retryAfterMillis = response.retryAfterMillis().orElse(0);
+        return new Outcome(fault, response.error(), fault != Outcome.Fault.BATCH_SIZE, retryAfterMillis);
+    }
+
+    @Override
+    public void close() {}
+}

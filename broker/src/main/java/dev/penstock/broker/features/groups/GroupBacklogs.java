@@ -1,0 +1,107 @@
+package dev.penstock.broker.features.groups;
+
+import dev.penstock.broker.engine.planning.BatchCache;
+import dev.penstock.broker.engine.planning.CompiledFilters;
+import dev.penstock.broker.engine.planning.GroupFilter;
+import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.QueueConfig;
+import dev.penstock.storage.model.SendOptions;
+import dev.penstock.storage.model.StreamState;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.LongSupplier;
+
+/**
+ * Counts the events that wait for a first delivery to each group. The log is counted once, in pieces: each call
+ * continues where the one before stopped, and estimates the rest from what was counted. Thread-safe.
+ */
+final class GroupBacklogs {
+    private static final long MAX_DELAY_MILLIS = SendOptions.MAX_DELAY_SECONDS * 1_000L;
+
+    private final BatchCache batches;
+    private final LongSupplier nanoTime;
+    private final CompiledFilters filters = new CompiledFilters();
+    private final Map<Integer, Counts> counts = new HashMap<>();
+
+    GroupBacklogs(BatchCache batches, LongSupplier nanoTime) {
+        this.batches = batches;
+        this.nanoTime = nanoTime;
+    }
+
+    /**
+     * @param events that the group's filter wants and that were never delivered; those that are delayed or blocked by
+     *     their key included
+     * @param delayed of these, those whose delay is not over
+     * @param first offset of the batch that has the first one, blocked ones excluded
+     */
+    record Backlog(long events, long delayed, OptionalLong first) {}
+
+    /** The counts of a group under one filter. */
+    private record Counts(
+            long generation, long planVersion, WantedEvents all, WantedEvents delayed, DelayedMessageCount ownDelays) {
+
+        boolean isOf(GroupState group) {
+            return generation == group.generation() && planVersion == group.planVersion();
+        }
+    }
+
+    CompiledFilters filters() {
+        return filters;
+    }
+
+    /** Drops the counts of deleted groups. */
+    synchronized void keepOnly(Set<Integer> groupIds) {
+        counts.keySet().retainAll(groupIds);
+    }
+
+    /**
+     * The backlog without messages beyond the queue's retention, which leave it with the next receive.
+     *
+     * @param untilNanos when to stop counting
+     * @param nowMillis log time
+     */
+    synchronized Backlog of(MachineView view, GroupState group, long untilNanos, long nowMillis) {
+        StreamState stream = view.stream(group.streamId()).orElseThrow();
+        GroupFilter filter = filters.of(group).orElse(null);
+        if (filter == null) {
+            return new Backlog(stream.end() - group.readPosition(), 0, OptionalLong.of(group.readPosition()));
+        }
+        Counts count = counts.get(group.id());
+        if (count == null || !count.isOf(group)) {
+            count = new Counts(
+                    group.generation(),
+                    group.planVersion(),
+                    new WantedEvents(filter),
+                    new WantedEvents(filter),
+                    new DelayedMessageCount());
+            counts.put(group.id(), count);
+        }
+        var log = new WantedEvents.Log(view, stream, batches, () -> nanoTime.getAsLong() - untilNanos >= 0);
+        long keptMillis = group.config().queue().map(QueueConfig::keptMillis).orElse(Long.MAX_VALUE);
+        count.all.count(log, group.readPosition(), nowMillis - keptMillis + 1);
+        long delayed = count.all.first().isEmpty() ? 0 : delayed(count, log, group, filter, nowMillis);
+        long blocked = group.blocked() == 0 ? 0 : BlockedEventCount.of(log, group, filter, view.blocked(group));
+        long events = count.all.events(stream.end());
+        return new Backlog(events + blocked, Math.min(delayed, events), count.all.first());
+    }
+
+    /** Looks only at what was appended within the longest delay. */
+    private static long delayed(
+            Counts count, WantedEvents.Log log, GroupState group, GroupFilter filter, long nowMillis) {
+        boolean single = filter.hasSingleDelay();
+        long longestMillis = single ? group.config().delayMillis() : MAX_DELAY_MILLIS;
+        if (longestMillis == 0) {
+            return 0;
+        }
+        long keptMillis = group.config().queue().map(QueueConfig::keptMillis).orElse(Long.MAX_VALUE);
+        count.delayed.count(log, count.all.first().orElseThrow(), nowMillis - Math.min(longestMillis, keptMillis) + 1);
+        if (single) {
+            return count.delayed.events(log.stream().end());
+        }
+        OptionalLong first = count.delayed.first();
+        return first.isEmpty() ? 0 : count.ownDelays.of(log, group, filter, first.getAsLong(), nowMillis);
+    }
+}

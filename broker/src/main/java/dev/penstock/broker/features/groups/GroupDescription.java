@@ -1,0 +1,30 @@
+package dev.penstock.broker.features.groups;
+
+import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.Numbering;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+
+/**
+ * @param attributes queue attributes that are stored as they were set
+ * @param backlog events that the filter wants and that were never delivered; an estimate far from the stream's end
+ * @param delayedBacklog of these, those whose delay is not over
+ * @param oldestUnsettledMillis age in the log of the oldest event that the group wants and has not acknowledged; 0 if
+ *     there is none
+ * @param filterFailures events that this node delivered because the filter failed on them
+ * @param oldestDeadLetterWallMillis when the deliveries of the oldest dead letter were exhausted; empty if there is
+ *     none
+ */
+public record GroupDescription(
+        long logIndex,
+        GroupState group,
+        SortedMap<String, String> attributes,
+        String stream,
+        Numbering numbering,
+        GroupDelivery delivery,
+        long lowWatermark,
+        long backlog,
+        long delayedBacklog,
+        long oldestUnsettledMillis,
+        long filterFailures,
+        OptionalLong oldestDeadLetterWallMillis) {}

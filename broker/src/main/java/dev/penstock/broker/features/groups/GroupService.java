@@ -1,0 +1,349 @@
+package dev.penstock.broker.features.groups;
+
+import dev.penstock.broker.base.ports.AppliedState;
+import dev.penstock.broker.base.ports.CommandExecutor;
+import dev.penstock.broker.base.ports.CommandSubmitter;
+import dev.penstock.broker.base.ports.ErrorCode;
+import dev.penstock.broker.base.ports.GroupCommandExecutor;
+import dev.penstock.broker.base.ports.LeaderView;
+import dev.penstock.broker.base.ports.Readers;
+import dev.penstock.broker.base.ports.Refused;
+import dev.penstock.broker.engine.delivery.Activities;
+import dev.penstock.broker.engine.delivery.ExtensionRule;
+import dev.penstock.broker.engine.delivery.LeaseClock;
+import dev.penstock.broker.engine.delivery.MessageDelivery;
+import dev.penstock.broker.engine.delivery.ReceiptHandles;
+import dev.penstock.broker.engine.delivery.ReceiptResults;
+import dev.penstock.broker.engine.delivery.ReceiveRequest;
+import dev.penstock.broker.engine.delivery.ReceiveResult;
+import dev.penstock.broker.engine.events.ResponseMemory;
+import dev.penstock.broker.engine.events.StartLookup;
+import dev.penstock.broker.engine.planning.BatchCache;
+import dev.penstock.broker.features.deadletters.DeadLetterService;
+import dev.penstock.broker.features.deadletters.DiscardService;
+import dev.penstock.broker.features.groups.inspect.EventTrace;
+import dev.penstock.broker.features.groups.inspect.GroupInspection;
+import dev.penstock.storage.command.GroupCommand;
+import dev.penstock.storage.command.Reply;
+import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.GroupChange;
+import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.GroupParts;
+import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.Numbering;
+import dev.penstock.storage.model.StartPosition;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+
+/**
+ * Creates, changes, seeks, describes and deletes groups, and delivers their messages, for every protocol. Thread-safe,
+ * never blocks; on a ready leader only (elsewhere every call is refused with {@link ErrorCode#NO_LEADER}; HTTP
+ * forwards before it gets here). Futures complete exceptionally with {@link Refused} only.
+ */
+public final class GroupService implements AutoCloseable {
+
+    /** Tags in order of their names. */
+    public record Tags(long logIndex, SortedMap<String, String> tags) {}
+
+    private final AppliedState state;
+    private final LongSupplier nanoTime;
+    private final GroupCommandExecutor commands;
+    private final GroupWriter writer;
+    private final GroupSeeks seeks;
+    private final MessageDelivery delivery;
+    private final GroupDescriptions descriptions;
+    private final GroupCatalog catalog;
+    private final GroupInspection inspection;
+    private final EventTrace trace;
+    private final DeadLetterService deadLetters;
+    private final RetryService retries;
+    private final DiscardService discards;
+
+    public GroupService(
+            CommandSubmitter submitter,
+            LeaderView leader,
+            AppliedState state,
+            BatchCache batches,
+            ReceiptHandles receiptHandles,
+            Executor readers,
+            ResponseMemory memory,
+            Clock wallClock,
+            GroupLimits limits) {
+        this(
+                submitter,
+                leader,
+                state,
+                batches,
+                receiptHandles,
+                readers,
+                memory,
+                wallClock,
+                limits,
+                new LeaseClock(System::nanoTime, wallClock));
+        delivery.start();
+    }
+
+    /** Without a thread: pending receives are served in {@link MessageDelivery#round()} only. */
+    GroupService(
+            CommandSubmitter submitter,
+            LeaderView leader,
+            AppliedState state,
+            BatchCache batches,
+            ReceiptHandles receiptHandles,
+            Executor readers,
+            ResponseMemory memory,
+            Clock wallClock,
+            GroupLimits limits,
+            LongSupplier nanoTime) {
+        this.state = state;
+        this.nanoTime = nanoTime;
+        this.commands = new GroupCommandExecutor(submitter, leader, state);
+        this.delivery = new MessageDelivery(
+                submitter,
+                leader,
+                state,
+                batches,
+                receiptHandles,
+                readers,
+                memory,
+                wallClock,
+                limits.inFlightPerGroup(),
+                limits.policies(),
+                nanoTime);
+        this.descriptions = new GroupDescriptions(state, batches, delivery.filterFailures(), wallClock, nanoTime);
+        this.catalog = new GroupCatalog(state, leader, descriptions, nanoTime);
+        this.inspection = new GroupInspection(leader, state, batches, wallClock, nanoTime);
+        this.trace = new EventTrace(leader, state, batches, descriptions.filters(), wallClock, nanoTime);
+        this.deadLetters = new DeadLetterService(
+                commands,
+                leader,
+                state,
+                new Readers(task -> readers.execute(() -> memory.turn().run(() -> {}, task))),
+                nanoTime);
+        this.retries = new RetryService(commands, state, new Readers(readers));
+        StartLookup lookup = new StartLookup(batches);
+        this.writer = new GroupWriter(commands, leader, state, lookup, limits, retries);
+        this.seeks = new GroupSeeks(commands, state, lookup);
+        this.discards = new DiscardService(commands, state, new Readers(readers));
+    }
+
+    /** The clock of {@link ReceiveResult#plannedNanos}. */
+    public LongSupplier clock() {
+        return nanoTime;
+    }
+
+    public MessageDelivery delivery() {
+        return delivery;
+    }
+
+    public CompletableFuture<GroupWriter.Created> create(
+            String name, String stream, StartPosition start, GroupConfig config) {
+        return writer.create(name, stream, start, config, new TreeMap<>(), GroupParts.NONE);
+    }
+
+    /** See {@link GroupWriter#create}. */
+    public CompletableFuture<GroupWriter.Created> create(
+            String name,
+            String stream,
+            StartPosition start,
+            GroupConfig config,
+            SortedMap<String, String> tags,
+            GroupParts parts) {
+        return writer.create(name, stream, start, config, tags, parts);
+    }
+
+    /** Completes with the command's Raft index. */
+    public CompletableFuture<Long> delete(String name) {
+        return commands.onGroup(
+                name, group -> new GroupCommand.DeleteGroup(group.id(), group.generation()), (group, index, reply) -> {
+                    CommandExecutor.expect(Reply.Done.class, reply);
+                    delivery.deleted(name);
+                    catalog.deleted();
+                    return index;
+                });
+    }
+
+    /** Applies a change as a whole, or refuses it. */
+    public CompletableFuture<GroupWriter.Updated> update(String name, GroupChange change) {
+        return writer.update(name, change, group -> GroupParts.NONE);
+    }
+
+    /** See {@link GroupWriter#update}. */
+    public CompletableFuture<GroupWriter.Updated> update(
+            String name, GroupChange change, Function<GroupState, GroupParts> parts) {
+        return writer.update(name, change, parts);
+    }
+
+    /** Registers a check that throws {@link Refused} for a change, unless that is given as a function of the group. */
+    public void beforeChange(BiConsumer<GroupState, GroupChange> check) {
+        writer.checks.add(check);
+    }
+
+    /** Applies a change that depends on the group. It is made again if another change has overtaken it. */
+    public CompletableFuture<GroupWriter.Updated> update(String name, Function<GroupState, GroupChange> change) {
+        return writer.update(name, change);
+    }
+
+    /** Empty if there is no such group. */
+    public Optional<Tags> tags(String name) {
+        try (MachineView view = state.openView()) {
+            return view.group(name).map(group -> new Tags(view.appliedIndex(), view.tags(group)));
+        }
+    }
+
+    /** Queue attributes that are stored as they were set; none if there is no such group. */
+    public SortedMap<String, String> attributes(String name) {
+        try (MachineView view = state.openView()) {
+            return view.group(name).map(view::attributes).orElseGet(TreeMap::new);
+        }
+    }
+
+    /** All groups, in order of name. */
+    public List<GroupDescription> list() {
+        return descriptions.list();
+    }
+
+    public GroupCatalog catalog() {
+        return catalog;
+    }
+
+    public Activities activities() {
+        return delivery.activities();
+    }
+
+    /** The group without its backlog. */
+    public Optional<GroupState> state(String name) {
+        try (MachineView view = state.openView()) {
+            return view.group(name);
+        }
+    }
+
+    public Numbering numberingOf(GroupState group) {
+        try (MachineView view = state.openView()) {
+            return view.numbering(group.streamId());
+        }
+    }
+
+    public GroupDelivery deliveryOf(GroupState group) {
+        try (MachineView view = state.openView()) {
+            return GroupDelivery.of(view, group);
+        }
+    }
+
+    /** False if there is no such group. */
+    public boolean isPushed(String name) {
+        try (MachineView view = state.openView()) {
+            return view.group(name).filter(view::isPushed).isPresent();
+        }
+    }
+
+    /** Empty if the group with this id was deleted. */
+    public Optional<Boolean> isPushed(int groupId) {
+        try (MachineView view = state.openView()) {
+            return view.group(groupId).map(view::isPushed);
+        }
+    }
+
+    /** Refused if there is no such group. */
+    public GroupDescription describe(String name) {
+        return descriptions.describe(name);
+    }
+
+    /** The unsettled messages of a group. Reads block on the store. */
+    public GroupInspection.Messages messages(GroupInspection.Query query) {
+        return inspection.messages(query);
+    }
+
+    /** The state of one event in each group. Reads block on the store. */
+    public EventTrace.Trace trace(String stream, String event, Predicate<String> groups) {
+        return trace.of(stream, event, groups);
+    }
+
+    /** Events that this node has delivered to the group since its start because the filter failed on them. */
+    public long filterFailures(int groupId) {
+        return delivery.filterFailures().of(groupId);
+    }
+
+    public DeadLetterService deadLetters() {
+        return deadLetters;
+    }
+
+    public RetryService retries() {
+        return retries;
+    }
+
+    public DiscardService discards() {
+        return discards;
+    }
+
+    /** The blocked keys of an ordered group, and why they are blocked. Reads block on the store. */
+    public GroupInspection.BlockedKeyPage blocked(GroupInspection.BlockedKeyQuery query) {
+        return inspection.blocked(query);
+    }
+
+    /** See {@link MessageDelivery#receive}. */
+    public CompletableFuture<ReceiveResult> receive(ReceiveRequest request) {
+        return delivery.receive(request);
+    }
+
+    /** See {@link MessageDelivery#receive(ReceiveRequest, List)}. */
+    public CompletableFuture<ReceiveResult> receive(ReceiveRequest request, List<String> acks) {
+        return delivery.receive(request, acks);
+    }
+
+    /** See {@link MessageDelivery#releaseMessages}. */
+    public Runnable releaseMessages(ReceiveResult received) {
+        return delivery.releaseMessages(received);
+    }
+
+    /** See {@link MessageDelivery#prepareHandOver}. */
+    public CompletableFuture<Void> prepareHandOver() {
+        return delivery.prepareHandOver();
+    }
+
+    public CompletableFuture<ReceiptResults> ack(String group, List<String> receipts) {
+        return delivery.ack(group, receipts);
+    }
+
+    public CompletableFuture<ReceiptResults> nack(String group, List<String> receipts, long delayMillis) {
+        return nack(group, receipts, delayMillis, "");
+    }
+
+    /** See {@link MessageDelivery#nack}. */
+    public CompletableFuture<ReceiptResults> nack(String group, List<String> receipts, long delayMillis, String error) {
+        return delivery.nack(group, receipts, delayMillis, error);
+    }
+
+    /** See {@link MessageDelivery#release}. */
+    public CompletableFuture<ReceiptResults> release(String group, List<String> receipts) {
+        return delivery.release(group, receipts);
+    }
+
+    public CompletableFuture<ReceiptResults> extend(
+            String group, List<String> receipts, long visibilityMillis, ExtensionRule rule) {
+        return delivery.extend(group, receipts, visibilityMillis, rule);
+    }
+
+    public CompletableFuture<GroupSeeks.SeekResult> seek(String group, StartPosition to, boolean dryRun) {
+        return seeks.seek(group, to, dryRun);
+    }
+
+    /** See {@link GroupSeeks#seekInGeneration}. */
+    public CompletableFuture<Long> seekInGeneration(String group, long generation, long offset) {
+        return seeks.seekInGeneration(group, generation, offset);
+    }
+
+    @Override
+    public void close() {
+        delivery.close();
+    }
+}

@@ -1,0 +1,218 @@
+package dev.penstock.broker.features.groups;
+
+import dev.penstock.broker.base.ports.AppliedState;
+import dev.penstock.broker.base.ports.CommandExecutor;
+import dev.penstock.broker.base.ports.ErrorCode;
+import dev.penstock.broker.base.ports.GroupCommandExecutor;
+import dev.penstock.broker.base.ports.LeaderView;
+import dev.penstock.broker.base.ports.Refused;
+import dev.penstock.broker.base.ports.Streams;
+import dev.penstock.broker.engine.events.StartLookup;
+import dev.penstock.broker.engine.planning.GroupFilter;
+import dev.penstock.broker.engine.settings.PatternLevel;
+import dev.penstock.broker.engine.settings.SinkFields;
+import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.GroupCommand;
+import dev.penstock.storage.command.Reply;
+import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.GroupChange;
+import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.GroupParts;
+import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.StartPosition;
+import dev.penstock.storage.model.StreamState;
+import dev.penstock.storage.model.TaggedFields;
+import dev.penstock.storage.model.WebhookPart;
+import dev.penstock.storage.model.WebhookState;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Creates and changes groups with their settings and parts. It proposes a released command wherever one is enough, so
+ * that such a request works during an upgrade. Thread-safe, never blocks; futures complete exceptionally with
+ * {@link Refused} only.
+ */
+public final class GroupWriter {
+
+    /** @param existed true if the same group was there already */
+    public record Created(long logIndex, GroupState group, boolean existed) {}
+
+    /** A group after a change. */
+    public record Updated(long logIndex, GroupState group, String stream) {}
+
+    private final GroupCommandExecutor commands;
+    private final LeaderView leader;
+    private final AppliedState state;
+    private final StartLookup lookup;
+    private final GroupLimits.Count groupCount;
+    private final GroupLimits.Count webhookCount;
+    private final GroupLimits.Count sinkCount;
+    private final RetryService retries;
+    final List<BiConsumer<GroupState, GroupChange>> checks = new CopyOnWriteArrayList<>();
+
+    GroupWriter(
+            GroupCommandExecutor commands,
+            LeaderView leader,
+            AppliedState state,
+            StartLookup lookup,
+            GroupLimits limits,
+            RetryService retries) {
+        this.commands = commands;
+        this.leader = leader;
+        this.state = state;
+        this.lookup = lookup;
+        this.groupCount = limits.ofGroups(state);
+        this.webhookCount = limits.ofWebhooks(state);
+        this.sinkCount = limits.ofSinks(state);
+        this.retries = retries;
+    }
+
+    /** Creates a group with its tags and parts in one command. One with an endpoint also counts against the limit of webhooks. */
+    CompletableFuture<Created> create(
+            String name,
+            String stream,
+            StartPosition start,
+            GroupConfig config,
+            SortedMap<String, String> tags,
+            GroupParts parts) {
+        Supplier<CompletableFuture<Created>> creation = () -> {
+            GroupCommand.CreateGroup create;
+            try {
+                create = checked(name, stream, start, config);
+            } catch (IllegalArgumentException e) {
+                return CompletableFuture.failedFuture(invalid(e));
+            } catch (Refused e) {
+                return CompletableFuture.failedFuture(leader.leadership().leads() ? e : Refused.notLeading());
+            }
+            Command command = new GroupCommand.CreateGroupWithParts(create, tags, parts).simplest();
+            return groupCount.within(name, () -> execute(name, command));
+        };
+        if (config.isSink()) {
+            return sinkCount.within(name, creation);
+        }
+        return parts.webhook().isPresent() ? webhookCount.within(name, creation) : creation.get();
+    }
+
+    private GroupCommand.CreateGroup checked(String name, String stream, StartPosition start, GroupConfig config) {
+        try (MachineView view = state.openView()) {
+            GroupFilter.compile(config);
+            StreamState of = Streams.named(stream, state, view);
+            if (view.group(name).isEmpty()) {
+                PatternLevel.require(state, config);
+                StartLookup.requireStored(view, of, start);
+            }
+            return new GroupCommand.CreateGroup(name, of.id(), lookup.resolved(view, of, start), config);
+        }
+    }
+
+    private CompletableFuture<Created> execute(String name, Command create) {
+        return commands.execute(create, (index, reply) -> {
+            Reply.GroupCreated created = CommandExecutor.expect(Reply.GroupCreated.class, reply);
+            try (MachineView view = state.openView()) {
+                return new Created(index, written(view, created.groupId(), name), created.existed());
+            }
+        });
+    }
+
+    /**
+     * Applies a change with the parts as a whole, or refuses it.
+     *
+     * @param parts returns the parts that change; it is called again if another change has overtaken this one
+     */
+    CompletableFuture<Updated> update(String name, GroupChange change, Function<GroupState, GroupParts> parts) {
+        try {
+            requireReadable(change.applyTo(GroupConfig.defaults()));
+        } catch (Refused e) {
+            return CompletableFuture.failedFuture(e);
+        }
+        CompletableFuture<Updated> updated = submit(name, group -> {
+            checks.forEach(check -> check.accept(group, change));
+            return command(group, change, parts);
+        });
+        return updated.thenCompose(done -> resumes(change)
+                        && (done.group().config().isSink()
+                                || webhookOf(done.group()).isPresent())
+                ? retries.afterRepair(name).thenApply(retried -> done)
+                : updated);
+    }
+
+    CompletableFuture<Updated> update(String name, Function<GroupState, GroupChange> change) {
+        return submit(name, group -> command(group, change.apply(group), same -> GroupParts.NONE));
+    }
+
+    private CompletableFuture<Updated> submit(String name, Function<GroupState, Command> command) {
+        return commands.onGroup(name, command, (group, index, reply) -> {
+            CommandExecutor.expect(Reply.Done.class, reply);
+            try (MachineView view = state.openView()) {
+                GroupState now = written(view, group.id(), name);
+                return new Updated(
+                        index, now, view.stream(now.streamId()).orElseThrow().name());
+            }
+        });
+    }
+
+    private Command command(GroupState group, GroupChange change, Function<GroupState, GroupParts> parts) {
+        requireReadable(change.applyTo(group.config()));
+        change.filter()
+                .ifPresent(filter -> PatternLevel.require(state, group.config().filter(), filter));
+        TaggedFields settings = resumes(change) ? change.settings().followedBy(SinkFields.RESUMED) : change.settings();
+        // A setting that keeps its value needs no feature level.
+        GroupChange effective =
+                change.withSettings(settings.differingFrom(group.config().settings()));
+        GroupCommand.UpdateGroup update =
+                new GroupCommand.UpdateGroup(group.id(), group.generation(), group.planVersion(), effective);
+        GroupParts given = parts.apply(group);
+        return new GroupCommand.UpdateGroupWithParts(
+                        update,
+                        resumes(change) && given.webhook().isEmpty() ? withResumedEndpoint(group, given) : given)
+                .simplest();
+    }
+
+    private static boolean resumes(GroupChange change) {
+        return change.paused().equals(Optional.of(false));
+    }
+
+    /** A webhook that is resumed is not disabled any more, and its endpoint has all the time again to recover. */
+    private GroupParts withResumedEndpoint(GroupState group, GroupParts parts) {
+        return webhookOf(group)
+                .map(found -> parts.with(new WebhookPart(
+                        found.revision(),
+                        found.webhook()
+                                .change()
+                                .disabled("")
+                                .failingSinceWallMillis(0)
+                                .build(),
+                        Optional.empty())))
+                .orElse(parts);
+    }
+
+    private Optional<WebhookState> webhookOf(GroupState group) {
+        try (MachineView view = state.openView()) {
+            return view.webhook(group);
+        }
+    }
+
+    private static GroupState written(MachineView view, int groupId, String name) {
+        return view.group(groupId)
+                .orElseThrow(() -> new Refused(ErrorCode.UNKNOWN_GROUP, "group '" + name + "' was deleted meanwhile"));
+    }
+
+    /** A valid change may still be invalid together with the group's other settings. */
+    private static void requireReadable(GroupConfig config) {
+        try {
+            GroupFilter.compile(config);
+        } catch (IllegalArgumentException e) {
+            throw invalid(e);
+        }
+    }
+
+    private static Refused invalid(IllegalArgumentException cause) {
+        return new Refused(ErrorCode.INVALID_REQUEST, String.valueOf(cause.getMessage()));
+    }
+}

@@ -1,0 +1,93 @@
+package dev.penstock.broker.features.groups.api;
+
+import dev.penstock.broker.base.ports.DefaultStream;
+import dev.penstock.broker.engine.settings.GroupSettings;
+import dev.penstock.broker.expressions.transforms.Transform;
+import dev.penstock.broker.features.groups.GroupDelivery;
+import dev.penstock.broker.features.groups.GroupDescription;
+import dev.penstock.broker.features.groups.GroupService;
+import dev.penstock.broker.features.sources.FilterCheck;
+import dev.penstock.broker.features.streams.api.FilterMembers;
+import dev.penstock.broker.features.streams.api.TransformMembers;
+import dev.penstock.broker.http.HttpFailure;
+import dev.penstock.broker.http.JsonMembers;
+import dev.penstock.broker.http.route.GroupNames;
+import dev.penstock.broker.http.route.ReaderPool;
+import dev.penstock.broker.http.route.RouteHandler;
+import dev.penstock.storage.model.EventFilter;
+import dev.penstock.storage.model.GroupState;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Reads the publication again before a request with a filter or a transform is handled, so that its warnings are current, and
+ * refuses a transform with a wrong name.
+ */
+public record FreshPublication(FilterCheck check, DefaultStream defaultStream) {
+
+    /** @param handler of a body that may have {@code stream}, {@code filter}, {@code key_columns} and {@code transform} */
+    public RouteHandler before(RouteHandler handler) {
+        return before(handler, name -> Optional.empty());
+    }
+
+    /** @param groups by name. A request that repeats a group's transform is not refused after its tables have changed */
+    public RouteHandler before(RouteHandler handler, Function<String, Optional<GroupState>> groups) {
+        return exchange -> {
+            JsonMembers members = JsonMembers.ofBody(exchange.request());
+            Transform transform = TransformMembers.of(members);
+            if (!members.has("filter") && !members.has("key_columns") && transform.isNone()) {
+                return handler.handle(exchange);
+            }
+            String stream = members.text("stream").orElseGet(defaultStream::required);
+            return check.refresh(stream)
+                    .thenComposeAsync(
+                            refreshed -> {
+                                if (isNew(transform, members.text("name").flatMap(groups))) {
+                                    TransformMembers.requireNames(check, transform, FilterMembers.of(members), stream);
+                                }
+                                return handler.handle(exchange);
+                            },
+                            exchange.executor());
+        };
+    }
+
+    /**
+     * @param parameter the parameter of the path that names the group
+     * @param handler of a body that may change the group's {@code transform} and {@code filter}
+     */
+    public RouteHandler beforeChange(String parameter, GroupService groups, ReaderPool readers, RouteHandler handler) {
+        return exchange -> {
+            String name = GroupNames.checkedGroup(exchange.parameter(parameter));
+            JsonMembers members = JsonMembers.ofBody(exchange.request());
+            Transform transform = TransformMembers.of(members);
+            if (transform.isNone() || !isNew(transform, groups.state(name))) {
+                return handler.handle(exchange);
+            }
+            return readers.read(() -> takingTransforms(groups, groups.describe(name)))
+                    .thenCompose(found -> check.refresh(found.stream()).thenApply(refreshed -> found))
+                    .thenComposeAsync(
+                            found -> {
+                                EventFilter filter = members.any("filter").isPresent()
+                                        ? FilterMembers.of(members)
+                                        : found.group().config().filter();
+                                TransformMembers.requireNames(check, transform, filter, found.stream());
+                                return handler.handle(exchange);
+                            },
+                            exchange.executor());
+        };
+    }
+
+    private static GroupDescription takingTransforms(GroupService groups, GroupDescription found) {
+        if (groups.deliveryOf(found.group()) == GroupDelivery.PULSE) {
+            throw HttpFailure.invalid("expected no 'transform': the group only holds the position of a client of Prisma"
+                    + " Pulse, which reads the stream as it is stored");
+        }
+        return found;
+    }
+
+    private static boolean isNew(Transform transform, Optional<GroupState> group) {
+        return !transform.isNone()
+                && !group.map(known -> GroupSettings.transformOf(known.config()))
+                        .equals(Optional.of(transform));
+    }
+}

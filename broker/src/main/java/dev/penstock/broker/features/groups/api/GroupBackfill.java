@@ -1,0 +1,73 @@
+package dev.penstock.broker.features.groups.api;
+
+import dev.penstock.broker.engine.planning.GroupFilter;
+import dev.penstock.broker.expressions.EventShape;
+import dev.penstock.broker.features.sources.BackfillRecipients;
+import dev.penstock.broker.features.sources.BackfillService;
+import dev.penstock.broker.features.streams.api.FilterMembers;
+import dev.penstock.broker.http.HttpFailure;
+import dev.penstock.broker.http.JsonMembers;
+import dev.penstock.broker.http.route.ReaderPool;
+import dev.penstock.storage.model.Action;
+import dev.penstock.storage.model.EventFilter;
+import dev.penstock.storage.model.TableFilter;
+import dev.penstock.storage.model.TableName;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The backfills that a request asks for with a new group or webhook.
+ *
+ * @param exclusive true if no other group gets the rows
+ */
+public record GroupBackfill(
+        BackfillService backfills, String name, String stream, List<String> tables, boolean exclusive) {
+
+    /** What the members {@code backfill} and {@code exclusive_backfill} ask for. */
+    public enum Wanted {
+        NONE,
+        SHARED,
+        EXCLUSIVE;
+
+        public static Wanted read(JsonMembers members) {
+            boolean shared = members.flag("backfill", false);
+            if (members.flag("exclusive_backfill", false)) {
+                return EXCLUSIVE;
+            }
+            return shared ? SHARED : NONE;
+        }
+    }
+
+    /** Returns the other groups and webhooks that get the rows. Refuses a backfill that the cluster cannot make. */
+    public CompletableFuture<BackfillRecipients> others(ReaderPool readers) {
+        if (exclusive) {
+            backfills.exclusive().checkAvailable();
+            return CompletableFuture.completedFuture(BackfillRecipients.NONE);
+        }
+        return readers.read(() -> backfills.recipients(stream, tables, name));
+    }
+
+    /** @param sinceWallMillis as for {@link BackfillService#startAll} */
+    public CompletableFuture<List<Long>> start(long sinceWallMillis) {
+        return exclusive
+                ? backfills.exclusive().startOnce(name, tables)
+                : backfills.startAll(stream, tables, sinceWallMillis);
+    }
+
+    /**
+     * Returns the tables that the filter selects, without those that its expression excludes by their names.
+     *
+     * @param kind "group" or "webhook", for the error message
+     */
+    public static List<String> tables(BackfillService backfills, String stream, EventFilter filter, String kind) {
+        if (!filter.actions().isEmpty() && !filter.actions().contains(Action.READ.word())) {
+            throw HttpFailure.invalid("expected \"read\" in 'filter.actions', by which existing rows come: without it"
+                    + " 'backfill' gives the " + kind + " nothing");
+        }
+        GroupFilter compiled = FilterMembers.compiled(filter);
+        return backfills.tables(stream, new TableFilter(filter.tables())).stream()
+                .filter(table -> compiled.mayMatch(EventShape.of(Optional.of(TableName.parse(table)), Action.READ)))
+                .toList();
+    }
+}

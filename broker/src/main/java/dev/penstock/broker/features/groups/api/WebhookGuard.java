@@ -1,0 +1,72 @@
+package dev.penstock.broker.features.groups.api;
+
+import dev.penstock.broker.base.ports.ErrorCode;
+import dev.penstock.broker.base.ports.Refused;
+import dev.penstock.broker.engine.delivery.ReceiveResult;
+import dev.penstock.broker.features.groups.GroupService;
+import dev.penstock.broker.http.HttpFailure;
+import dev.penstock.broker.http.auth.Identity;
+import dev.penstock.broker.http.auth.Scope;
+import dev.penstock.broker.http.route.RouteHandler;
+import dev.penstock.storage.model.GroupName;
+
+/**
+ * Keeps keys without {@code admin} from the messages of a webhook or a sink, which belong to its destination. It decides on the
+ * leader, because a follower may not know yet what a name stands for. Thread-safe.
+ */
+public final class WebhookGuard {
+
+    private final GroupService groups;
+
+    public WebhookGuard(GroupService groups) {
+        this.groups = groups;
+    }
+
+    /** Guards a handler of the messages or dead letters of the group that {@code {group}} in its path names. */
+    public RouteHandler around(RouteHandler handler) {
+        return exchange -> {
+            check(exchange.identity(), exchange.parameter("group"));
+            return handler.handle(exchange);
+        };
+    }
+
+    /** Like {@link #around}, but lets in the scope {@code view}, whose responses lose their events later. */
+    public RouteHandler aroundListing(RouteHandler handler) {
+        RouteHandler guarded = around(handler);
+        return exchange -> (exchange.identity().may(Scope.VIEW) ? handler : guarded).handle(exchange);
+    }
+
+    /** Throws {@link HttpFailure} (FORBIDDEN) if the group is a webhook's or a sink's and the key lacks {@code admin}. */
+    public void check(Identity identity, String group) {
+        if (!admits(identity, group)) {
+            throw forbidden(identity, group);
+        }
+    }
+
+    /** False if the group is a webhook's or a sink's and the key lacks {@code admin}. */
+    public boolean admits(Identity identity, String group) {
+        return identity.may(Scope.ADMIN) || !GroupName.isValid(group) || !groups.isPushed(group);
+    }
+
+    /**
+     * Checks the group that the messages came from, because the name may have passed to a webhook while the receive waited.
+     * The caller releases the messages if this throws.
+     */
+    void checkReceived(Identity identity, String group, ReceiveResult received) {
+        if (identity.may(Scope.ADMIN)) {
+            return;
+        }
+        boolean isPushed = groups.isPushed(received.deliveries().get(0).lease().groupId())
+                .orElseThrow(() -> new Refused(ErrorCode.UNKNOWN_GROUP, "group '" + group + "' was deleted meanwhile"));
+        if (isPushed) {
+            throw forbidden(identity, group);
+        }
+    }
+
+    private static HttpFailure forbidden(Identity identity, String group) {
+        return new HttpFailure(
+                ErrorCode.FORBIDDEN,
+                "the key '" + identity.keyId() + "' lacks the scope admin, which is needed because group '" + group
+                        + "' delivers its messages to a webhook or a sink");
+    }
+}

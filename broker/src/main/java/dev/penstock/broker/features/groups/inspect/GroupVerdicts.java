@@ -1,0 +1,84 @@
+package dev.penstock.broker.features.groups.inspect;
+
+import dev.penstock.broker.engine.planning.CompiledFilters;
+import dev.penstock.broker.engine.planning.GroupEvent;
+import dev.penstock.broker.engine.planning.GroupFilter;
+import dev.penstock.broker.expressions.FilterResult;
+import dev.penstock.storage.model.EventFilter;
+import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.GroupState;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Applies the filters of many groups to one event. Equal filters share their verdict, and an expression is evaluated only if the
+ * group selects the event's table and action. One thread, one use.
+ */
+final class GroupVerdicts {
+
+    /** @param filterError why the expression fails on the event, which the group selects for that reason */
+    record Verdict(Optional<Mismatch> mismatch, Optional<String> filterError) {
+        static final Verdict SELECTED = new Verdict(Optional.empty(), Optional.empty());
+    }
+
+    private record Key(EventFilter filter, GroupConfig.Mode mode) {}
+
+    private final GroupEvent event;
+    private final CompiledFilters filters;
+    private final TimeLimit time;
+    private final Map<Key, Verdict> known = new HashMap<>();
+
+    GroupVerdicts(GroupEvent event, CompiledFilters filters, TimeLimit time) {
+        this.event = event;
+        this.filters = filters;
+        this.time = time;
+    }
+
+    /** Empty if an expression would have to be evaluated after the time is over. */
+    Optional<Verdict> of(GroupState group) {
+        EventFilter filter = group.config().filter();
+        GroupConfig.Mode mode = group.config().mode();
+        // These verdicts depend on the group's name or id.
+        if (group.config().queue().isPresent() || event.batch().header().groupId() == group.id()) {
+            return Optional.of(own(group));
+        }
+        Verdict byIndex = known.computeIfAbsent(
+                new Key(new EventFilter(filter.tables(), filter.actions(), ""), mode), key -> byIndex(group, key));
+        if (byIndex.mismatch().isPresent() || filter.where().isEmpty()) {
+            return Optional.of(byIndex);
+        }
+        return time.isOver()
+                ? Optional.ofNullable(known.get(new Key(filter, mode)))
+                : Optional.of(known.computeIfAbsent(new Key(filter, mode), key -> own(group)));
+    }
+
+    /** A filter that a newer version has made, and that this node cannot read, lets everything through. */
+    private Verdict own(GroupState group) {
+        return filters.of(group).map(filter -> apply(group, filter)).orElse(Verdict.SELECTED);
+    }
+
+    private Verdict byIndex(GroupState group, Key key) {
+        GroupFilter filter;
+        try {
+            filter = GroupFilter.compile(new GroupConfig.Builder()
+                    .filter(key.filter())
+                    .mode(key.mode())
+                    .build());
+        } catch (IllegalArgumentException unreadable) {
+            return Verdict.SELECTED;
+        }
+        return apply(group, filter);
+    }
+
+    private Verdict apply(GroupState group, GroupFilter filter) {
+        Optional<Mismatch> mismatch = Mismatch.of(group, filter, event.batch(), event.index());
+        if (mismatch.isPresent()) {
+            return new Verdict(mismatch, Optional.empty());
+        }
+        FilterResult result = filter.evaluate(event.batch(), event.index());
+        return result.verdict() == FilterResult.Verdict.FAILED
+                ? new Verdict(Optional.empty(), Optional.of(result.reason()))
+                : Verdict.SELECTED;
+    }
+}

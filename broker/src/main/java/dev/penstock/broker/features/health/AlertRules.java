@@ -1,0 +1,38 @@
+package dev.penstock.broker.features.health;
+
+import dev.penstock.broker.base.alerts.AlertList;
+import dev.penstock.broker.base.alerts.ClusterView;
+import dev.penstock.broker.base.alerts.Finding;
+import dev.penstock.broker.base.alerts.StateSurvey;
+import dev.penstock.broker.features.backups.BackupRules;
+import dev.penstock.broker.features.groups.GroupRules;
+import dev.penstock.broker.features.members.MemberRules;
+import dev.penstock.broker.features.sources.SourceRules;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The one place that decides what is wrong with a cluster. Pure. */
+public final class AlertRules {
+
+    private AlertRules() {}
+
+    /** All conditions that hold now. Their number does not grow with the number of groups. */
+    public static List<Finding> evaluate(ClusterView view, StateSurvey state) {
+        List<Finding> findings = new ArrayList<>(ClusterRules.evaluate(view));
+        findings.addAll(MemberRules.evaluate(view));
+        findings.addAll(NodeRules.evaluate(view));
+        findings.addAll(SourceRules.evaluate(view, state));
+        findings.addAll(GroupRules.evaluate(view, state));
+        state.backups()
+                .filter(any -> !state.paused())
+                .ifPresent(backups -> findings.addAll(BackupRules.evaluate(view, backups)));
+        return findings;
+    }
+
+    /** Whether a node counts for the majority, by what it reports now and by the alerts that are raised. */
+    public static boolean isInStep(ClusterView view, AlertList raised, String node) {
+        return MemberRules.isInStep(view, node)
+                && MemberRules.OUT_OF_STEP.stream()
+                        .noneMatch(code -> raised.find(code, node).isPresent());
+    }
+}

@@ -1,0 +1,210 @@
+package dev.penstock.broker.features.health;
+
+import dev.penstock.broker.base.alerts.StateSurvey;
+import dev.penstock.broker.base.ports.AppliedState;
+import dev.penstock.broker.engine.settings.SinkFields;
+import dev.penstock.broker.features.destinations.SinkStatus;
+import dev.penstock.broker.features.destinations.webhook.Attempt;
+import dev.penstock.broker.features.groups.AcceptedLoss;
+import dev.penstock.broker.features.sources.warnings.GroupNeeds;
+import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.BackfillState;
+import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.StreamState;
+import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.model.Webhook;
+import dev.penstock.storage.model.WebhookState;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.IntToLongFunction;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the {@link StateSurvey} from the store. With many groups a survey is used for longer, so that surveys take about a
+ * hundredth of one processor. Used by one thread.
+ */
+public final class StateSurveyor {
+
+    private static final int REST_TIMES_WORK = 100;
+    private static final long LONGEST_REST_MILLIS = 5_000;
+
+    /** A busy endpoint that fails now and then does not count as failing. */
+    private static final long RECENT_SUCCESS_MILLIS = 3_000;
+
+    /**
+     * What only the leader knows of a group or a backfill. On other nodes there is nothing.
+     *
+     * @param missing tables and columns that a group needs and the source of this name does not publish
+     * @param filterFailures by group id, since this node's start
+     * @param attempts of the webhook of this name, newest first
+     * @param cannotSend whether the secrets of the webhook of this name cannot be opened
+     */
+    public record LeaderKnowledge(
+            BiFunction<GroupState, String, GroupNeeds> missing,
+            IntToLongFunction filterFailures,
+            Function<String, List<Attempt>> attempts,
+            Predicate<String> cannotSend,
+            Function<GroupState, SinkStatus> sinks,
+            BiFunction<String, BackfillState, Optional<String>> backfillWaits) {}
+
+    private final AppliedState state;
+    private final LeaderKnowledge leader;
+    private final Clock wallClock;
+    private final LongSupplier nowMillis;
+    private Map<Integer, RecentIncrease> filterFailures = new HashMap<>();
+    private @Nullable StateSurvey last;
+    private long dueMillis;
+
+    /** @param nowMillis a monotonic clock */
+    public StateSurveyor(AppliedState state, LeaderKnowledge leader, Clock wallClock, LongSupplier nowMillis) {
+        this.state = state;
+        this.leader = leader;
+        this.wallClock = wallClock;
+        this.nowMillis = nowMillis;
+    }
+
+    public StateSurvey survey() {
+        long began = nowMillis.getAsLong();
+        StateSurvey survey = last;
+        if (survey == null || began >= dueMillis) {
+            try (MachineView view = state.openView()) {
+                survey = new StateSurvey(unlimited(view), failedBackfills(view), groups(view, began))
+                        .withPause(view.takeover().paused());
+            }
+            last = survey;
+            dueMillis = began + Math.min(LONGEST_REST_MILLIS, REST_TIMES_WORK * (nowMillis.getAsLong() - began));
+        }
+        return survey;
+    }
+
+    private static List<String> unlimited(MachineView view) {
+        return view.streams().stream()
+                .filter(view::keepsEverything)
+                .map(StreamState::name)
+                .toList();
+    }
+
+    private List<StateSurvey.FailedBackfill> failedBackfills(MachineView view) {
+        List<StateSurvey.FailedBackfill> failed = new ArrayList<>();
+        for (StreamState stream : view.streams()) {
+            Map<String, BackfillState> newest = new TreeMap<>();
+            view.backfills(stream.id())
+                    .forEach(one -> newest.put(new TableName(one.schema(), one.table()).text(), one));
+            newest.forEach((table, one) -> {
+                if (one.phase() == BackfillState.Phase.FAILED) {
+                    failed.add(new StateSurvey.FailedBackfill(
+                            stream.name(), table, one.reason(), one.changedWallMillis(), false));
+                }
+                leader.backfillWaits()
+                        .apply(stream.name(), one)
+                        .filter(wait -> wait.startsWith(BackfillState.RETRYING))
+                        .ifPresent(wait -> failed.add(new StateSurvey.FailedBackfill(
+                                stream.name(), table, wait.substring(BackfillState.RETRYING.length()), 0, true)));
+            });
+        }
+        return failed;
+    }
+
+    private List<StateSurvey.Group> groups(MachineView view, long now) {
+        List<GroupState> all = view.groups();
+        Map<Integer, String> streams =
+                view.streams().stream().collect(Collectors.toMap(StreamState::id, StreamState::name));
+        Map<Integer, Webhook> webhooks =
+                view.webhooks().stream().collect(Collectors.toMap(WebhookState::groupId, WebhookState::webhook));
+        Set<Integer> waiting = WaitingGroups.of(view, all, wallClock.millis() - StateSurvey.WAITING_MILLIS);
+        Map<Integer, Long> failures = recentFilterFailures(all, now);
+        return all.stream()
+                .map(group -> {
+                    String stream = streams.getOrDefault(group.streamId(), "");
+                    return new StateSurvey.Group(
+                            group.name(),
+                            stream,
+                            AcceptedLoss.lostSince(view, group),
+                            group.losses().lastWallMillis(),
+                            group.deadLetters(),
+                            leader.missing.apply(group, stream).all(),
+                            failures.getOrDefault(group.id(), 0L),
+                            waiting.contains(group.id()),
+                            Optional.ofNullable(webhooks.get(group.id())).map(webhook -> endpoint(group, webhook)),
+                            group.config().isSink() ? Optional.of(sink(group)) : Optional.empty());
+                })
+                .filter(StateSurvey.Group::hasSomethingToReport)
+                .sorted(Comparator.comparing(StateSurvey.Group::name))
+                .toList();
+    }
+
+    private Map<Integer, Long> recentFilterFailures(List<GroupState> groups, long now) {
+        Map<Integer, Long> recent = new HashMap<>();
+        Map<Integer, RecentIncrease> kept = new HashMap<>();
+        for (GroupState group : groups) {
+            long total = leader.filterFailures.applyAsLong(group.id());
+            if (total > 0) {
+                RecentIncrease increase = filterFailures.getOrDefault(group.id(), new RecentIncrease());
+                kept.put(group.id(), increase);
+                recent.put(group.id(), increase.observe(total, now));
+            }
+        }
+        filterFailures = kept;
+        return recent;
+    }
+
+    private StateSurvey.Sink sink(GroupState group) {
+        SinkFields fields = SinkFields.of(group.config());
+        SinkStatus status = leader.sinks.apply(group);
+        OptionalLong gap =
+                fields.gap().map(found -> OptionalLong.of(found.wallMillis())).orElse(OptionalLong.empty());
+        if (group.paused()) {
+            return new StateSurvey.Sink(fields.disabled(), "", group.changedWallMillis(), status.hangs(), gap);
+        }
+        String failure = status.fault().isEmpty() ? status.failure() : status.fault();
+        return new StateSurvey.Sink("", failure, fields.failingSinceWallMillis(), status.hangs(), gap);
+    }
+
+    private StateSurvey.Endpoint endpoint(GroupState group, Webhook webhook) {
+        if (group.paused()) {
+            return new StateSurvey.Endpoint(webhook.disabled(), "", group.changedWallMillis());
+        }
+        return new StateSurvey.Endpoint("", failure(group, webhook), webhook.failingSinceWallMillis());
+    }
+
+    /** A webhook without messages that wait for a retry does not fail, whatever its last response was. */
+    private String failure(GroupState group, Webhook webhook) {
+        if (leader.cannotSend.test(group.name())) {
+            return "the leader cannot open its secrets with cluster.master_key";
+        }
+        if (group.unsettledRows() == 0) {
+            return "";
+        }
+        List<Attempt> attempts = leader.attempts.apply(group.name());
+        if (attempts.isEmpty()) {
+            return webhook.failingSinceWallMillis() == 0 ? "" : "its requests fail";
+        }
+        Attempt newest = attempts.get(0);
+        long recentMillis = wallClock.millis() - RECENT_SUCCESS_MILLIS;
+        if (delivered(newest)
+                || attempts.stream()
+                        .anyMatch(one -> one.wallMillis() + one.millis() > recentMillis && delivered(one))) {
+            return "";
+        }
+        return newest.status() == 0
+                ? "its last request got no response"
+                : "its endpoint did not accept the last request (status " + newest.status() + ")";
+    }
+
+    private static boolean delivered(Attempt attempt) {
+        return attempt.failed() < attempt.events().size();
+    }
+}

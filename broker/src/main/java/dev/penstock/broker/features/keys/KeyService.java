@@ -1,0 +1,222 @@
+package dev.penstock.broker.features.keys;
+
+import dev.penstock.broker.base.ports.AppliedState;
+import dev.penstock.broker.base.ports.CommandExecutor;
+import dev.penstock.broker.base.ports.CommandSubmitter;
+import dev.penstock.broker.base.ports.ErrorCode;
+import dev.penstock.broker.base.ports.LeaderView;
+import dev.penstock.broker.base.ports.Refused;
+import dev.penstock.broker.base.secrets.MasterKey;
+import dev.penstock.storage.command.KeyCommand;
+import dev.penstock.storage.command.Reply;
+import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.ApiKeyState;
+import java.security.SecureRandom;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Creates, rotates and revokes replicated keys. Thread-safe; on a ready leader only. Secrets are created and encrypted
+ * here, before the command, and leave the node only in the response. Futures complete exceptionally with {@link
+ * Refused} only.
+ */
+public final class KeyService {
+
+    /** Enough time to give the new secret to all clients within a working day. */
+    public static final long DEFAULT_OVERLAP_MILLIS = 12 * 3_600_000L;
+
+    /** A leader below this level cannot read a request that a node forwards for a key with the scope {@code view}. */
+    private static final int VIEW_FEATURE_LEVEL = 5;
+
+    /** 256 bits. */
+    private static final int SECRET_BYTES = 32;
+
+    private static final int ID_BYTES = 9;
+
+    /**
+     * New secret, returned only once.
+     *
+     * @param previousMillis time for which the old secret stays valid; 0 if there is none
+     */
+    public record Issued(long logIndex, String id, String secret, List<String> scopes, long previousMillis) {
+        public Issued {
+            scopes = List.copyOf(scopes);
+        }
+
+        @Override
+        public String toString() {
+            return "Issued[" + id + ", scopes " + scopes + "]";
+        }
+    }
+
+    /** @param previousMillis time for which the old secret stays valid; 0 if there is none */
+    public record Listed(ApiKeyState key, long previousMillis) {}
+
+    private final AppliedState state;
+    private final CommandExecutor commands;
+    private final Optional<MasterKey> masterKey;
+    private final Set<String> configured;
+    private final SecureRandom random = new SecureRandom();
+
+    /** @param configured ids of the keys in this node's configuration, which no replicated key can have */
+    public KeyService(
+            CommandSubmitter submitter,
+            LeaderView leader,
+            AppliedState state,
+            Optional<MasterKey> masterKey,
+            Set<String> configured) {
+        this.state = state;
+        this.commands = new CommandExecutor(submitter, leader);
+        this.masterKey = masterKey;
+        this.configured = Set.copyOf(configured);
+    }
+
+    /** @param id empty = a random id */
+    public CompletableFuture<Issued> create(Optional<String> id, List<String> scopes) {
+        String chosen = id.orElseGet(this::newId);
+        try {
+            if (configured.contains(chosen)) {
+                throw new Refused(
+                        ErrorCode.KEY_EXISTS, "expected an id that no key has, but '" + chosen + "' is configured");
+            }
+            if (scopes.contains("view") && !state.hasFeatureLevel(VIEW_FEATURE_LEVEL)) {
+                throw new Refused(
+                        ErrorCode.UPGRADE_UNFINISHED,
+                        "the scope view can be used when the upgrade of the cluster is finished");
+            }
+            return issue(chosen, KeyCommand.PutKey.NEW, scopes, 0);
+        } catch (Refused refused) {
+            return CompletableFuture.failedFuture(refused);
+        }
+    }
+
+    /** Creates or changes a key with a supplied secret. The present one stays valid for {@code overlapMillis}. */
+    public CompletableFuture<Issued> put(String id, String secret, List<String> scopes, long overlapMillis) {
+        try {
+            refuseConfigured(id);
+            long revision = list().stream()
+                    .map(Listed::key)
+                    .filter(key -> key.id().equals(id))
+                    .mapToLong(ApiKeyState::revision)
+                    .findFirst()
+                    .orElse(KeyCommand.PutKey.NEW);
+            return store(id, revision, secret, scopes, overlapMillis);
+        } catch (Refused refused) {
+            return CompletableFuture.failedFuture(refused);
+        }
+    }
+
+    public boolean isConfigured(String id) {
+        return configured.contains(id);
+    }
+
+    /** Creates a new secret for the key. The old one stays valid for {@code overlapMillis} of log time. */
+    public CompletableFuture<Issued> rotate(String id, long overlapMillis) {
+        try {
+            ApiKeyState key = known(id);
+            if (key.revoked()) {
+                throw new Refused(ErrorCode.KEY_REVOKED, "the key '" + id + "' is revoked; create another");
+            }
+            return issue(id, key.revision(), key.scopes(), overlapMillis);
+        } catch (Refused refused) {
+            return CompletableFuture.failedFuture(refused);
+        }
+    }
+
+    /**
+     * Completes with the command's Raft index.
+     *
+     * @param previousOnly true to revoke only the old secret after a rotation
+     */
+    public CompletableFuture<Long> revoke(String id, boolean previousOnly) {
+        try {
+            refuseConfigured(id);
+        } catch (Refused refused) {
+            return CompletableFuture.failedFuture(refused);
+        }
+        return commands.execute(new KeyCommand.RevokeKey(id, previousOnly), (index, reply) -> {
+            CommandExecutor.expect(Reply.KeyChanged.class, reply);
+            return index;
+        });
+    }
+
+    /** All replicated keys by id, including revoked ones. Reads the store. */
+    public List<Listed> list() {
+        try (MachineView view = state.openView()) {
+            return view.apiKeys().stream().map(this::listed).toList();
+        }
+    }
+
+    private Listed listed(ApiKeyState key) {
+        boolean hasPrevious = key.previousSecret().length > 0;
+        long left = hasPrevious ? Math.max(0, key.previousUntilMillis() - state.logTimeMillis()) : 0;
+        return new Listed(key, left);
+    }
+
+    private CompletableFuture<Issued> issue(String id, long revision, List<String> scopes, long overlapMillis) {
+        byte[] drawn = new byte[SECRET_BYTES];
+        random.nextBytes(drawn);
+        String secret = Base64.getUrlEncoder().withoutPadding().encodeToString(drawn);
+        return store(id, revision, secret, scopes, overlapMillis);
+    }
+
+    private CompletableFuture<Issued> store(
+            String id, long revision, String secret, List<String> scopes, long overlapMillis) {
+        byte[] encrypted = usableMasterKey().encrypt(id, secret, random);
+        return commands.execute(
+                new KeyCommand.PutKey(id, revision, encrypted, scopes, overlapMillis), (index, reply) -> {
+                    CommandExecutor.expect(Reply.KeyChanged.class, reply);
+                    return new Issued(index, id, secret, scopes, revision == KeyCommand.PutKey.NEW ? 0 : overlapMillis);
+                });
+    }
+
+    /** Refuses a master key that cannot decrypt the existing keys: with two master keys, no node could use all keys. */
+    private MasterKey usableMasterKey() {
+        MasterKey master = masterKey.orElseThrow(() -> new Refused(
+                ErrorCode.MASTER_KEY,
+                "the leader has no master key to encrypt secrets with; configure the same cluster.master_key on all nodes"
+                        + " and restart them one by one"));
+        try (MachineView view = state.openView()) {
+            for (ApiKeyState key : view.apiKeys()) {
+                if (!key.revoked() && !master.fits(key.secret())) {
+                    throw new Refused(
+                            ErrorCode.MASTER_KEY,
+                            "the key '" + key.id() + "' is encrypted with the master key with fingerprint "
+                                    + MasterKey.fingerprintOf(key.secret()) + ", but the leader's has "
+                                    + master.fingerprint() + "; give all nodes the same cluster.master_key");
+                }
+            }
+        }
+        return master;
+    }
+
+    private ApiKeyState known(String id) {
+        refuseConfigured(id);
+        try (MachineView view = state.openView()) {
+            return view.apiKeys().stream()
+                    .filter(key -> key.id().equals(id))
+                    .findFirst()
+                    .orElseThrow(() ->
+                            new Refused(ErrorCode.UNKNOWN_KEY, "expected a known key, but there is no '" + id + "'"));
+        }
+    }
+
+    private void refuseConfigured(String id) {
+        if (configured.contains(id)) {
+            throw new Refused(
+                    ErrorCode.INVALID_REQUEST,
+                    "the key '" + id + "' stands in the nodes' configuration: change it there, and restart them");
+        }
+    }
+
+    private String newId() {
+        byte[] drawn = new byte[ID_BYTES];
+        random.nextBytes(drawn);
+        return "PK" + HexFormat.of().formatHex(drawn).toUpperCase(Locale.ROOT);
+    }
+}

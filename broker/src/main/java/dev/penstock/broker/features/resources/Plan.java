@@ -1,0 +1,11 @@
+package dev.penstock.broker.features.resources;
+
+import java.util.List;
+
+/**
+ * The changes that give a cluster the resources of a file, in the order in which they are made.
+ *
+ * @param unlisted the resources that stay although the file does not have them
+ * @param problems if there are any, no change may be made
+ */
+public record Plan(List<Change> changes, List<Resource> unlisted, List<Problem> problems) {}

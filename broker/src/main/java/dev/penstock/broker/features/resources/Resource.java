@@ -1,0 +1,60 @@
+package dev.penstock.broker.features.resources;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.BooleanNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Set;
+
+/**
+ * One resource of a file or of a cluster. Nobody changes its members.
+ *
+ * @param key its place in the file, such as {@code groups[0]}; empty for one of the cluster
+ * @param members all members that have a value or a default, written so that equal values are equal JSON
+ * @param secrets the names of the members that are never shown
+ */
+public record Resource(Kind kind, String key, ObjectNode members, Set<String> secrets) {
+
+    /** Stands for a secret that the cluster has, as in the responses about sinks. */
+    public static final JsonNode STORED = BooleanNode.TRUE;
+
+    public String name() {
+        return text(kind.identifier());
+    }
+
+    /** Returns a text that no other resource of the same cluster has. */
+    public String identity() {
+        return identity(kind, name());
+    }
+
+    public static String identity(Kind kind, String name) {
+        return (kind.isGroup() ? Kind.GROUP : kind).word() + " " + name;
+    }
+
+    /** Returns the empty text if the member is missing. */
+    public String text(String member) {
+        return members.path(member).asText("");
+    }
+
+    /** Returns the member with {@link #STORED} in place of each secret. */
+    public JsonNode shown(String member) {
+        JsonNode value = members.path(member);
+        if (!secrets.contains(member) || value.isMissingNode()) {
+            return value;
+        }
+        if (!value.isObject()) {
+            return STORED;
+        }
+        ObjectNode names = members.objectNode();
+        value.fieldNames().forEachRemaining(name -> names.set(name, STORED));
+        return names;
+    }
+
+    public Problem problem(String member, String message) {
+        return new Problem(key.isEmpty() || member.isEmpty() ? key : key + "." + member, message);
+    }
+
+    @Override
+    public String toString() {
+        return kind.word() + " " + name();
+    }
+}

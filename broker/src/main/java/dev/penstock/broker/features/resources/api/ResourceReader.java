@@ -1,0 +1,191 @@
+package dev.penstock.broker.features.resources.api;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.broker.base.ports.DefaultStream;
+import dev.penstock.broker.base.text.DidYouMean;
+import dev.penstock.broker.base.text.Excerpt;
+import dev.penstock.broker.engine.settings.Setting;
+import dev.penstock.broker.engine.settings.ValueType;
+import dev.penstock.broker.features.resources.Kind;
+import dev.penstock.broker.features.resources.Problem;
+import dev.penstock.broker.features.resources.Resource;
+import dev.penstock.broker.features.sources.SourceSetups;
+import dev.penstock.broker.http.route.GroupNames;
+import dev.penstock.storage.model.GroupName;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Reads a document of resources, and collects all mistakes that can be found without a cluster. One use, one thread. */
+public final class ResourceReader {
+
+    /** Twice the default of {@code limits.groups}. The leader has the whole plan in its heap. */
+    private static final int MAX_RESOURCES = 20_000;
+
+    private final Definitions definitions;
+    private final String defaultStream;
+    private final List<Problem> problems = new ArrayList<>();
+    private final Set<String> namedSlots = new HashSet<>();
+
+    ResourceReader(Definitions definitions, String defaultStream) {
+        this.definitions = definitions;
+        this.defaultStream = defaultStream;
+    }
+
+    public static List<Problem> problemsOf(Definitions definitions, ObjectNode document) {
+        ResourceReader reader = new ResourceReader(definitions, DefaultStream.MAIN);
+        reader.read(document);
+        return reader.problems();
+    }
+
+    List<Problem> problems() {
+        return List.copyOf(problems);
+    }
+
+    /** Returns the sources whose slot the document names. Only these may adopt a slot that exists. */
+    Set<String> namedSlots() {
+        return Set.copyOf(namedSlots);
+    }
+
+    /** Returns the resources that have a valid name, without their invalid members. */
+    List<Resource> read(ObjectNode document) {
+        reportUnknown(document, Stream.of(Kind.values()).map(Kind::section).toList(), "");
+        if (document.isEmpty()) {
+            // A failed export leaves an empty file, with which pruning would delete everything.
+            problems.add(new Problem("", "expected at least one section, such as 'groups: []', but there is none"));
+        }
+        if (document.valueStream().mapToInt(JsonNode::size).sum() > MAX_RESOURCES) {
+            problems.add(new Problem("", "expected at most " + MAX_RESOURCES + " resources; split the file"));
+            return List.of();
+        }
+        Map<String, Resource> resources = new LinkedHashMap<>();
+        for (Kind kind : Kind.values()) {
+            JsonNode list = document.path(kind.section());
+            if (!list.isArray() && document.hasNonNull(kind.section())) {
+                problems.add(new Problem(kind.section(), "expected a list; begin each entry with '- '"));
+                continue;
+            }
+            for (int i = 0; i < list.size(); i++) {
+                String key = kind.section() + "[" + i + "]";
+                if (list.get(i) instanceof ObjectNode members) {
+                    add(resources, resource(kind, key, definitions.normalized(kind, members)));
+                } else {
+                    problems.add(new Problem(key, "expected keys such as '" + kind.identifier() + ":'"));
+                }
+            }
+        }
+        return List.copyOf(resources.values());
+    }
+
+    private void add(Map<String, Resource> resources, Resource resource) {
+        Resource first = resource.name().isEmpty() ? null : resources.putIfAbsent(resource.identity(), resource);
+        if (first != null) {
+            problems.add(resource.problem(
+                    resource.kind().identifier(), "expected another name, because " + first.key() + " has this one"));
+        }
+    }
+
+    private Resource resource(Kind kind, String key, ObjectNode given) {
+        List<Setting<?>> settings = definitions.of(kind, given);
+        if (kind != Kind.SINK || definitions.typeOf(given).isPresent()) {
+            reportUnknown(given, settings.stream().map(Setting::name).toList(), key + ".");
+        }
+        addDefaults(kind, given);
+        return complete(kind, key, settings, setting -> value(setting, given, key + "." + setting.name()));
+    }
+
+    /** Returns the resource that has these values, and else the defaults. */
+    static Resource complete(
+            Kind kind, String key, List<Setting<?>> settings, Function<Setting<?>, Optional<JsonNode>> values) {
+        ObjectNode members = Member.object();
+        for (Setting<?> setting : settings) {
+            values.apply(setting).or(setting::defaultJson).ifPresent(value -> members.set(setting.name(), value));
+        }
+        return new Resource(
+                kind,
+                key,
+                members,
+                settings.stream().filter(Setting::isSecret).map(Setting::name).collect(Collectors.toSet()));
+    }
+
+    /** Adds the defaults that depend on the cluster or on other members. */
+    private void addDefaults(Kind kind, ObjectNode given) {
+        String name = given.path("name").asText();
+        if (kind.isGroup() && !given.hasNonNull("stream")) {
+            given.put("stream", defaultStream);
+        }
+        if (kind.isGroup() && !given.hasNonNull("ordering")) {
+            boolean ordered = kind == Kind.SINK
+                    || GroupName.isFifo(name)
+                    || given.path("mode").asText().equals("rows");
+            given.put("ordering", ordered ? "key" : "none");
+        }
+        if (kind == Kind.SOURCE && given.hasNonNull("slot")) {
+            namedSlots.add(name);
+        } else if (kind == Kind.SOURCE
+                && Refusals.of(() -> GroupNames.checked(name, "source")).isEmpty()) {
+            given.put("slot", SourceSetups.defaultSlot(name));
+        }
+    }
+
+    private Optional<JsonNode> value(Setting<?> setting, ObjectNode given, String key) {
+        if (!given.hasNonNull(setting.name())) {
+            if (setting.isRequired()) {
+                problems.add(new Problem(key, "required, but missing"));
+            }
+            return Optional.empty();
+        }
+        JsonNode value = given.path(setting.name());
+        if (setting.isSecret() && value.equals(Resource.STORED)) {
+            return Optional.of(value);
+        }
+        try {
+            return Optional.of(setting.canonical(value));
+        } catch (RuntimeException failure) {
+            report(setting, value, key, String.valueOf(Refusals.refusal(failure).getMessage()));
+            return Optional.empty();
+        }
+    }
+
+    /** A parser stops at the first mistake in a nested value, so each part is tried alone to find the others and their keys. */
+    private void report(Setting<?> setting, JsonNode value, String key, String message) {
+        int before = problems.size();
+        if (setting.type().argument() == ValueType.Argument.JSON && value.isObject()) {
+            List<String> known = Definitions.PARTS.get(setting.name());
+            if (known != null) {
+                reportUnknown(value, known, key + ".");
+            }
+            value.forEachEntry((name, part) -> {
+                // hold_bytes is valid only beside another limit.
+                if ((known == null || known.contains(name)) && !name.equals("hold_bytes")) {
+                    Refusals.of(() -> setting.canonical(Member.object().set(name, part)))
+                            .ifPresent(why -> problems.add(new Problem(key + "." + Excerpt.of(name), why)));
+                }
+            });
+        }
+        if (problems.size() == before) {
+            problems.add(new Problem(key, message));
+        }
+    }
+
+    private void reportUnknown(JsonNode object, List<String> known, String prefix) {
+        object.propertyStream()
+                .map(Map.Entry::getKey)
+                .filter(name -> !known.contains(name))
+                .map(Excerpt::of)
+                .forEach(name -> {
+                    String hint = DidYouMean.nearest(name, known, word -> word)
+                            .map(nearest -> "did you mean " + nearest + "?")
+                            .orElseGet(() -> "expected one of " + String.join(", ", known));
+                    problems.add(new Problem(prefix + name, "unknown key; " + hint));
+                });
+    }
+}

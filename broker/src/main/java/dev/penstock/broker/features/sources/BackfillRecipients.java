@@ -1,0 +1,48 @@
+package dev.penstock.broker.features.sources;
+
+import dev.penstock.broker.engine.planning.GroupFilter;
+import dev.penstock.broker.expressions.EventShape;
+import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.Action;
+import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.TableName;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The groups and webhooks whose filters can select the rows of a backfill, each sorted by name.
+ *
+ * @param groups without those of webhooks
+ */
+public record BackfillRecipients(List<String> groups, List<String> webhooks) {
+
+    public static final BackfillRecipients NONE = new BackfillRecipients(List.of(), List.of());
+
+    /** @param except name of a group to leave out; empty = none */
+    static BackfillRecipients of(MachineView view, int streamId, List<String> tables, String except) {
+        List<EventShape> rows = tables.stream()
+                .map(table -> EventShape.of(Optional.of(TableName.parse(table)), Action.READ))
+                .toList();
+        List<GroupState> all = view.groups().stream()
+                .filter(group -> group.streamId() == streamId && !group.name().equals(except) && mayGet(group, rows))
+                .sorted(Comparator.comparing(GroupState::name))
+                .toList();
+        return new BackfillRecipients(
+                all.stream()
+                        .filter(group -> view.webhook(group).isEmpty())
+                        .map(GroupState::name)
+                        .toList(),
+                all.stream()
+                        .filter(group -> view.webhook(group).isPresent())
+                        .map(GroupState::name)
+                        .toList());
+    }
+
+    /** A filter that only a newer version can read may select anything. */
+    private static boolean mayGet(GroupState group, List<EventShape> rows) {
+        return GroupFilter.ifReadable(group)
+                .map(filter -> rows.stream().anyMatch(filter::mayMatch))
+                .orElse(true);
+    }
+}

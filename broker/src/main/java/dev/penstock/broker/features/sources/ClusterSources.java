@@ -1,0 +1,153 @@
+package dev.penstock.broker.features.sources;
+
+import dev.penstock.broker.base.ports.AppliedState;
+import dev.penstock.broker.base.ports.ErrorCode;
+import dev.penstock.broker.base.ports.Refused;
+import dev.penstock.replicator.SourceConfig;
+import dev.penstock.replicator.postgres.ClusterPaused;
+import dev.penstock.storage.command.Command;
+import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.AddedSource;
+import dev.penstock.storage.model.Lsn;
+import dev.penstock.storage.model.SourceState;
+import dev.penstock.storage.model.Takeover;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * Sources of the cluster, as applied on this node: first that of the nodes' configuration, then those that were added.
+ * Thread-safe; reads the store.
+ */
+public final class ClusterSources {
+
+    /**
+     * @param revision Raft index of an operator's last change; 0 for the source of the configuration
+     * @param bound LSN up to which the log has its changes
+     */
+    public record ConfiguredSource(SourceConfig config, long revision, boolean paused, Lsn bound) {
+
+        public String name() {
+            return config.name();
+        }
+
+        /** True if both are read with the same settings. */
+        public boolean isAs(ConfiguredSource other) {
+            return revision == other.revision && paused == other.paused;
+        }
+    }
+
+    /** A revision that no source has otherwise, so that each gets new connections when the cluster is resumed. */
+    private static final long IN_PAUSED_CLUSTER = -1;
+
+    private final List<SourceConfig> configured;
+    private final AppliedState state;
+    private final Function<AddedSource, SourceConfig> configOf;
+
+    /** @param configOf returns the configuration of an added source on this node */
+    public ClusterSources(
+            List<SourceConfig> configured, AppliedState state, Function<AddedSource, SourceConfig> configOf) {
+        this.configured = List.copyOf(configured);
+        this.state = state;
+        this.configOf = configOf;
+    }
+
+    public List<ConfiguredSource> all() {
+        try (MachineView view = state.openView()) {
+            Set<String> paused = view.pausedSources();
+            List<ConfiguredSource> all = new ArrayList<>();
+            List<AddedSource> addedSources = view.addedSources();
+            for (SourceConfig source : configured) {
+                // The slot of an added source is unused while that one is paused, but it is not free.
+                boolean taken = addedSources.stream()
+                        .anyMatch(added -> added.setup().slot().equals(source.slot()));
+                all.add(wanted(source.withAdoption(source.adoptsSlot() && !taken), 0, paused, view));
+            }
+            for (AddedSource added : addedSources) {
+                if (!isConfigured(added.name())) {
+                    all.add(wanted(configOf.apply(added), added.revision(), paused, view));
+                }
+            }
+            return all;
+        }
+    }
+
+    /** Sources that are not paused. */
+    public List<SourceConfig> toRead() {
+        return all().stream()
+                .filter(source -> !source.paused())
+                .map(ConfiguredSource::config)
+                .toList();
+    }
+
+    private static ConfiguredSource wanted(SourceConfig source, long revision, Set<String> paused, MachineView view) {
+        Lsn bound = view.source(source.name()).map(SourceState::bound).orElse(Lsn.ZERO);
+        if (view.takeover().paused()) {
+            SourceConfig offline = source.withAccount(source.jdbcUrl(), source.user(), () -> {
+                throw new ClusterPaused();
+            });
+            return new ConfiguredSource(offline, IN_PAUSED_CLUSTER, true, bound);
+        }
+        return new ConfiguredSource(source, revision, paused.contains(source.name()), bound);
+    }
+
+    Optional<ConfiguredSource> find(String name) {
+        return all().stream().filter(one -> one.name().equals(name)).findFirst();
+    }
+
+    Optional<AddedSource> added(String name) {
+        try (MachineView view = state.openView()) {
+            return view.addedSources().stream()
+                    .filter(added -> added.name().equals(name) && !isConfigured(name))
+                    .findFirst();
+        }
+    }
+
+    /** Refused if there is no such source. */
+    ConfiguredSource named(String name) {
+        return find(name).orElseThrow(() -> unknown(name));
+    }
+
+    static Refused unknown(String name) {
+        return new Refused(ErrorCode.UNKNOWN_STREAM, "expected a source that is read, but there is no '" + name + "'");
+    }
+
+    /** Tables that its publication has or had, as the log knows them; empty if the source was never reached. */
+    Optional<Command.SourceTables> tables(String name) {
+        try (MachineView view = state.openView()) {
+            return view.source(name)
+                    .map(SourceState::streamId)
+                    .map(stream -> new Command.SourceTables(stream, view.publishedTables(stream)));
+        }
+    }
+
+    /** True if the log has the source's intent, from which on the slot of its name is its own. */
+    boolean ownsSlot(String name) {
+        return reached(name).isPresent();
+    }
+
+    Optional<SourceState> reached(String name) {
+        try (MachineView view = state.openView()) {
+            return view.source(name);
+        }
+    }
+
+    /** True if the source is in the nodes' configuration. */
+    boolean isConfigured(String name) {
+        return configured.stream().anyMatch(source -> source.name().equals(name));
+    }
+
+    Takeover takeover() {
+        return state.takeover();
+    }
+
+    boolean hasFeatureLevel(int level) {
+        return state.hasFeatureLevel(level);
+    }
+
+    SourceConfig configOf(AddedSource added) {
+        return configOf.apply(added);
+    }
+}

@@ -1,0 +1,38 @@
+package dev.penstock.broker.features.sources;
+
+import dev.penstock.replicator.SourceConfig;
+import dev.penstock.replicator.doctor.Report;
+import dev.penstock.replicator.postgres.FullIdentity;
+import dev.penstock.replicator.postgres.Removal;
+import dev.penstock.replicator.postgres.ServerIdentity;
+import dev.penstock.replicator.postgres.TableList;
+import dev.penstock.replicator.setup.FixResult;
+import dev.penstock.replicator.setup.SourcePreflight;
+import java.util.List;
+import java.util.Optional;
+
+/** Checks and changes the databases of sources. Blocks. */
+public interface Databases {
+
+    SourcePreflight.Result check(SourceConfig source);
+
+    /** @param dryRun true to send a test message through the WAL as well */
+    Report examine(SourceConfig source, boolean dryRun);
+
+    FixResult apply(SourceConfig as, List<String> statements);
+
+    /** Throws {@link dev.penstock.replicator.flow.NotAccepted} if the database cannot be asked. */
+    TableList tables(SourceConfig source);
+
+    /** Looks at the source's tables, and throws as {@link #tables} does. */
+    FullIdentity fullIdentity(SourceConfig source);
+
+    /** Empty if the source's server cannot be asked. */
+    Optional<ServerIdentity> identify(SourceConfig source);
+
+    /**
+     * Drops slot and publication as {@link Removal#drop} does. Throws {@link dev.penstock.replicator.flow.NotAccepted}
+     * if that fails.
+     */
+    Removal.Kept drop(SourceConfig source, Removal.Kept kept, List<String> unrelatedSlots);
+}

@@ -1,0 +1,132 @@
+package dev.penstock.broker.features.sources;
+
+import dev.penstock.broker.base.ports.AppliedState;
+import dev.penstock.broker.base.ports.CommandExecutor;
+import dev.penstock.broker.base.ports.ErrorCode;
+import dev.penstock.broker.base.ports.Refused;
+import dev.penstock.broker.engine.planning.GroupFilter;
+import dev.penstock.broker.expressions.EventShape;
+import dev.penstock.storage.command.BackfillCommand;
+import dev.penstock.storage.command.Reply;
+import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.Action;
+import dev.penstock.storage.model.BackfillState;
+import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.TableName;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+
+/** Starts backfills whose rows only one group or webhook gets. Thread-safe; reads the store. */
+public final class ExclusiveBackfills {
+
+    private static final int FEATURE_LEVEL = 5;
+
+    /** @param tables those of the request that the group's filter selects; not empty */
+    public record Target(GroupState group, List<String> tables, BackfillRecipients recipients) {}
+
+    private final CommandExecutor commands;
+    private final AppliedState state;
+
+    ExclusiveBackfills(CommandExecutor commands, AppliedState state) {
+        this.commands = commands;
+        this.state = state;
+    }
+
+    /** Throws {@link Refused} while a node of the cluster could deliver such rows to every group. */
+    public void checkAvailable() {
+        if (!state.hasFeatureLevel(FEATURE_LEVEL)) {
+            throw new Refused(
+                    ErrorCode.UPGRADE_UNFINISHED,
+                    "a backfill can be for one group only when the upgrade of the cluster is finished");
+        }
+    }
+
+    /** Throws {@link Refused} unless the group reads the stream of this source and selects one of the tables. */
+    public Target target(String source, String name, List<String> tables) {
+        checkAvailable();
+        try (MachineView view = state.openView()) {
+            GroupState group = named(view, name);
+            if (view.source(source)
+                    .filter(its -> its.streamId() == group.streamId())
+                    .isEmpty()) {
+                throw new Refused(
+                        ErrorCode.INVALID_REQUEST,
+                        "expected a group of stream '" + source + "', but '" + name + "' reads another stream");
+            }
+            Optional<GroupFilter> filter = GroupFilter.ifReadable(group);
+            List<String> selected = tables.stream()
+                    .filter(table -> filter.isEmpty()
+                            || filter.get().mayMatch(EventShape.of(Optional.of(TableName.parse(table)), Action.READ)))
+                    .toList();
+            if (selected.isEmpty()) {
+                throw new Refused(
+                        ErrorCode.INVALID_REQUEST,
+                        "group '" + name + "' would get no row, because its filter leaves out the table or the"
+                                + " action read");
+            }
+            return new Target(
+                    group,
+                    selected,
+                    view.webhook(group).isPresent()
+                            ? new BackfillRecipients(List.of(), List.of(name))
+                            : new BackfillRecipients(List.of(name), List.of()));
+        }
+    }
+
+    /**
+     * Starts a backfill of each table, or returns the one that the group has and that is not over.
+     *
+     * @param known backfills of the source before this call
+     */
+    public CompletableFuture<List<BackfillService.Started>> start(
+            Target target, String where, int rate, List<BackfillState> known) {
+        Set<Long> existed = known.stream().map(BackfillState::id).collect(Collectors.toSet());
+        GroupState group = target.group();
+        return commands.execute(
+                new BackfillCommand.BackfillForGroup(group.id(), target.tables(), where, rate, false),
+                (index, reply) -> {
+                    try (MachineView view = state.openView()) {
+                        return ids(reply).stream()
+                                .flatMap(id -> view.backfill(group.streamId(), id).stream())
+                                .map(one -> new BackfillService.Started(index, one, existed.contains(one.id())))
+                                .toList();
+                    }
+                });
+    }
+
+    /**
+     * Starts the backfills of a new group. If it is repeated, it starts none that runs or is done.
+     *
+     * @return numbers of the backfills
+     */
+    public CompletableFuture<List<Long>> startOnce(String name, List<String> tables) {
+        int groupId;
+        try (MachineView view = state.openView()) {
+            groupId = named(view, name).id();
+        } catch (Refused deleted) {
+            return CompletableFuture.failedFuture(deleted);
+        }
+        return commands.execute(
+                new BackfillCommand.BackfillForGroup(groupId, tables, "", 0, true), (index, reply) -> ids(reply));
+    }
+
+    /** Returns the name of the backfill's group; empty if that group was deleted. */
+    public Optional<String> groupOf(BackfillState backfill) {
+        try (MachineView view = state.openView()) {
+            return view.group(backfill.groupId()).map(GroupState::name);
+        }
+    }
+
+    private static List<Long> ids(Reply reply) {
+        return CommandExecutor.expect(Reply.BackfillsStarted.class, reply).ids();
+    }
+
+    private static GroupState named(MachineView view, String name) {
+        return view.group(name)
+                .orElseThrow(() ->
+                        new Refused(ErrorCode.UNKNOWN_GROUP, "expected a known group, but there is no '" + name + "'"));
+    }
+}

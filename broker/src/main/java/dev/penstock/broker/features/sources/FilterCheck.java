@@ -1,0 +1,129 @@
+package dev.penstock.broker.features.sources;
+
+import dev.penstock.broker.base.ports.SourceView;
+import dev.penstock.broker.base.ports.SourceView.Published;
+import dev.penstock.broker.engine.planning.CompiledFilters;
+import dev.penstock.broker.engine.planning.GroupFilter;
+import dev.penstock.broker.engine.settings.GroupSettings;
+import dev.penstock.broker.engine.settings.SinkFields;
+import dev.penstock.broker.expressions.ValueExpression;
+import dev.penstock.broker.expressions.transforms.Transform;
+import dev.penstock.broker.features.destinations.SinkTypes;
+import dev.penstock.broker.features.destinations.webhook.RouteSettings;
+import dev.penstock.broker.features.sources.warnings.FilterWarnings;
+import dev.penstock.broker.features.sources.warnings.TransformNames;
+import dev.penstock.broker.features.sources.warnings.Warning;
+import dev.penstock.storage.model.EventFilter;
+import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.PublicationFacts;
+import dev.penstock.storage.model.TableName;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** Checks filters and transforms against what their source publishes, which only the leader knows. Thread-safe. */
+public final class FilterCheck {
+
+    /** Postgres does not list the publication while one of its tables is locked. */
+    private static final long REFRESH_TIMEOUT_MILLIS = 2_000;
+
+    private final SourceView sources;
+    private final CompiledFilters filters;
+    private final PublicationCache<List<Warning>> ofGroups;
+
+    FilterCheck(SourceView sources, CompiledFilters filters) {
+        this.sources = sources;
+        this.filters = filters;
+        this.ofGroups = new PublicationCache<>(sources);
+    }
+
+    /**
+     * Reads the publication again, because a filter often follows a migration at once. Completes on a thread that must
+     * not be kept busy, at the latest after a timeout.
+     */
+    public CompletableFuture<Void> refresh(String source) {
+        return sources.refreshPublished(source).completeOnTimeout(null, REFRESH_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    public List<Warning> warnings(GroupState group, String source) {
+        GroupConfig config = group.config();
+        return ofGroups.get(
+                source,
+                config,
+                published -> filters.of(group)
+                        .filter(filter -> config.queue().isEmpty())
+                        .map(filter -> warnings(
+                                config, filter, GroupSettings.transformOf(config), expressions(config), published))
+                        .orElse(List.of()));
+    }
+
+    /**
+     * Returns the warnings that a group would have.
+     *
+     * @param ofSink the expressions of a sink, which the configuration does not have before it is stored
+     */
+    public List<Warning> warnings(
+            GroupConfig config, Transform transform, Map<String, ValueExpression> ofSink, String source) {
+        return warnings(
+                config,
+                GroupFilter.compile(config),
+                transform,
+                ofSink.isEmpty() ? expressions(config) : ofSink,
+                sources.published(source));
+    }
+
+    /** Returns the warnings of a reader that has no group. */
+    public List<Warning> warnings(EventFilter filter, Transform transform, String source) {
+        return warnings(new GroupConfig.Builder().filter(filter).build(), transform, Map.of(), source);
+    }
+
+    private static List<Warning> warnings(
+            GroupConfig config,
+            GroupFilter filter,
+            Transform transform,
+            Map<String, ValueExpression> expressions,
+            Published published) {
+        TransformNames names = new TransformNames(transform, config.filter(), filter, published);
+        return Stream.concat(
+                        FilterWarnings.of(config, filter, transform, expressions, published).stream(),
+                        names.warnings().stream().map(Warning::new))
+                .toList();
+    }
+
+    private static Map<String, ValueExpression> expressions(GroupConfig config) {
+        if (!config.isSink()) {
+            return RouteSettings.expressions(config.settings());
+        }
+        SinkFields sink = SinkFields.of(config);
+        return SinkTypes.ALL.stream()
+                .filter(type -> type.name().equals(sink.type()))
+                .findFirst()
+                .map(type -> type.expressions(setting -> setting.in(sink.settings())))
+                .orElse(Map.of());
+    }
+
+    /** Returns whether the table is known to exist, and its changes are published under no name. */
+    public boolean isLeftOut(String source, TableName table) {
+        PublicationFacts.Unpublished found =
+                sources.published(source).facts().unpublished().get(table.text());
+        return found != null
+                && found.kind() != PublicationFacts.Kind.BY_PARTITIONS
+                && found.kind() != PublicationFacts.Kind.BY_ROOT;
+    }
+
+    /** Completes with the publication after a {@link #refresh}. */
+    public CompletableFuture<Published> fresh(String source) {
+        return refresh(source).thenApply(refreshed -> sources.published(source));
+    }
+
+    public boolean knowsTables(String source) {
+        return sources.published(source).known();
+    }
+
+    public TransformNames names(Transform transform, EventFilter written, GroupFilter filter, String source) {
+        return new TransformNames(transform, written, filter, sources.published(source));
+    }
+}

@@ -1,0 +1,54 @@
+package dev.penstock.broker.features.sources;
+
+import dev.penstock.replicator.SourceConfig;
+import dev.penstock.replicator.doctor.Report;
+import dev.penstock.replicator.postgres.FullIdentity;
+import dev.penstock.replicator.postgres.Removal;
+import dev.penstock.replicator.postgres.ServerIdentity;
+import dev.penstock.replicator.postgres.TableList;
+import dev.penstock.replicator.setup.CatalogTables;
+import dev.penstock.replicator.setup.Doctor;
+import dev.penstock.replicator.setup.FixResult;
+import dev.penstock.replicator.setup.SourcePreflight;
+import dev.penstock.replicator.setup.SourceRemoval;
+import java.util.List;
+import java.util.Optional;
+
+/** Checks and changes the databases of sources. Stateless. */
+public final class PostgresDatabases implements Databases {
+
+    @Override
+    public SourcePreflight.Result check(SourceConfig source) {
+        return SourcePreflight.examine(source);
+    }
+
+    @Override
+    public Report examine(SourceConfig source, boolean dryRun) {
+        return dryRun ? Doctor.examine(source) : Doctor.examineWithoutDryRun(source);
+    }
+
+    @Override
+    public FixResult apply(SourceConfig as, List<String> statements) {
+        return Doctor.apply(as, statements);
+    }
+
+    @Override
+    public TableList tables(SourceConfig source) {
+        return CatalogTables.all(source);
+    }
+
+    @Override
+    public Optional<ServerIdentity> identify(SourceConfig source) {
+        return SourceRemoval.identify(source);
+    }
+
+    @Override
+    public Removal.Kept drop(SourceConfig source, Removal.Kept kept, List<String> unrelatedSlots) {
+        return SourceRemoval.drop(source, kept, unrelatedSlots);
+    }
+
+    @Override
+    public FullIdentity fullIdentity(SourceConfig source) {
+        return CatalogTables.fullIdentity(source);
+    }
+}

@@ -1,0 +1,283 @@
+package dev.penstock.broker.features.sources;
+
+import dev.penstock.broker.base.ports.AppliedState;
+import dev.penstock.broker.base.ports.CommandSubmitter;
+import dev.penstock.broker.base.ports.CommandSubmitter.SubmitFailed;
+import dev.penstock.broker.base.ports.ReadWhenApplied;
+import dev.penstock.replicator.log.ReplicatedLog;
+import dev.penstock.storage.codec.BatchCodec;
+import dev.penstock.storage.command.BackfillCommand;
+import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.HistoryCommand;
+import dev.penstock.storage.command.Reply;
+import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.BackfillState;
+import dev.penstock.storage.model.ClusterHistory;
+import dev.penstock.storage.model.EventBatch;
+import dev.penstock.storage.model.Lsn;
+import dev.penstock.storage.model.SlotClaim;
+import dev.penstock.storage.model.SourcePosition;
+import dev.penstock.storage.model.SourceState;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The log of one leader's replicator, in Raft. Every command carries the term in which the replicator was started:
+ * one that is late must not be stamped with a later term of the same node. Encodes batches on the caller's thread, which is
+ * the replicator's.
+ */
+public final class RaftReplicatedLog implements ReplicatedLog {
+
+    private static final int UNKNOWN = -1;
+    private static final String DISK_FULL = "disk_full";
+
+    private final String source;
+    private final CommandSubmitter submitter;
+    private final AppliedState state;
+    private final long term;
+    private final SlotGuard guard;
+    private final ReadWhenApplied<List<BackfillState>> backfills;
+    private int streamId = UNKNOWN;
+
+    public RaftReplicatedLog(String source, CommandSubmitter submitter, AppliedState state, long term) {
+        this(source, submitter, state, term, SlotGuard.NONE);
+    }
+
+    RaftReplicatedLog(String source, CommandSubmitter submitter, AppliedState state, long term, SlotGuard guard) {
+        this.guard = guard;
+        this.source = source;
+        this.submitter = submitter;
+        this.state = state;
+        this.term = term;
+        this.backfills = new ReadWhenApplied<>(
+                state,
+                view -> view.source(source)
+                        .map(of -> view.backfills(of.streamId()))
+                        .orElse(List.of()));
+    }
+
+    @Override
+    public Optional<SourceState> state() {
+        try (MachineView view = state.openView()) {
+            return view.source(source);
+        }
+    }
+
+    @Override
+    public CompletableFuture<Outcome> confirmLeadership() {
+        return submitter.submit(List.of(new Command.Mark()), term).thenApply(applied -> new Outcome.Accepted());
+    }
+
+    @Override
+    public CompletableFuture<Outcome> recordIntent(String database, String slot, String publication) {
+        return submit(new Command.SourceIntent(source, database, slot, publication));
+    }
+
+    @Override
+    public Optional<ClusterHistory> history() {
+        return state.history();
+    }
+
+    @Override
+    public SlotClaim slotClaim() {
+        return state.takeover().claim(source);
+    }
+
+    @Override
+    public CompletableFuture<Outcome> recordClaim(SlotClaim claim) {
+        return submit(new HistoryCommand.ClaimSlot(source, claim));
+    }
+
+    @Override
+    public CompletableFuture<Outcome> recordReady(String systemId, int timeline, Lsn consistentPoint) {
+        return submit(new Command.SourceReady(streamId(), systemId, timeline, consistentPoint));
+    }
+
+    @Override
+    public CompletableFuture<Outcome> raiseBound(SourcePosition previous, Lsn bound) {
+        return submitter
+                .append(new Command.SourceBound(streamId(), previous, bound), term)
+                .handle((result, failure) -> outcomeOf(reply(result, failure)));
+    }
+
+    /** Behind the appends that were proposed before, which it is compared with. */
+    @Override
+    public CompletableFuture<Outcome> recordTimeline(SourcePosition previous, int timeline) {
+        return submitter
+                .append(new Command.SourceTimeline(streamId(), previous, timeline), term)
+                .handle((result, failure) -> outcomeOf(reply(result, failure)));
+    }
+
+    @Override
+    public CompletableFuture<AppendOutcome> append(EventBatch batch) {
+        return submitter
+                .append(new Command.Append(streamId(), BatchCodec.encode(batch)), term)
+                .handle((result, failure) -> appendOutcomeOf(reply(result, failure)));
+    }
+
+    @Override
+    public CompletableFuture<Outcome> resume(
+            SourcePosition previous, int epoch, String systemId, int timeline, Lsn consistentPoint) {
+        SourceState now = state().orElseThrow();
+        Command command = new Command.ResumeSource(
+                now.streamId(), previous, epoch, now.slot(), systemId, timeline, consistentPoint);
+        return submitter.append(command, term).handle((result, failure) -> outcomeOf(reply(result, failure)));
+    }
+
+    @Override
+    public List<String> publishedTables() {
+        try (MachineView view = state.openView()) {
+            return view.source(source)
+                    .map(of -> view.publishedTables(of.streamId()))
+                    .orElse(List.of());
+        }
+    }
+
+    @Override
+    public CompletableFuture<Outcome> recordTables(List<String> publishedTables) {
+        return submit(new Command.SourceTables(streamId(), publishedTables));
+    }
+
+    @Override
+    public List<BackfillState> backfills() {
+        return backfills.get();
+    }
+
+    @Override
+    public Optional<BackfillState> backfill(long id) {
+        try (MachineView view = state.openView()) {
+            return view.source(source).flatMap(of -> view.backfill(of.streamId(), id));
+        }
+    }
+
+    @Override
+    public CompletableFuture<AppendOutcome> append(Chunk chunk, EventBatch rows) {
+        return submitter
+                .append(command(chunk, BatchCodec.encode(rows)), term)
+                .handle((result, failure) -> appendOutcomeOf(reply(result, failure)));
+    }
+
+    @Override
+    public CompletableFuture<Outcome> advance(Chunk chunk) {
+        return submitter
+                .append(command(chunk, new byte[0]), term)
+                .handle((result, failure) -> outcomeOf(reply(result, failure)));
+    }
+
+    @Override
+    public boolean retraces() {
+        try (MachineView view = state.openView()) {
+            return view.numbering(streamId()).retraces();
+        }
+    }
+
+    @Override
+    public CompletableFuture<Outcome> diverge() {
+        return submitter
+                .append(new HistoryCommand.Diverge(streamId()), term)
+                .handle((result, failure) -> outcomeOf(reply(result, failure)));
+    }
+
+    private Command command(Chunk chunk, byte[] batch) {
+        return new BackfillCommand.BackfillChunk(
+                streamId(),
+                chunk.backfill(),
+                chunk.number(),
+                chunk.cursor(),
+                chunk.rows(),
+                chunk.estimate(),
+                chunk.last(),
+                batch);
+    }
+
+    @Override
+    public CompletableFuture<Outcome> failBackfill(long backfill, String reason) {
+        return submit(new BackfillCommand.ChangeBackfill(streamId(), backfill, BackfillState.Phase.FAILED, reason));
+    }
+
+    @Override
+    public CompletableFuture<AppendOutcome> stop(String reason, EventBatch gap) {
+        return submitter
+                .append(
+                        new Command.StopSource(streamId(), gap.header().previous(), reason, BatchCodec.encode(gap)),
+                        term)
+                .handle((result, failure) -> appendOutcomeOf(reply(result, failure)));
+    }
+
+    @Override
+    public boolean delaysConsumers() {
+        return submitter.areLeasesLate();
+    }
+
+    @Override
+    public Optional<RetryLater> refusal() {
+        return submitter.diskShortage().map(shortage -> new RetryLater(DISK_FULL, shortage));
+    }
+
+    @Override
+    public Optional<BackupHold> backupHold(SourceState of) {
+        return guard.hold().apply(of);
+    }
+
+    @Override
+    public Optional<RetryLater> slotRefusal(boolean exists) {
+        return guard.refusal().apply(exists);
+    }
+
+    /** A source keeps its stream. */
+    private int streamId() {
+        if (streamId == UNKNOWN) {
+            streamId = state().orElseThrow(() -> new IllegalStateException(
+                            "expected source '" + source + "' to have its intent in the log before any other fact"))
+                    .streamId();
+        }
+        return streamId;
+    }
+
+    private CompletableFuture<Outcome> submit(Command command) {
+        return submitter.submit(List.of(command), term).handle((result, failure) -> outcomeOf(reply(result, failure)));
+    }
+
+    private static Reply reply(CommandSubmitter.@Nullable SubmitResult result, @Nullable Throwable failure) {
+        if (result != null) {
+            return result.replies().get(0);
+        }
+        Throwable cause = failure instanceof CompletionException wrapped ? wrapped.getCause() : failure;
+        if (cause instanceof SubmitFailed failed && failed.reason() == SubmitFailed.Reason.DISK_FULL) {
+            throw new RetryLater(DISK_FULL, String.valueOf(failed.getMessage()));
+        }
+        throw new CompletionException(cause);
+    }
+
+    private static Outcome outcomeOf(Reply reply) {
+        if (reply instanceof Reply.Done || reply instanceof Reply.SourceOpened) {
+            return new Outcome.Accepted();
+        }
+        if (reply instanceof Reply.Mismatch mismatch) {
+            return new Outcome.Refused("the source is at " + mismatch.last());
+        }
+        if (reply instanceof Reply.Rejected rejected) {
+            return new Outcome.Refused(rejected.reason() + ": " + rejected.detail());
+        }
+        throw new IllegalStateException("expected a reply to a fact of a source, but got " + reply);
+    }
+
+    private static AppendOutcome appendOutcomeOf(Reply reply) {
+        if (reply instanceof Reply.Appended appended) {
+            return new AppendOutcome.Stored(appended.baseOffset(), appended.endOffset());
+        }
+        if (reply instanceof Reply.Duplicate duplicate) {
+            return new AppendOutcome.Duplicate(duplicate.last());
+        }
+        if (reply instanceof Reply.Mismatch mismatch) {
+            return new AppendOutcome.Mismatch(mismatch.last());
+        }
+        if (reply instanceof Reply.Rejected rejected) {
+            return new AppendOutcome.Refused(rejected.reason() + ": " + rejected.detail());
+        }
+        throw new IllegalStateException("expected a reply to an append, but got " + reply);
+    }
+}

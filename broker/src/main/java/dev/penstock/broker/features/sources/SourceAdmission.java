@@ -1,0 +1,105 @@
+package dev.penstock.broker.features.sources;
+
+import dev.penstock.broker.base.ports.ErrorCode;
+import dev.penstock.broker.base.ports.Refused;
+import dev.penstock.replicator.SourceConfig;
+import dev.penstock.replicator.setup.SetupProblem;
+import dev.penstock.replicator.setup.SourcePreflight;
+import dev.penstock.storage.model.AddedSource;
+import dev.penstock.storage.model.SourceSetup;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Decides whether a source can be added or changed. The action, its plan and the doctor all ask here, so that they agree.
+ * Thread-safe; blocks, and throws {@link Refused}.
+ */
+record SourceAdmission(ClusterSources sources, Databases databases) {
+
+    /**
+     * @param adoption the warning that the source takes over a slot that exists
+     * @param unpublished the warnings that its publication exists without some of its tables
+     */
+    record Admitted(Optional<String> adoption, List<String> unpublished) {
+
+        List<String> warnings() {
+            return Stream.concat(unpublished.stream(), adoption.stream()).toList();
+        }
+    }
+
+    /** Returns whether the source would adopt its slot, if that exists. */
+    boolean mayAdopt(NewSource source) {
+        return source.slot().isPresent() && !sources.ownsSlot(source.name());
+    }
+
+    Admitted check(NewSource source, AddedSource wanted) {
+        refuseConfigured(source.name(), "changed");
+        requireStorable(wanted);
+        SourceSetup setup = wanted.setup();
+        boolean ownsSlot = sources.ownsSlot(source.name());
+        SourceConfig config = sources.configOf(wanted).withAdoption(mayAdopt(source));
+        SourcePreflight.Result result = databases.check(config);
+        if (!result.problems().isEmpty()) {
+            throw conflict(result.problems().stream().map(SetupProblem::detail).collect(Collectors.joining("\n")));
+        }
+        // Another source may have adopted the slot while this one was removed.
+        if (!ownsSlot || sources.find(source.name()).isEmpty()) {
+            new OtherSources(config, sources, databases).usingSlot().ifPresent(user -> {
+                throw conflict("slot '" + setup.slot() + "' is not free, because " + user
+                        + "; each source needs a slot of its own");
+            });
+        }
+        // Asked again, because a source whose addition is repeated may have created its slot during the check.
+        if (!result.slotExists() || sources.ownsSlot(source.name())) {
+            return new Admitted(Optional.empty(), result.warnings());
+        }
+        if (!config.adoptsSlot()) {
+            throw conflict("slot '" + setup.slot() + "' exists already, and this source did not create it: to adopt"
+                    + " it, name it with --slot or in 'slot'; otherwise name another slot");
+        }
+        String adoption =
+                "slot '" + setup.slot() + "' exists and is adopted: the stream begins with the changes that it"
+                        + " holds, and nobody else may read it from now on";
+        return new Admitted(Optional.of(adoption), result.warnings());
+    }
+
+    /** The state machine refuses the same, but a check proposes no command. */
+    private void requireStorable(AddedSource wanted) {
+        SourceSetup setup = wanted.setup();
+        sources.reached(wanted.name())
+                .filter(known -> !known.database().equals(setup.database())
+                        || !known.slot().equals(setup.slot())
+                        || !known.publication().equals(setup.publication()))
+                .ifPresent(known -> {
+                    throw conflict("the stream '" + wanted.name() + "' is read from the database " + known.database()
+                            + " with the slot " + known.slot() + " and the publication " + known.publication()
+                            + ", which cannot change; give the source another name, or delete its stream first");
+                });
+        long others = sources.all().stream()
+                .filter(other -> !other.name().equals(wanted.name()) && !sources.isConfigured(other.name()))
+                .count();
+        if (others >= AddedSource.MAX_SOURCES) {
+            throw conflict("expected fewer than " + AddedSource.MAX_SOURCES + " added sources; delete one first");
+        }
+        if (setup.password().length > AddedSource.MAX_PASSWORD_BYTES) {
+            throw new Refused(
+                    ErrorCode.INVALID_REQUEST,
+                    "expected a password of at most " + AddedSource.MAX_PASSWORD_BYTES
+                            + " bytes after encryption; name a 'password_file' for a longer one");
+        }
+    }
+
+    void refuseConfigured(String name, String what) {
+        if (sources.isConfigured(name)) {
+            throw conflict(
+                    "the source '" + name + "' stands in each node's penstock.yaml, which would bring it back at the"
+                            + " next start: it can be " + what + " only there; here it can be paused");
+        }
+    }
+
+    static Refused conflict(String detail) {
+        return new Refused(ErrorCode.SOURCE_CONFLICT, detail);
+    }
+}

@@ -1,0 +1,285 @@
+package dev.penstock.broker.features.sources;
+
+import dev.penstock.broker.base.alerts.AlertCode;
+import dev.penstock.broker.base.alerts.ClusterView;
+import dev.penstock.broker.base.alerts.Finding;
+import dev.penstock.broker.base.alerts.StateSurvey;
+import dev.penstock.broker.base.alerts.Subject;
+import dev.penstock.broker.base.alerts.Words;
+import dev.penstock.broker.base.status.SourceMeasures;
+import dev.penstock.broker.base.status.SourceProgress;
+import dev.penstock.broker.base.status.SourceReport;
+import dev.penstock.broker.features.health.NodeRules;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** Rules for sources, as their leader reports them, and for their streams. Pure. */
+public final class SourceRules {
+
+    /** Longer than a burst of writes keeps a source behind. */
+    private static final long LAG_MILLIS = TimeUnit.MINUTES.toMillis(2);
+
+    /** Less than this is read in a moment, however old it is. */
+    private static final long LAG_BYTES = 1 << 20;
+
+    /** The leader asks Postgres every five seconds. */
+    private static final long UNSEEN_MILLIS = TimeUnit.MINUTES.toMillis(1);
+
+    /** Three quarters of the limit of one event. */
+    private static final long LARGE_EVENT_BYTES = 12 << 20;
+
+    private static final long BACKFILL_SHOWN_MILLIS = TimeUnit.DAYS.toMillis(1);
+
+    private static final String SLOT_CONTESTED = "slot_contested";
+    private static final int DISK_SHARE_LEVEL = 5;
+    private static final Set<String> LARGE_EVENT_CODES = Set.of("event_too_large", "event_not_convertible");
+
+    private SourceRules() {}
+
+    public static List<Finding> evaluate(ClusterView view, StateSurvey state) {
+        List<Finding> findings = new ArrayList<>(failedBackfills(view, state));
+        state.unlimitedStreams().forEach(stream -> findings.add(unlimited(view, stream)));
+        if (state.paused()) {
+            findings.add(clusterPaused(view));
+            return findings;
+        }
+        view.leaderStatus().ifPresent(leader -> {
+            leader.sources().forEach((name, source) -> findings.addAll(of(name, source)));
+            leader.log().sources().keySet().stream()
+                    .filter(name -> !leader.sources().containsKey(name))
+                    .forEach(name -> findings.add(unread(name)));
+            if (leader.sources().isEmpty() && leader.log().sources().isEmpty()) {
+                findings.add(noSource(view));
+            }
+        });
+        return findings;
+    }
+
+    private static List<Finding> of(String name, SourceReport source) {
+        return Stream.of(
+                        reading(name, source),
+                        slot(name, source),
+                        unobserved(name, source),
+                        uncovered(name, source.progress()),
+                        largeEvent(name, source.measures()))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private static Optional<Finding> reading(String name, SourceReport source) {
+        SourceProgress progress = source.progress();
+        Subject subject = Subject.source(name);
+        if (progress.code().equals(SourceProgress.OK)) {
+            return lagging(name, source);
+        }
+        if (progress.code().equals(SourceProgress.PAUSED)) {
+            return Optional.of(new Finding(
+                    AlertCode.SOURCE_PAUSED,
+                    subject,
+                    "An operator has paused source " + name + ", so Postgres retains all WAL for its slot.",
+                    "Run `penstock sources resume " + name + "` before the disk of Postgres is full."));
+        }
+        if (progress.state().equals("stopped")
+                || progress.code().equals(SLOT_CONTESTED)
+                || progress.state().equals(SourceProgress.PAUSED)) {
+            return Optional.of(new Finding(
+                    AlertCode.SOURCE_STOPPED,
+                    subject,
+                    "Source " + name + " waits for an operator" + cause(progress),
+                    restart(name, progress)));
+        }
+        if (progress.code().equals("stalled")) {
+            return Optional.of(new Finding(
+                    AlertCode.SOURCE_STALLED,
+                    subject,
+                    "Source " + name + " is connected, but no changes arrive" + cause(progress),
+                    "Remove what the walsender waits for: `SELECT pid, wait_event FROM pg_stat_activity WHERE"
+                            + " backend_type = 'walsender'`."));
+        }
+        return Optional.of(new Finding(
+                AlertCode.SOURCE_RETRYING,
+                subject,
+                "Source " + name + " is not read" + cause(progress),
+                retry(name, progress)));
+    }
+
+    private static String cause(SourceProgress progress) {
+        return " (" + progress.code() + ")"
+                + (progress.detail().isEmpty() ? "." : ": " + Words.ending(progress.detail()));
+    }
+
+    private static String restart(String name, SourceProgress progress) {
+        String acceptGap = "`penstock sources accept-gap " + name + " --yes`";
+        if (progress.state().equals(SourceProgress.PAUSED)) {
+            return "Run `penstock sources resume " + name + "`, which records the gap.";
+        }
+        if (progress.code().equals(SLOT_CONTESTED)) {
+            return "Leave the slot alone if another cluster or a restore needs it. Otherwise run `penstock sources take-slot "
+                    + name + " --yes`.";
+        }
+        return LARGE_EVENT_CODES.contains(progress.code())
+                ? "Run the SQL that `penstock sources ls` prints, then " + acceptGap + "."
+                : "Fix the cause, then run `penstock sources resync " + name
+                        + " --yes` to continue and read all rows again," + " or " + acceptGap
+                        + " to continue without the missing changes.";
+    }
+
+    private static String retry(String name, SourceProgress progress) {
+        return switch (progress.code()) {
+            case "disk_full" -> NodeRules.FREE_SPACE + " The source then continues by itself.";
+            case "slot_watched" ->
+                "Wait, or run `penstock sources take-slot " + name + " --yes` if the old cluster is gone for good.";
+            case "backup_foreign", "backup_unchecked" ->
+                "Do not drop the slot, because a restore may need it. `penstock backup status` shows what the leader finds in the target.";
+            case "slot_in_use" ->
+                "Stop the other program that reads the slot, because the changes that it takes are"
+                        + " missing here: `SELECT slot_name, active_pid FROM pg_replication_slots`.";
+            default ->
+                "Fix the cause; the source then continues by itself. `penstock sources check " + name + "`"
+                        + " checks the database, and prints the SQL that it needs.";
+        };
+    }
+
+    private static Finding unread(String name) {
+        return new Finding(
+                AlertCode.SOURCE_RETRYING,
+                Subject.source(name),
+                "The leader has not begun to read source " + name + ".",
+                "The log of the leader says why; `penstock cluster` shows which node that is.");
+    }
+
+    private static Optional<Finding> lagging(String name, SourceReport source) {
+        long lagBytes = source.progress().lagBytes();
+        long lagMillis = source.measures().lagMillis();
+        return lagMillis > LAG_MILLIS && lagBytes > LAG_BYTES
+                ? Optional.of(
+                        new Finding(
+                                AlertCode.SOURCE_LAGGING,
+                                Subject.source(name),
+                                "Source " + name + " is at least " + Words.duration(lagMillis) + " and "
+                                        + Words.bytes(lagBytes) + " of WAL behind its database.",
+                                "Wait if it is catching up; `penstock sources ls` shows the lag. If the lag grows, check the leader's disk and processor."))
+                : Optional.empty();
+    }
+
+    private static Optional<Finding> slot(String name, SourceReport source) {
+        SourceMeasures measures = source.measures();
+        if (measures.safeWalBytes() < 0 || measures.safeWalBytes() >= measures.retainedWalBytes()) {
+            return Optional.empty();
+        }
+        return Optional.of(new Finding(
+                AlertCode.SLOT_NEAR_LIMIT,
+                Subject.source(name),
+                "The slot of source " + name + " retains " + Words.bytes(measures.retainedWalBytes()) + " of WAL, and"
+                        + " Postgres invalidates it after " + Words.bytes(measures.safeWalBytes()) + " more.",
+                "Let the source catch up, or raise the limit: `ALTER SYSTEM SET max_slot_wal_keep_size = '"
+                        + 4 * ((measures.retainedWalBytes() >> 20) + 1) + "MB'`, then `SELECT pg_reload_conf()`."));
+    }
+
+    /** A source that is not read has an alert for that already. */
+    private static Optional<Finding> unobserved(String name, SourceReport source) {
+        long unseenMillis = source.measures().unseenMillis();
+        return source.progress().isWell() && unseenMillis > UNSEEN_MILLIS
+                ? Optional.of(new Finding(
+                        AlertCode.SOURCE_UNOBSERVED,
+                        Subject.source(name),
+                        "Postgres has not reported the slot of source " + name + " for " + Words.duration(unseenMillis)
+                                + ", so it is unknown how much WAL the slot retains.",
+                        "Let the leader connect to the database. Until then run `SELECT slot_name, wal_status,"
+                                + " safe_wal_size FROM pg_replication_slots` there."))
+                : Optional.empty();
+    }
+
+    private static Optional<Finding> uncovered(String name, SourceProgress progress) {
+        return progress.uncovered().stream()
+                .findFirst()
+                .map(Words::tableArgument)
+                .map(table -> new Finding(
+                        AlertCode.TABLES_UNPUBLISHED,
+                        Subject.source(name),
+                        "Changes are missing, because these tables have left the publication of source " + name + ": "
+                                + Words.names(progress.uncovered()) + ".",
+                        "Add each one again with `ALTER PUBLICATION name ADD TABLE name`, then run `penstock backfill start "
+                                + table + " --source " + name
+                                + "`. If it has left on purpose, run `penstock sources forget "
+                                + name + " " + table + "`."));
+    }
+
+    private static Optional<Finding> largeEvent(String name, SourceMeasures measures) {
+        return measures.largestEventBytes() > LARGE_EVENT_BYTES
+                ? Optional.of(new Finding(
+                        AlertCode.EVENT_NEAR_LIMIT,
+                        Subject.source(name),
+                        "Source " + name + " has had an event of " + Words.bytes(measures.largestEventBytes())
+                                + ", and one above 16 MiB stops it.",
+                        "Make the rows smaller, or leave the large column out with `ALTER PUBLICATION name SET TABLE"
+                                + " name (columns)`."))
+                : Optional.empty();
+    }
+
+    /** One finding for each source, which names its first table. */
+    private static Collection<Finding> failedBackfills(ClusterView view, StateSurvey state) {
+        Map<String, Finding> bySource = new TreeMap<>();
+        Map<String, Finding> failing = new TreeMap<>();
+        for (StateSurvey.FailedBackfill one : state.failedBackfills()) {
+            if (one.isRetried()) {
+                failing.putIfAbsent(
+                        one.source(),
+                        new Finding(
+                                AlertCode.BACKFILL_FAILING,
+                                Subject.source(one.source()),
+                                "The backfill of " + one.table()
+                                        + " makes no progress, because its last attempt has failed: "
+                                        + Words.ending(one.reason()),
+                                "Fix the cause, and it continues by itself. `penstock backfill ls --source "
+                                        + one.source() + "` shows it."));
+            } else if (view.wallMillis() - one.failedWallMillis() < BACKFILL_SHOWN_MILLIS) {
+                bySource.putIfAbsent(
+                        one.source(),
+                        new Finding(
+                                AlertCode.BACKFILL_FAILED,
+                                Subject.source(one.source()),
+                                "Rows are missing, because the backfill of " + one.table() + " has failed: "
+                                        + Words.ending(one.reason()),
+                                "Fix the cause, then run `penstock backfill start " + Words.tableArgument(one.table())
+                                        + " --source " + one.source() + "`.",
+                                one.failedWallMillis()));
+            }
+        }
+        return Stream.concat(bySource.values().stream(), failing.values().stream())
+                .toList();
+    }
+
+    private static Finding clusterPaused(ClusterView view) {
+        return new Finding(
+                AlertCode.CLUSTER_PAUSED,
+                view.cluster(),
+                "The cluster was restored with --paused, so it reads no source, sends to no webhook or sink, and makes no scheduled backups.",
+                "If this is a drill, delete the cluster when you are done. If it is to replace the old cluster, stop that one and run `penstock cluster resume`.");
+    }
+
+    private static Finding noSource(ClusterView view) {
+        return new Finding(
+                AlertCode.NO_SOURCE,
+                view.cluster(),
+                "The cluster has no source, so no events arrive.",
+                "Connect a database with `penstock sources add NAME URL`.");
+    }
+
+    private static Finding unlimited(ClusterView view, String stream) {
+        return new Finding(
+                AlertCode.RETENTION_UNLIMITED,
+                new Subject(Subject.Kind.STREAM, stream),
+                "Stream " + stream + " keeps every event, so it grows until the disk is full.",
+                (view.featureLevel() < DISK_SHARE_LEVEL ? "Finish the upgrade, then run" : "Run")
+                        + " `penstock streams retention " + stream
+                        + " --disk-share 70`, which deletes only acknowledged events.");
+    }
+}

@@ -1,0 +1,67 @@
+package dev.penstock.broker.features.sources.warnings;
+
+import dev.penstock.broker.expressions.EventShape;
+import dev.penstock.storage.model.Action;
+import dev.penstock.storage.model.PublicationFacts;
+import dev.penstock.storage.model.TableName;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Warnings about actions that a filter asks for and can never select. Immutable. */
+final class ActionWarnings {
+
+    private final Selection selection;
+
+    ActionWarnings(Selection selection) {
+        this.selection = selection;
+    }
+
+    Stream<Warning> all() {
+        return Selection.TABLE_ACTIONS.stream()
+                .filter(action -> selection.names(action) && selection.filter.wants(action))
+                .flatMap(action -> of(action).stream());
+    }
+
+    private Optional<Warning> of(Action action) {
+        PublicationFacts publication = selection.published.facts();
+        String never = "the filter never selects the action " + action.word();
+        if (publication.leftOut().contains(action.word())) {
+            return Optional.of(new Warning(never + ", because the publication leaves it out. Run: "
+                    + publication.alter() + " SET (publish = 'insert, update, delete, truncate')"));
+        }
+        List<TableName> aimedAt = selection.tables.stream()
+                .filter(table -> selection.aimsAt(table, action))
+                .toList();
+        if (aimedAt.isEmpty()) {
+            return cause(action).map(cause -> new Warning(never + ", because " + cause));
+        }
+        List<TableName> lacking = selection.worthAWarning(
+                aimedAt.stream().filter(table -> lacksIdentity(table, action)).toList(), aimedAt.size());
+        if (lacking.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(selection.needingFullIdentity(
+                never + " of " + NameHints.listed(lacking)
+                        + ", because Postgres refuses it in a published table without a replica identity",
+                lacking));
+    }
+
+    /** Why no table's events of this action can match; empty if the expression excludes them on purpose. */
+    private Optional<String> cause(Action action) {
+        boolean needsMembers = selection.tables.stream()
+                .anyMatch(table -> selection.filter.mayMatch(EventShape.of(Optional.of(table), action)));
+        if (!needsMembers) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                action == Action.TRUNCATE
+                        ? "the expression reads columns, and a truncate has none"
+                        : "the expression reads old values, and only an update has changes");
+    }
+
+    private boolean lacksIdentity(TableName table, Action action) {
+        return (action == Action.UPDATE || action == Action.DELETE)
+                && selection.identity(table).filter(List::isEmpty).isPresent();
+    }
+}

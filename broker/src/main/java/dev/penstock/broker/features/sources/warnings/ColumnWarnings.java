@@ -1,0 +1,113 @@
+package dev.penstock.broker.features.sources.warnings;
+
+import dev.penstock.broker.expressions.RowMember;
+import dev.penstock.storage.model.PublicationFacts;
+import dev.penstock.storage.model.TableName;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Warnings about columns and old values that an expression reads and events do not have. Immutable. */
+final class ColumnWarnings {
+
+    private final Selection selection;
+
+    ColumnWarnings(Selection selection) {
+        this.selection = selection;
+    }
+
+    Stream<Warning> all() {
+        Map<RowMember, List<TableName>> readFrom = new LinkedHashMap<>();
+        for (TableName table : selection.tables) {
+            for (RowMember member : selection.members(table)) {
+                readFrom.computeIfAbsent(member, first -> new ArrayList<>()).add(table);
+            }
+        }
+        return readFrom.entrySet().stream().flatMap(read -> of(read.getKey(), read.getValue()));
+    }
+
+    private Stream<Warning> of(RowMember member, List<TableName> tables) {
+        List<TableName> having =
+                tables.stream().filter(table -> selection.has(table, member)).toList();
+        // Tables may differ in their columns, as long as each table that the filter names can match.
+        List<TableName> lacking = having.isEmpty()
+                ? tables
+                : tables.stream()
+                        .filter(table -> !selection.has(table, member))
+                        .filter(table -> selection.names(table) && !selection.mayMatch(table))
+                        .toList();
+        boolean warns = !lacking.isEmpty() && !isIntended(member, lacking);
+        return Stream.concat(
+                warns ? Stream.of(new Warning(missing(member.text(), member, lacking))) : Stream.empty(),
+                member.part() == RowMember.Part.CHANGES ? oldValue(member, having).stream() : Stream.empty());
+    }
+
+    /** A filter may read the members of logical messages, and may test with {@code has} for a future column. */
+    private boolean isIntended(RowMember member, List<TableName> lacking) {
+        if (Selection.isOfMessages(member) && selection.mayMatchMessages()) {
+            return true;
+        }
+        return member.part() == RowMember.Part.RECORD
+                && !selection.filter.columns().contains(member.column())
+                && nearest(member, lacking).isEmpty()
+                && lacking.stream().anyMatch(selection::mayMatch);
+    }
+
+    /** @param subject what the warning calls the member */
+    String missing(String subject, RowMember member, List<TableName> tables) {
+        String start = subject + " is always missing, because ";
+        String what = member.part() == RowMember.Part.KEY ? "key column " : "column ";
+        return tables.stream()
+                .flatMap(table -> unpublished(table, member.column()).stream())
+                .findFirst()
+                .map(cause -> start + cause)
+                .orElseGet(() -> start + "there is no " + what + member.column() + " in " + NameHints.listed(tables)
+                        + NameHints.didYouMean(nearest(member, tables)));
+    }
+
+    private Optional<String> nearest(RowMember member, List<TableName> tables) {
+        boolean ofKey = member.part() == RowMember.Part.KEY;
+        return NameHints.nearest(
+                member.column(),
+                tables.stream()
+                        .flatMap(table -> (ofKey ? selection.key(table) : selection.columns(table)).stream())
+                        .distinct()
+                        .toList());
+    }
+
+    /** Why a column that exists is not published; empty if it does not exist. */
+    private Optional<String> unpublished(TableName table, String column) {
+        PublicationFacts publication = selection.published.facts();
+        PublicationFacts.Table facts = publication.tables().get(table.text());
+        if (facts != null && facts.generated().contains(column)) {
+            return Optional.of("Postgres does not publish this generated column of " + table.text()
+                    + ". Use the columns that it is computed from");
+        }
+        if (facts == null || !facts.unlisted().contains(column)) {
+            return Optional.empty();
+        }
+        List<String> columns = new ArrayList<>(selection.columns(table));
+        columns.add(column);
+        return Optional.of("the publication's column list of " + table.text() + " leaves it out. Run: "
+                + publication.setColumnList(table.text(), columns));
+    }
+
+    private Optional<Warning> oldValue(RowMember member, List<TableName> having) {
+        List<TableName> lacking = selection.worthAWarning(
+                having.stream()
+                        .filter(table -> !selection.hasOldValue(table, member.column()))
+                        .toList(),
+                having.size());
+        if (lacking.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(selection.needingFullIdentity(
+                member.text() + (member.column().isEmpty() ? " is incomplete" : " is always missing")
+                        + " in updates of " + NameHints.listed(lacking)
+                        + ", because Postgres sends only the old values of the replica identity",
+                lacking));
+    }
+}

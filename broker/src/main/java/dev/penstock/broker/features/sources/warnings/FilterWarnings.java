@@ -1,0 +1,113 @@
+package dev.penstock.broker.features.sources.warnings;
+
+import dev.penstock.broker.base.ports.SourceView.Published;
+import dev.penstock.broker.engine.planning.GroupFilter;
+import dev.penstock.broker.expressions.RowMember;
+import dev.penstock.broker.expressions.ValueExpression;
+import dev.penstock.broker.expressions.transforms.Transform;
+import dev.penstock.storage.model.Action;
+import dev.penstock.storage.model.EventFilter;
+import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.KeyColumns;
+import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.model.TablePattern;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Says which parts of a filter can never match what a source publishes, and what helps. Stateless. */
+public final class FilterWarnings {
+
+    /** The limit also bounds the time that is spent on searching for similar names. */
+    static final int MAX_WARNINGS = 20;
+
+    private FilterWarnings() {}
+
+    /**
+     * Returns no warnings about tables while it is unknown what is published.
+     *
+     * @param expressions of a webhook or a sink, by the name of their setting
+     */
+    public static List<Warning> of(
+            GroupConfig config,
+            GroupFilter filter,
+            Transform transform,
+            Map<String, ValueExpression> expressions,
+            Published published) {
+        List<Warning> warnings = new ArrayList<>();
+        boolean isPlain = config.filter().equals(EventFilter.ALL)
+                && config.keyColumns().isEmpty()
+                && !transform.isShaped()
+                && expressions.isEmpty();
+        if (published.known() && !isPlain) {
+            Selection selection = new Selection(config.filter(), filter, published);
+            Stream.of(
+                            ofQuotedNames(filter),
+                            new TableWarnings(selection).all().map(Warning::new),
+                            new ColumnWarnings(selection).all(),
+                            new ActionWarnings(selection).all(),
+                            config.keyColumns().entrySet().stream()
+                                    .flatMap(entry -> ofKeyColumns(selection, entry.getKey(), entry.getValue()))
+                                    .map(Warning::new),
+                            new OldValueWarnings(selection, transform).all(config.keyColumns(), expressions))
+                    .reduce(Stream.empty(), Stream::concat)
+                    .limit(MAX_WARNINGS)
+                    .forEach(warnings::add);
+            if (warnings.isEmpty() && neverMatches(selection)) {
+                warnings.add(
+                        new Warning("the filter can never match, because no event of its tables and actions makes the"
+                                + " expression true"
+                                + (filter.oldValues().isEmpty() ? "" : "; only an update has changes")));
+            }
+        }
+        if (config.mode() == GroupConfig.Mode.ROWS && config.filter().actions().isEmpty()) {
+            warnings.add(
+                    new Warning(
+                            "the mode rows gets no deletes and no truncates; the mode changes has them. If you need none, name the actions insert, update and read"));
+        }
+        return List.copyOf(warnings);
+    }
+
+    private static Stream<Warning> ofQuotedNames(GroupFilter filter) {
+        return filter.where().stream()
+                .flatMap(where -> where.quotedNames().stream())
+                .map(name -> new Warning(
+                        name + " is a text, so its test is the same for all events. For a column write record[" + name
+                                + "]"));
+    }
+
+    private static boolean neverMatches(Selection selection) {
+        return selection.filter.evaluatesValues()
+                && !selection.tables.isEmpty()
+                && !selection.names(Action.GAP)
+                && !selection.mayMatchMessages()
+                && selection.tables.stream().noneMatch(selection::mayMatch);
+    }
+
+    private static Stream<String> ofKeyColumns(Selection selection, String key, List<String> columns) {
+        Optional<TablePattern> pattern = KeyColumns.pattern(key);
+        Map<String, List<String>> published = selection.published.columns();
+        List<TableName> tables = pattern.isEmpty()
+                ? Stream.of(key)
+                        .filter(published::containsKey)
+                        .map(TableName::parse)
+                        .toList()
+                : published.keySet().stream()
+                        .sorted()
+                        .map(TableName::parse)
+                        .filter(pattern.get()::matches)
+                        .toList();
+        if (tables.isEmpty()) {
+            TableWarnings warnings = new TableWarnings(selection);
+            return Stream.of("in key_columns, "
+                    + pattern.map(warnings::unmatched).orElseGet(() -> warnings.unpublished(TableName.parse(key))));
+        }
+        return columns.stream()
+                .map(column -> new RowMember(RowMember.Part.RECORD, column))
+                .filter(member -> tables.stream().noneMatch(table -> selection.has(table, member)))
+                .map(member ->
+                        new ColumnWarnings(selection).missing("in key_columns, " + member.column(), member, tables));
+    }
+}

@@ -1,0 +1,142 @@
+package dev.penstock.broker.features.sources.warnings;
+
+import dev.penstock.broker.base.ports.SourceView.Published;
+import dev.penstock.broker.engine.planning.CompiledFilters;
+import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.KeyColumns;
+import dev.penstock.storage.model.TableFilter;
+import dev.penstock.storage.model.TableName;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Tables and columns that a group asks for and its source does not publish: after an ordinary migration the group gets
+ * nothing more, and no error.
+ */
+public record GroupNeeds(List<String> tables, List<String> columns) {
+
+    public static final GroupNeeds MET = new GroupNeeds(List.of(), List.of());
+
+    /** Where the expression reads it. */
+    private static final String OLD_VALUE = "changes.";
+
+    public GroupNeeds {
+        tables = List.copyOf(tables);
+        columns = List.copyOf(columns);
+    }
+
+    /** Tables, then columns. */
+    public List<String> all() {
+        List<String> all = new ArrayList<>(tables);
+        all.addAll(columns);
+        return all;
+    }
+
+    /** Missing tables and columns; none while it is unknown what is published. */
+    public static GroupNeeds missing(GroupState group, CompiledFilters filters, Published published) {
+        if (!published.known() || group.config().queue().isPresent()) {
+            return MET;
+        }
+        TableFilter filter = new TableFilter(group.config().filter().tables());
+        Set<String> columns = new TreeSet<>();
+        addMissingKeyColumns(group.config().keyColumns(), published, columns);
+        if (!group.config().filter().where().isEmpty()) {
+            filters.of(group).ifPresent(found -> {
+                addMissing(filter, found.columns(), published, columns);
+                addMissingOldValues(filter, found.oldValues(), published, columns);
+            });
+        }
+        return new GroupNeeds(unpublished(filter, published), List.copyOf(columns));
+    }
+
+    /**
+     * Tables that are not published: misspelt, renamed, not there yet, or children that came later; and patterns
+     * that match no published table.
+     */
+    static List<String> unpublished(TableFilter filter, Published published) {
+        Set<String> tables = new TreeSet<>();
+        if (published.known()) {
+            filter.named().stream()
+                    .map(TableName::text)
+                    .filter(table -> !published.columns().containsKey(table))
+                    .forEach(tables::add);
+            filter.patterns().stream()
+                    .filter(pattern -> published.columns().keySet().stream()
+                            .map(TableName::parse)
+                            .noneMatch(pattern::matches))
+                    .forEach(pattern -> tables.add(pattern.text()));
+            published.children().forEach((child, parent) -> {
+                if (wants(filter, child) || wants(filter, parent)) {
+                    tables.add(child);
+                }
+            });
+        }
+        return List.copyOf(tables);
+    }
+
+    private static boolean wants(TableFilter filter, String table) {
+        return filter.wants(TableName.parse(table));
+    }
+
+    /** As in a filter, it is enough if one of the tables that a pattern matches has the column. */
+    private static void addMissingKeyColumns(
+            Map<String, List<String>> keyColumns, Published published, Set<String> missing) {
+        keyColumns.forEach((key, names) -> KeyColumns.pattern(key)
+                .ifPresentOrElse(
+                        pattern -> addMissing(
+                                new TableFilter(List.of(pattern.text())), Set.copyOf(names), published, missing),
+                        () -> addMissing(key, names, published, missing)));
+    }
+
+    /** A table that the group names must have all columns. Of the others one is enough: they may differ. */
+    private static void addMissing(TableFilter filter, Set<String> asked, Published published, Set<String> missing) {
+        filter.named().forEach(table -> addMissing(table.text(), asked, published, missing));
+        if (!filter.isOpen()) {
+            return;
+        }
+        for (String column : asked) {
+            boolean there = published.columns().entrySet().stream()
+                    .filter(table -> wants(filter, table.getKey()))
+                    .anyMatch(table ->
+                            table.getValue().isEmpty() || table.getValue().contains(column));
+            if (!there) {
+                missing.add(column);
+            }
+        }
+    }
+
+    /** Old values of published columns that no update has, because the table's replica identity is not FULL. */
+    private static void addMissingOldValues(
+            TableFilter filter, Set<String> asked, Published published, Set<String> missing) {
+        for (String column : asked) {
+            List<String> having = published.columns().entrySet().stream()
+                    .filter(table ->
+                            wants(filter, table.getKey()) && table.getValue().contains(column))
+                    .map(Map.Entry::getKey)
+                    .toList();
+            List<String> without = having.stream()
+                    .filter(table -> !published
+                            .oldValues()
+                            .getOrDefault(table, List.of(column))
+                            .contains(column))
+                    .toList();
+            if (filter.isOpen() && !having.isEmpty() && without.size() == having.size()) {
+                missing.add(OLD_VALUE + column);
+            } else if (!filter.isOpen()) {
+                without.forEach(table -> missing.add(table + "." + OLD_VALUE + column));
+            }
+        }
+    }
+
+    private static void addMissing(String table, Iterable<String> asked, Published published, Set<String> missing) {
+        List<String> there = published.columns().getOrDefault(table, List.of());
+        for (String column : asked) {
+            if (!there.isEmpty() && !there.contains(column)) {
+                missing.add(table + "." + column);
+            }
+        }
+    }
+}

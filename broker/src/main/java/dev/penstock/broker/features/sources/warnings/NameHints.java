@@ -1,0 +1,39 @@
+package dev.penstock.broker.features.sources.warnings;
+
+import dev.penstock.broker.base.text.DidYouMean;
+import dev.penstock.storage.model.TableName;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** The parts of warnings that suggest and list names. Stateless. */
+final class NameHints {
+
+    /** The longest name that Postgres allows. */
+    private static final int MAX_CHARACTERS = 63;
+
+    private static final int MAX_LISTED = 3;
+
+    private NameHints() {}
+
+    /** The most similar of the known names, whatever their case. */
+    static Optional<String> nearest(String name, Collection<String> known) {
+        return name.length() > MAX_CHARACTERS
+                ? Optional.empty()
+                : DidYouMean.nearest(name.toLowerCase(Locale.ROOT), known, one -> one.toLowerCase(Locale.ROOT));
+    }
+
+    /** The end of a warning that suggests a name; empty if there is none. */
+    static String didYouMean(Optional<String> name) {
+        return name.map(found -> "; did you mean " + found + "?").orElse("");
+    }
+
+    /** The first few tables, and the number of the others. */
+    static String listed(List<TableName> tables) {
+        int others = tables.size() - MAX_LISTED;
+        return tables.stream().limit(MAX_LISTED).map(TableName::text).collect(Collectors.joining(", "))
+                + (others > 0 ? " and " + others + " more" : "");
+    }
+}

@@ -1,0 +1,146 @@
+package dev.penstock.broker.features.sources.warnings;
+
+import dev.penstock.broker.expressions.EventShape;
+import dev.penstock.broker.expressions.RowMember;
+import dev.penstock.broker.expressions.ValueExpression;
+import dev.penstock.broker.expressions.formats.Format;
+import dev.penstock.broker.expressions.formats.MessageShape;
+import dev.penstock.broker.expressions.transforms.TableRules;
+import dev.penstock.broker.expressions.transforms.Transform;
+import dev.penstock.storage.model.Action;
+import dev.penstock.storage.model.KeyColumns;
+import dev.penstock.storage.model.TableName;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Warnings about settings that need the old values which a table has only with REPLICA IDENTITY FULL. Immutable. */
+final class OldValueWarnings {
+
+    private static final String ONLY_IDENTITY = ", because Postgres sends only the old values of the replica identity";
+
+    private final Selection selection;
+    private final Transform transform;
+
+    OldValueWarnings(Selection selection, Transform transform) {
+        this.selection = selection;
+        this.transform = transform;
+    }
+
+    /** @param expressions that read the transformed event, by the name of their setting */
+    Stream<Warning> all(Map<String, List<String>> keyColumns, Map<String, ValueExpression> expressions) {
+        Map<String, ValueExpression> all = new TreeMap<>(expressions);
+        if (transform.shape() instanceof MessageShape.Body body) {
+            all.put("transform.body", body.expression());
+        }
+        return Stream.concat(
+                        Stream.of(ofDroppedDeletes(), ofDoubtfulDeletes(), ofKeyColumns(keyColumns), ofFormat()),
+                        all.entrySet().stream()
+                                .flatMap(one -> Stream.of(Action.UPDATE, Action.DELETE)
+                                        .map(action -> ofExpression(one.getKey(), one.getValue(), action))))
+                .flatMap(Optional::stream);
+    }
+
+    private Optional<Warning> ofDroppedDeletes() {
+        return warning(
+                Action.DELETE,
+                table -> !selection.mayMatch(table, Action.DELETE),
+                tables -> "the filter never selects the action delete of " + NameHints.listed(tables)
+                        + ", because a delete has only the columns of the replica identity ("
+                        + String.join(", ", selection.identity(tables.get(0)).orElseThrow()) + ")");
+    }
+
+    /** A filter that is true of a row without any columns loses no deletes. */
+    private Optional<Warning> ofDoubtfulDeletes() {
+        return selection
+                .filter
+                .where()
+                .flatMap(where -> warning(
+                        Action.DELETE,
+                        table -> selection.mayMatch(table, Action.DELETE)
+                                && !where.mayBeTrue(new EventShape(Optional.of(table), Action.DELETE, member -> false))
+                                && where.members(Selection.ideal(table, Action.DELETE)).stream()
+                                        .anyMatch(member -> member.part() == RowMember.Part.RECORD
+                                                && withoutOldValue(table).contains(member.column())),
+                        tables -> "the filter reads columns that the deletes of " + NameHints.listed(tables) + " lack"
+                                + ONLY_IDENTITY));
+    }
+
+    private Optional<Warning> ofKeyColumns(Map<String, List<String>> keyColumns) {
+        Predicate<TableName> lacks = table -> KeyColumns.of(keyColumns, table)
+                .filter(columns -> !Collections.disjoint(columns, withoutOldValue(table)))
+                .isPresent();
+        Function<List<TableName>, String> text =
+                tables -> "with these key_columns, a delete of " + NameHints.listed(tables)
+                        + " waits for all earlier messages of its table, and an update that changes them is ordered only by the new values"
+                        + ONLY_IDENTITY;
+        return warning(Action.DELETE, lacks, text).or(() -> warning(Action.UPDATE, lacks, text));
+    }
+
+    private Optional<Warning> ofFormat() {
+        if (!(transform.shape() instanceof Format format) || !format.promisesOldValues()) {
+            return Optional.empty();
+        }
+        Function<List<TableName>, String> text = tables -> "the format " + format.word()
+                + " lacks the old values in updates and deletes of " + NameHints.listed(tables) + ONLY_IDENTITY;
+        return warning(Action.UPDATE, table -> true, text).or(() -> warning(Action.DELETE, table -> true, text));
+    }
+
+    private Optional<Warning> ofExpression(String setting, ValueExpression expression, Action action) {
+        return warning(
+                action,
+                table -> !missing(expression, table, action).isEmpty(),
+                tables -> setting + " needs " + String.join(", ", missing(expression, tables.get(0), action))
+                        + ", which the " + action.word() + "s of " + NameHints.listed(tables) + " lack"
+                        + ONLY_IDENTITY);
+    }
+
+    /** An expression that tests a column of a delete with {@code has} expects it to be missing. */
+    private List<String> missing(ValueExpression expression, TableName table, Action action) {
+        Optional<TableRules> rules = transform.columns().of(table);
+        List<String> shown = withoutOldValue(table).stream()
+                .flatMap(column -> rules.isEmpty() ? Stream.of(column) : rules.get().shownName(column).stream())
+                .toList();
+        return expression.members(Selection.ideal(table, action)).stream()
+                .filter(member -> action == Action.UPDATE
+                        ? member.part() == RowMember.Part.CHANGES
+                        : member.part() == RowMember.Part.RECORD
+                                && expression.columns().contains(member.column()))
+                .filter(member -> member.column().isEmpty() || shown.contains(member.column()))
+                .map(RowMember::text)
+                .toList();
+    }
+
+    private List<String> withoutOldValue(TableName table) {
+        return selection.columns(table).stream()
+                .filter(column -> !selection.hasOldValue(table, column))
+                .toList();
+    }
+
+    /** Considers the tables whose events of this action the filter could select if they had all old values. */
+    private Optional<Warning> warning(
+            Action action, Predicate<TableName> isAffected, Function<List<TableName>, String> text) {
+        if (selection.published.facts().leftOut().contains(action.word())) {
+            return Optional.empty();
+        }
+        List<TableName> tables = selection.tables.stream()
+                .filter(table -> selection
+                        .identity(table)
+                        .filter(columns -> !columns.isEmpty())
+                        .isPresent())
+                .filter(isAffected)
+                .filter(table -> selection.filter.mayMatch(new EventShape(
+                        Optional.of(table),
+                        action,
+                        member -> Selection.carries(action, member) && selection.has(table, member))))
+                .toList();
+        return tables.isEmpty()
+                ? Optional.empty()
+                : Optional.of(selection.needingFullIdentity(text.apply(tables), tables));
+    }
+}

@@ -1,0 +1,164 @@
+package dev.penstock.broker.features.sources.warnings;
+
+import dev.penstock.broker.base.ports.SourceView.Published;
+import dev.penstock.broker.engine.planning.GroupFilter;
+import dev.penstock.broker.expressions.AskedNames;
+import dev.penstock.broker.expressions.EventShape;
+import dev.penstock.broker.expressions.RowMember;
+import dev.penstock.broker.expressions.Where;
+import dev.penstock.storage.model.Action;
+import dev.penstock.storage.model.EventFilter;
+import dev.penstock.storage.model.PublicationFacts;
+import dev.penstock.storage.model.TableFilter;
+import dev.penstock.storage.model.TableName;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What a filter can select of the tables that a source publishes. Immutable. */
+final class Selection {
+
+    static final List<Action> TABLE_ACTIONS =
+            List.of(Action.INSERT, Action.UPDATE, Action.DELETE, Action.TRUNCATE, Action.READ);
+
+    static final Set<String> MESSAGE_COLUMNS = Set.of("", "prefix", "content", "transactional", "encoding");
+    private static final int MAX_STATEMENTS = 3;
+
+    final GroupFilter filter;
+    final TableFilter tableFilter;
+    final Published published;
+    final AskedNames asked;
+
+    /** The published tables that {@code filter.tables} selects, in order of name. */
+    final List<TableName> tables;
+
+    private final List<String> actions;
+
+    Selection(EventFilter written, GroupFilter filter, Published published) {
+        TableFilter selecting = new TableFilter(written.tables());
+        this.filter = filter;
+        this.tableFilter = selecting;
+        this.published = published;
+        this.asked = filter.where().map(Where::askedNames).orElse(AskedNames.NONE);
+        this.actions = written.actions();
+        Stream<String> names = selecting.isOpen()
+                ? published.columns().keySet().stream()
+                : selecting.named().stream().map(TableName::text).distinct().filter(published.columns()::containsKey);
+        this.tables =
+                names.sorted().map(TableName::parse).filter(selecting::wants).toList();
+    }
+
+    /** Whether the filter asks for the action by its name. */
+    boolean names(Action action) {
+        return actions.contains(action.word()) || asked.actions().contains(action.word());
+    }
+
+    /** Whether the filter asks for the table by its name, in whatever schema. */
+    boolean names(TableName table) {
+        return tableFilter.named().contains(table)
+                || asked.tables().contains(table.table())
+                || tableFilter.patterns().stream()
+                        .anyMatch(pattern -> pattern.table().isPresent() && pattern.matches(table));
+    }
+
+    /** The tables that the filter names, or all of them if they are all that could match. */
+    List<TableName> worthAWarning(List<TableName> failing, int candidates) {
+        return failing.size() == candidates
+                ? failing
+                : failing.stream().filter(this::names).toList();
+    }
+
+    List<String> columns(TableName table) {
+        return published.columns().getOrDefault(table.text(), List.of());
+    }
+
+    /** True also if the table's columns are not known. */
+    boolean has(TableName table, RowMember member) {
+        List<String> columns = member.part() == RowMember.Part.KEY ? key(table) : columns(table);
+        return member.column().isEmpty() || columns.isEmpty() || columns.contains(member.column());
+    }
+
+    /** Empty if it is not known. */
+    List<String> key(TableName table) {
+        PublicationFacts.Table facts = published.facts().tables().get(table.text());
+        return facts == null ? List.of() : facts.key();
+    }
+
+    /** The columns that updates and deletes have old values of; absent with REPLICA IDENTITY FULL. */
+    Optional<List<String>> identity(TableName table) {
+        return Optional.ofNullable(published.oldValues().get(table.text()));
+    }
+
+    boolean hasOldValue(TableName table, String column) {
+        return identity(table).map(columns -> columns.contains(column)).orElse(true);
+    }
+
+    /** Whether the filter could match if the table had all columns that it reads, and their old values. */
+    boolean aimsAt(TableName table, Action action) {
+        return filter.mayMatch(ideal(table, action));
+    }
+
+    /** Whether the filter can match with the columns and the replica identity that the table has. */
+    boolean mayMatch(TableName table, Action action) {
+        return filter.mayMatch(new EventShape(
+                Optional.of(table),
+                action,
+                member -> carries(action, member) && has(table, member) && isSent(table, action, member)));
+    }
+
+    boolean mayMatch(TableName table) {
+        return TABLE_ACTIONS.stream().anyMatch(action -> mayMatch(table, action));
+    }
+
+    boolean mayMatchMessages() {
+        return filter.mayMatch(new EventShape(Optional.empty(), Action.MESSAGE, Selection::isOfMessages));
+    }
+
+    static boolean isOfMessages(RowMember member) {
+        return member.part() == RowMember.Part.RECORD && MESSAGE_COLUMNS.contains(member.column());
+    }
+
+    /** The members that decide whether events of the table match. */
+    Set<RowMember> members(TableName table) {
+        Set<RowMember> members = new LinkedHashSet<>();
+        filter.where()
+                .ifPresent(where -> TABLE_ACTIONS.stream()
+                        .filter(action -> aimsAt(table, action))
+                        .forEach(action -> where.members(ideal(table, action)).stream()
+                                .filter(member -> carries(action, member))
+                                .forEach(members::add)));
+        return members;
+    }
+
+    /** Ends a warning with the statements that give the first few tables all old values, and with their cost. */
+    Warning needingFullIdentity(String text, List<TableName> lacking) {
+        boolean partitioned = lacking.stream()
+                .map(table -> published.facts().tables().get(table.text()))
+                .anyMatch(facts -> facts != null && facts.partitioned());
+        String remedy =
+                ". `penstock sources replica-identity` or this SQL helps, at the cost of the whole old row in the WAL for each update and delete. "
+                        + (partitioned ? "Run this, and the same for each partition: " : "Run: ")
+                        + lacking.stream()
+                                .limit(MAX_STATEMENTS)
+                                .map(table -> "ALTER TABLE " + table.sql() + " REPLICA IDENTITY FULL")
+                                .collect(Collectors.joining("; "));
+        return new Warning(text + remedy, lacking);
+    }
+
+    private boolean isSent(TableName table, Action action, RowMember member) {
+        boolean isOld = member.part() == RowMember.Part.CHANGES
+                || (member.part() == RowMember.Part.RECORD && action == Action.DELETE);
+        return !isOld || member.column().isEmpty() || hasOldValue(table, member.column());
+    }
+
+    static EventShape ideal(TableName table, Action action) {
+        return new EventShape(Optional.of(table), action, member -> carries(action, member));
+    }
+
+    static boolean carries(Action action, RowMember member) {
+        return member.part() == RowMember.Part.CHANGES ? action == Action.UPDATE : action != Action.TRUNCATE;
+    }
+}

@@ -1,0 +1,144 @@
+package dev.penstock.broker.features.sources.warnings;
+
+import dev.penstock.broker.base.ports.SourceView.Published;
+import dev.penstock.storage.model.PublicationFacts;
+import dev.penstock.storage.model.PublicationFacts.Kind;
+import dev.penstock.storage.model.PublicationFacts.Unpublished;
+import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.model.TablePattern;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Warnings about tables, schemas and patterns that have no events. Only published names are suggested. Immutable. */
+final class TableWarnings {
+
+    private final Selection selection;
+    private final Published published;
+    private final PublicationFacts facts;
+
+    TableWarnings(Selection selection) {
+        this.selection = selection;
+        this.published = selection.published;
+        this.facts = published.facts();
+    }
+
+    Stream<String> all() {
+        return Stream.of(
+                        GroupNeeds.unpublished(selection.tableFilter, published).stream()
+                                .map(this::unpublished),
+                        asked("schema", selection.asked.schemas(), TableName::schema),
+                        asked("table", selection.asked.tables(), TableName::table))
+                .reduce(Stream.empty(), Stream::concat);
+    }
+
+    /** A name with a quoted {@code *} looks like a pattern in the text of {@link GroupNeeds}. */
+    private String unpublished(String text) {
+        return selection.tableFilter.patterns().stream()
+                .filter(pattern -> pattern.text().equals(text))
+                .findFirst()
+                .map(this::unmatched)
+                .orElseGet(() -> unpublished(TableName.parse(text)));
+    }
+
+    String unpublished(TableName table) {
+        return facts.unpublished().containsKey(table.text())
+                ? explained(table)
+                : "table " + table.exactText() + " is not published, and was not found in the database"
+                        + NameHints.didYouMean(nearest(table));
+    }
+
+    String unmatched(TablePattern pattern) {
+        return "the pattern " + pattern.text() + " matches no published table"
+                + sorted(facts.unpublished().keySet()).stream()
+                        .filter(pattern::matches)
+                        .findFirst()
+                        .map(table -> ": " + explained(table))
+                        .orElseGet(() -> NameHints.didYouMean(nearest(pattern)));
+    }
+
+    private String explained(TableName table) {
+        Unpublished found = facts.unpublished().getOrDefault(table.text(), new Unpublished(Kind.TABLE, ""));
+        String name = "table " + table.text();
+        String alter = "ALTER TABLE " + table.sql();
+        String add = facts.alter() + " ADD TABLE " + table.sql();
+        return switch (found.kind()) {
+            case TABLE -> name + " is not published. Run: " + add;
+            case WITHOUT_IDENTITY ->
+                name + " is not published, and has no replica identity, without which Postgres refuses updates and"
+                        + " deletes of a published table. Run: " + alter + " REPLICA IDENTITY FULL; " + add;
+            case UNLOGGED ->
+                name + " is not published, because it is unlogged. Run: " + alter + " SET LOGGED"
+                        + (facts.allTables() ? "" : "; " + add);
+            case NO_TABLE -> table.text() + " is a view or a foreign table, which Postgres cannot publish";
+            case BY_PARTITIONS ->
+                "the changes of " + name + " are published under the names of its partitions. Select those, or run: "
+                        + facts.alter() + " SET (publish_via_partition_root = true)";
+            case BY_ROOT ->
+                "the changes of the partition " + table.text() + " are published under the name of its partitioned"
+                        + " table" + NameHints.didYouMean(Optional.of(found.root()));
+        };
+    }
+
+    /** Prefers a similar table in the same schema to a table in a similar schema, and that to one in any other. */
+    Optional<String> nearest(TableName name) {
+        List<TableName> all = sorted(published.columns().keySet());
+        return nearestIn(name.schema(), name.table(), all)
+                .or(() -> NameHints.nearest(name.schema(), parts(all, TableName::schema))
+                        .flatMap(schema -> nearestIn(schema, name.table(), all)))
+                .or(() -> all.stream()
+                        .filter(table -> table.table().equalsIgnoreCase(name.table()))
+                        .map(TableName::text)
+                        .findFirst());
+    }
+
+    private static Optional<String> nearestIn(String schema, String table, List<TableName> all) {
+        List<TableName> ofSchema =
+                all.stream().filter(one -> one.schema().equals(schema)).toList();
+        return NameHints.nearest(table, parts(ofSchema, TableName::table)).map(found -> TableName.text(schema, found));
+    }
+
+    /** Corrects the part of the pattern that has no wildcard. */
+    Optional<String> nearest(TablePattern pattern) {
+        List<TableName> all = sorted(published.columns().keySet());
+        return corrected(pattern.schema(), parts(all, TableName::schema), pattern)
+                .or(() -> corrected(pattern.table(), parts(all, TableName::table), pattern));
+    }
+
+    private static Optional<String> corrected(Optional<String> part, List<String> known, TablePattern pattern) {
+        String text = pattern.text();
+        return part.filter(name -> !known.contains(name))
+                .flatMap(name -> NameHints.nearest(name, known).map(found -> {
+                    int at = pattern.schema().isPresent() ? text.indexOf(name) : text.lastIndexOf(name);
+                    return at < 0 ? found : text.substring(0, at) + found + text.substring(at + name.length());
+                }));
+    }
+
+    /** Names that the expression compares with {@code metadata.schema} or {@code metadata.table}. */
+    private Stream<String> asked(String member, List<String> names, Function<TableName, String> part) {
+        List<String> known = names.isEmpty() ? List.of() : parts(selection.tables, part);
+        return names.stream()
+                .filter(name -> !known.contains(name))
+                .map(name -> "metadata." + member + " is never '" + name + "' in the published tables that the filter"
+                        + " selects" + hint(name, known, part));
+    }
+
+    private String hint(String name, List<String> known, Function<TableName, String> part) {
+        Optional<String> nearest = NameHints.nearest(name.substring(name.indexOf('.') + 1), known);
+        return sorted(facts.unpublished().keySet()).stream()
+                .filter(table -> part.apply(table).equals(name) && selection.tableFilter.wants(table))
+                .findFirst()
+                .map(table -> ": " + explained(table))
+                .orElseGet(() -> NameHints.didYouMean(nearest.map(found -> "'" + found + "'")));
+    }
+
+    private static List<TableName> sorted(Collection<String> names) {
+        return names.stream().sorted().map(TableName::parse).toList();
+    }
+
+    private static List<String> parts(List<TableName> tables, Function<TableName, String> part) {
+        return tables.stream().map(part).distinct().toList();
+    }
+}

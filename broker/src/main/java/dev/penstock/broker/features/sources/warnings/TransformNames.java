@@ -1,0 +1,180 @@
+package dev.penstock.broker.features.sources.warnings;
+
+import dev.penstock.broker.base.ports.SourceView.Published;
+import dev.penstock.broker.engine.planning.GroupFilter;
+import dev.penstock.broker.expressions.ExpressionRefused;
+import dev.penstock.broker.expressions.ValueExpression;
+import dev.penstock.broker.expressions.transforms.ColumnRules.Rule;
+import dev.penstock.broker.expressions.transforms.TableRules;
+import dev.penstock.broker.expressions.transforms.Transform;
+import dev.penstock.storage.model.EventFilter;
+import dev.penstock.storage.model.PublicationFacts;
+import dev.penstock.storage.model.PublicationFacts.Kind;
+import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.model.TablePattern;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Compares the names in a transform with what a source publishes. A mistyped name would show the column that it was to hide,
+ * so it is refused, whereas that in a filter is only a warning. Immutable.
+ */
+public final class TransformNames {
+
+    /** The limit bounds the time that is spent on searching for similar names. */
+    private static final int MAX_FINDINGS = 100;
+
+    /** How likely a finding is a mistake, from least to most. */
+    public enum Doubt {
+        /** The table, or the column of a pattern, may be created later. */
+        NOT_YET,
+        /** A published table lacks the column. */
+        UNKNOWN,
+        /** A similar name is published. */
+        MISTYPED,
+        /** The transform fails on the table's events. */
+        FAILS
+    }
+
+    private record Finding(Doubt doubt, String text) {}
+
+    private final Transform transform;
+    private final List<Finding> findings;
+    private final Supplier<Optional<Set<String>>> shownColumns;
+
+    /** There are no findings while it is unknown what is published. */
+    public TransformNames(Transform transform, EventFilter written, GroupFilter filter, Published published) {
+        this.transform = transform;
+        this.findings = transform.isNone() || !published.known()
+                ? List.of()
+                : findings(transform, new Selection(written, filter, published));
+        this.shownColumns = () -> published.known()
+                ? shownColumns(transform, new Selection(written, filter, published))
+                : Optional.empty();
+    }
+
+    /** Checks the columns of another expression that reads the transformed event, such as the path of a webhook. */
+    public Optional<ExpressionRefused> unknownColumn(ValueExpression expression) {
+        return shownColumns.get().flatMap(expression::unknownColumn);
+    }
+
+    public List<String> warnings() {
+        return findings.stream()
+                .limit(FilterWarnings.MAX_WARNINGS)
+                .map(Finding::text)
+                .toList();
+    }
+
+    /** Returns the message for the first finding that is at least this doubtful, unless the transform allows it. */
+    public Optional<String> refusal(Doubt least) {
+        Doubt refused = transform.allowsUnknown() ? Doubt.FAILS : least;
+        return findings.stream()
+                .filter(finding -> finding.doubt.compareTo(refused) >= 0)
+                .findFirst()
+                .map(finding -> finding.doubt == Doubt.FAILS
+                        ? finding.text
+                        : finding.text + "\nIf the name is right, add \"allow_unknown\":true to the transform.");
+    }
+
+    private static List<Finding> findings(Transform transform, Selection selection) {
+        List<TableName> all = selection.published.columns().keySet().stream()
+                .sorted()
+                .map(TableName::parse)
+                .toList();
+        return Stream.of(
+                        selection.tables.stream().flatMap(table -> collision(transform, selection, table).stream()),
+                        ofBody(transform, selection).stream(),
+                        transform.columns().rules().stream().flatMap(rule -> ofRule(rule, selection, all)))
+                .reduce(Stream.empty(), Stream::concat)
+                .limit(MAX_FINDINGS)
+                .toList();
+    }
+
+    private static Optional<Finding> collision(Transform transform, Selection selection, TableName table) {
+        return transform
+                .columns()
+                .of(table)
+                .flatMap(rules -> rules.collision(selection.columns(table)))
+                .map(text -> new Finding(Doubt.FAILS, "in transform.rename, " + text));
+    }
+
+    private static Stream<Finding> ofRule(Rule rule, Selection selection, List<TableName> all) {
+        String where = "in transform." + rule.kind().word() + ", ";
+        List<TableName> tables = all.stream().filter(rule.tables()::matches).toList();
+        if (tables.isEmpty()) {
+            return Stream.of(ofMissingTable(where, rule.tables(), selection));
+        }
+        if (tables.stream().anyMatch(table -> selection.columns(table).isEmpty())) {
+            return Stream.empty();
+        }
+        Set<String> known = new TreeSet<>();
+        tables.forEach(table -> known.addAll(existingColumns(selection, table)));
+        Doubt withoutHint = rule.tables().name().isPresent() ? Doubt.UNKNOWN : Doubt.NOT_YET;
+        return rule.columns().keySet().stream()
+                .filter(column -> !known.contains(column))
+                .map(column -> {
+                    Optional<String> nearest = NameHints.nearest(column, known);
+                    return new Finding(
+                            nearest.isPresent() ? Doubt.MISTYPED : withoutHint,
+                            where + "there is no column " + column + " in " + NameHints.listed(tables)
+                                    + NameHints.didYouMean(nearest));
+                });
+    }
+
+    /** A column that the publication leaves out today may well be hidden too. */
+    private static List<String> existingColumns(Selection selection, TableName table) {
+        PublicationFacts.Table facts = selection.published.facts().tables().get(table.text());
+        return facts == null
+                ? selection.columns(table)
+                : Stream.of(selection.columns(table), facts.unlisted(), facts.generated())
+                        .flatMap(List::stream)
+                        .toList();
+    }
+
+    private static Finding ofMissingTable(String where, TablePattern tables, Selection selection) {
+        TableWarnings warnings = new TableWarnings(selection);
+        Optional<TableName> name = tables.name();
+        if (name.isEmpty()) {
+            Doubt doubt = warnings.nearest(tables).isPresent() ? Doubt.MISTYPED : Doubt.NOT_YET;
+            return new Finding(doubt, where + warnings.unmatched(tables));
+        }
+        PublicationFacts.Unpublished exists =
+                selection.published.facts().unpublished().get(name.get().text());
+        boolean hasOtherName = exists == null
+                ? warnings.nearest(name.get()).isPresent()
+                : exists.kind() == Kind.BY_PARTITIONS || exists.kind() == Kind.BY_ROOT;
+        return new Finding(hasOtherName ? Doubt.MISTYPED : Doubt.NOT_YET, where + warnings.unpublished(name.get()));
+    }
+
+    private static Optional<Finding> ofBody(Transform transform, Selection selection) {
+        if (!transform.hasBody()) {
+            return Optional.empty();
+        }
+        return shownColumns(transform, selection)
+                .flatMap(transform.shape()::unknownColumn)
+                .map(unknown -> new Finding(Doubt.UNKNOWN, "in transform.body, " + unknown.getMessage()));
+    }
+
+    /** Returns the columns that the rules leave, of all tables that the filter selects, if these are known. */
+    private static Optional<Set<String>> shownColumns(Transform transform, Selection selection) {
+        boolean areAllKnown = !selection.tables.isEmpty()
+                && selection.tables.containsAll(selection.tableFilter.named())
+                && selection.tables.stream()
+                        .noneMatch(table -> selection.columns(table).isEmpty());
+        if (!areAllKnown) {
+            return Optional.empty();
+        }
+        Set<String> shown = new TreeSet<>(selection.mayMatchMessages() ? Selection.MESSAGE_COLUMNS : Set.of());
+        for (TableName table : selection.tables) {
+            Optional<TableRules> rules = transform.columns().of(table);
+            for (String column : selection.columns(table)) {
+                (rules.isEmpty() ? Optional.of(column) : rules.get().shownName(column)).ifPresent(shown::add);
+            }
+        }
+        return Optional.of(shown);
+    }
+}

@@ -1,0 +1,119 @@
+package dev.penstock.broker.features.streams.api;
+
+import dev.penstock.broker.engine.events.RenderedEvent;
+import dev.penstock.broker.expressions.JsonOutput;
+import dev.penstock.broker.expressions.JsonSlice;
+import dev.penstock.broker.features.groups.api.GroupResponses;
+import dev.penstock.broker.http.HttpFailure;
+import dev.penstock.broker.http.Json;
+import dev.penstock.broker.http.RawJson;
+import dev.penstock.broker.http.Request;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/**
+ * Shortens large events for lists. A preview has the members of its event, with the longest values of the row replaced by their
+ * beginning, and the member {@code cut}. Immutable.
+ *
+ * @param maxBytes of the row's values together
+ */
+public record EventPreview(int maxBytes) {
+
+    static final int MIN_BYTES = 256;
+    static final int MAX_BYTES = 1 << 20;
+
+    /** Leaves every event whole. */
+    public static final EventPreview NONE = new EventPreview(Integer.MAX_VALUE);
+
+    /** Even in a row of many columns, numbers, times and UUIDs stay whole. */
+    private static final int MIN_VALUE_BYTES = 48;
+
+    private static final List<String> ROWS = List.of("record", "changes");
+
+    /** Reads the query parameter {@code preview}. */
+    public static EventPreview of(Request request) {
+        return request.query("preview").map(EventPreview::parse).orElse(NONE);
+    }
+
+    private static EventPreview parse(String text) {
+        if (!text.matches("\\d{1,7}") || Integer.parseInt(text) < MIN_BYTES || Integer.parseInt(text) > MAX_BYTES) {
+            throw HttpFailure.invalid("expected a number of bytes from " + MIN_BYTES + " to " + MAX_BYTES
+                    + " for 'preview', but got '" + HttpFailure.shown(text) + "'");
+        }
+        return new EventPreview(Integer.parseInt(text));
+    }
+
+    /** A format or a body has no row whose values could be cut, so such a message is cut as a whole. */
+    public byte[] ofMessage(RenderedEvent event) {
+        if (!event.isShaped()) {
+            return of(event.json());
+        }
+        return event.body().length <= maxBytes
+                ? event.body()
+                : beginning(JsonSlice.of(event.body()), maxBytes).bytes();
+    }
+
+    /** Returns the event itself if its values are short enough. */
+    public byte[] of(byte[] event) {
+        if (event.length <= maxBytes) {
+            return event;
+        }
+        Map<String, JsonSlice> members = JsonSlice.of(event).members();
+        Map<String, Map<String, JsonSlice>> rows = new LinkedHashMap<>();
+        ROWS.forEach(
+                name -> rows.put(name, Objects.requireNonNull(members.get(name)).members()));
+        int valueBytes = valueBytes(
+                rows.values().stream().flatMap(row -> row.values().stream()).toList());
+        Set<String> cut = new LinkedHashSet<>();
+        rows.forEach((name, row) -> {
+            if (!row.isEmpty()) {
+                row.entrySet().stream()
+                        .filter(column -> column.getValue().length() > valueBytes)
+                        .forEach(column -> {
+                            cut.add(column.getKey());
+                            column.setValue(beginning(column.getValue(), valueBytes));
+                        });
+                members.put(name, JsonOutput.object(row));
+            }
+        });
+        if (cut.isEmpty()) {
+            return event;
+        }
+        members.put("cut", JsonSlice.of(Json.bytes(out -> {
+            out.writeStartObject();
+            out.writeNumberField("bytes", event.length);
+            GroupResponses.writeTexts(out, "columns", List.copyOf(cut));
+            out.writeEndObject();
+        })));
+        return JsonOutput.object(members).bytes();
+    }
+
+    /** Returns how long each value may be: short values stay whole, and the long ones share what is left. */
+    public int valueBytes(List<JsonSlice> values) {
+        int[] lengths = values.stream().mapToInt(JsonSlice::length).sorted().toArray();
+        int left = maxBytes;
+        for (int i = 0; i < lengths.length; i++) {
+            int share = left / (lengths.length - i);
+            if (lengths[i] > share) {
+                return Math.max(MIN_VALUE_BYTES, share);
+            }
+            left -= lengths[i];
+        }
+        return Integer.MAX_VALUE;
+    }
+
+    /** Returns a JSON string with the beginning of a value that is too long: of a string its text, of any other its JSON. */
+    public static JsonSlice beginning(JsonSlice value, int maxBytes) {
+        String text = value.beginning(maxBytes);
+        int end = 0;
+        for (int bytes = 0; end < text.length() && bytes < maxBytes; end = text.offsetByCodePoints(end, 1)) {
+            char c = text.charAt(end);
+            bytes += c < ' ' ? 6 : c < 0x80 ? 1 : Character.isSurrogate(c) ? 12 : 3;
+        }
+        return JsonSlice.of(RawJson.string(text.substring(0, end) + "…"));
+    }
+}

@@ -1,0 +1,323 @@
+package dev.penstock.broker.features.streams.api;
+
+import dev.penstock.broker.base.ports.AppliedState;
+import dev.penstock.broker.base.ports.ErrorCode;
+import dev.penstock.broker.base.ports.Refused;
+import dev.penstock.broker.base.ports.Streams;
+import dev.penstock.broker.engine.events.EventReader.Page;
+import dev.penstock.broker.engine.events.EventSelector;
+import dev.penstock.broker.engine.events.ReaderTransforms;
+import dev.penstock.broker.engine.settings.PatternLevel;
+import dev.penstock.broker.http.HttpFailure;
+import dev.penstock.broker.http.Request;
+import dev.penstock.broker.http.Response;
+import dev.penstock.broker.http.auth.StreamTokens;
+import dev.penstock.broker.http.route.Exchange;
+import dev.penstock.broker.http.route.GroupNames;
+import dev.penstock.broker.http.route.ReaderPool;
+import dev.penstock.storage.codec.Digests;
+import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.EventFilter;
+import dev.penstock.storage.model.StreamState;
+import java.security.MessageDigest;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * {@code GET /v1/streams/{stream}?offset=&live=}: the log after an offset, as this node has it. With {@code live} it
+ * does not end: new events are sent as they are appended. A client has one piece of events in memory; the next is read
+ * when it has taken that.
+ */
+public final class FollowStream {
+
+    /** Servers and proxies between give up a silent connection after half a minute or more. */
+    public static final Duration HEARTBEAT = Duration.ofSeconds(15);
+
+    private static final int MAX_EVENTS = 1_000;
+    private static final long MAX_PIECE_BYTES = 256 * 1024;
+    private static final long PAUSE_MILLIS = 1_000;
+    private static final int TAG_BYTES = 16;
+
+    private static final String[] PARAMETERS = {
+        "offset", "live", "wait", "tables", "actions", "where", "transform", "cursor", StreamTokens.PARAMETER
+    };
+
+    private final EventPages pages;
+    private final AppliedState state;
+    private final StreamGrowth growth;
+    private final StreamEnd end;
+    private final ReaderPool readers;
+    private final Duration heartbeat;
+    private final StreamPositions positions;
+    private final GatherInterval gather = new GatherInterval();
+    private final SharedReads shared = new SharedReads(System::nanoTime);
+
+    public FollowStream(
+            EventPages pages,
+            AppliedState state,
+            StreamGrowth growth,
+            StreamEnd end,
+            ReaderPool readers,
+            Duration heartbeat) {
+        this.pages = pages;
+        this.state = state;
+        this.growth = growth;
+        this.end = end;
+        this.readers = readers;
+        this.heartbeat = heartbeat;
+        this.positions = new StreamPositions(state);
+    }
+
+    /**
+     * What a request asks for.
+     *
+     * @param filters the client's and, if it has a token, the token's
+     */
+    record Reader(
+            String stream,
+            EventFraming framing,
+            List<EventFilter> filters,
+            ReaderTransforms transforms,
+            StreamCursor cursor) {}
+
+    /** Whether events are wanted, not the description of the stream. */
+    static boolean isAsked(Request request) {
+        return Stream.of(PARAMETERS).anyMatch(name -> request.query(name).isPresent())
+                || request.headers().first("Last-Event-ID").isPresent()
+                || EventFraming.accepted(request).isPresent();
+    }
+
+    /** How long the request may wait for events before its response begins. */
+    public static long waitMillis(Exchange exchange) {
+        if (exchange.request().query("live").filter("long-poll"::equals).isEmpty()) {
+            return -1;
+        }
+        return exchange.request().query("wait").isPresent() ? ReadEvents.waitMillis(exchange) : HEARTBEAT.toMillis();
+    }
+
+    CompletableFuture<Response> handle(Exchange exchange) {
+        Request request = exchange.request();
+        request.onlyQuery(PARAMETERS);
+        String stream = GroupNames.ofStream(exchange);
+        EventFraming framing = EventFraming.of(request);
+        if (framing != EventFraming.LONG_POLL && request.query("wait").isPresent()) {
+            throw HttpFailure.invalid("expected live=long-poll with wait");
+        }
+        Reader reader = new Reader(
+                stream,
+                framing,
+                filters(exchange),
+                TransformMembers.ofReader(exchange),
+                StreamCursor.after(request.query("cursor"), Instant.now()));
+        PatternLevel.require(state, reader.filters().get(0));
+        TransformMembers.requireLevel(state, reader.transforms().asked());
+        EventSelector selector = selector(reader);
+        // A browser that comes again has its old URL, and this field; other clients send it without a value at first.
+        String after = request.headers()
+                .first("Last-Event-ID")
+                .filter(id -> !id.isEmpty())
+                .or(() -> request.query("offset"))
+                .orElse(StreamPositions.BEGINNING);
+        CompletableFuture<Void> isThere = StreamPositions.isOffset(after)
+                ? end.reaches(stream, StreamPositions.firstAfter(after), exchange.executor())
+                : CompletableFuture.completedFuture(null);
+        return isThere.thenCompose(yes -> firstPage(exchange, reader, selector, after))
+                .thenApply(page -> framing.isEndless()
+                        ? endless(exchange, reader, page)
+                        : array(reader, page, !after.equals(StreamPositions.END)));
+    }
+
+    private CompletableFuture<Page> firstPage(Exchange exchange, Reader reader, EventSelector selector, String after) {
+        Supplier<Page> first = () -> readAfter(reader.stream(), after, selector);
+        if (reader.framing() != EventFraming.LONG_POLL) {
+            return readers.readEvents(first);
+        }
+        long untilNanos = ReadEvents.untilNanos(exchange, HEARTBEAT.toMillis());
+        return new EventPoll(growth, readers)
+                .read(exchange, first, next -> read(reader.stream(), next, selector), untilNanos);
+    }
+
+    /** Proxies that compress hold events back until a block is full, unless they may not transform the response. */
+    private Response endless(Exchange exchange, Reader reader, Page page) {
+        EventFraming framing = reader.framing();
+        String position = positions.before(page.next());
+        List<byte[]> body = new ArrayList<>(framing.opening());
+        body.addAll(framing.events(page, position));
+        body.addAll(framing.control(position, reader.cursor().at(Instant.now()), page.atEnd()));
+        return positioned(Response.of(200, framing.contentType(), body), "no-store, no-transform", position)
+                .with("X-Accel-Buffering", "no")
+                .followedBy(new Following(reader, page.next(), page.atEnd(), exchange.executor()));
+    }
+
+    /** @param isRepeatable whether the request names a position that stays the same, so that a client may ask by an entity tag */
+    private Response array(Reader reader, Page page, boolean isRepeatable) {
+        boolean polls = reader.framing() == EventFraming.LONG_POLL;
+        String position = positions.before(page.next());
+        Response response = Response.empty(204);
+        // A 204 says that the client is up to date.
+        if (!polls || !page.events().isEmpty() || !page.atEnd()) {
+            response = Response.of(200, Response.JSON, reader.framing().events(page, position));
+            response = isRepeatable ? response.with("ETag", entityTag(response.body(), page)) : response;
+        }
+        response = positioned(response, "no-store", position);
+        response = polls ? response.with("Stream-Cursor", reader.cursor().at(Instant.now())) : response;
+        return page.atEnd() ? response.with("Stream-Up-To-Date", "true") : response;
+    }
+
+    /** Adds what a client of Durable Streams asks of a stream's description with {@code HEAD}. */
+    Response withEnd(Response description, StreamState stream) {
+        return positioned(description, "no-store", positions.before(stream.shown(stream.end())));
+    }
+
+    private static Response positioned(Response response, String cacheControl, String position) {
+        return response.with("Cache-Control", cacheControl)
+                .with("X-Content-Type-Options", "nosniff")
+                .with("Stream-Next-Offset", position);
+    }
+
+    /** Made of the content, so that it is the same on all nodes, and differs for another stream of the same name. */
+    private static String entityTag(List<byte[]> body, Page page) {
+        MessageDigest digest = Digests.sha256();
+        body.forEach(digest::update);
+        return "\"" + HexFormat.of().formatHex(digest.digest(), 0, TAG_BYTES) + ":" + page.next()
+                + (page.atEnd() ? ":end" : "") + "\"";
+    }
+
+    /** What the client asks for and, if it has a token, what that lets it see. */
+    private static List<EventFilter> filters(Exchange exchange) {
+        EventFilter asked = FilterMembers.of(exchange.request());
+        return exchange.token().map(token -> List.of(asked, token.filter())).orElse(List.of(asked));
+    }
+
+    private static EventSelector selector(Reader reader) {
+        List<EventFilter> filters = reader.filters();
+        try {
+            EventSelector selector = filters.size() == 1
+                    ? EventSelector.of(filters.get(0))
+                    : EventSelector.of(filters.get(0), filters.get(1));
+            return selector.with(reader.transforms());
+        } catch (IllegalArgumentException wrong) {
+            throw HttpFailure.invalid(String.valueOf(wrong.getMessage()));
+        }
+    }
+
+    private Page readAfter(String stream, String after, EventSelector selector) {
+        if (StreamPositions.isOffset(after)) {
+            return read(stream, StreamPositions.firstAfter(after), selector);
+        }
+        StreamState found;
+        try (MachineView view = state.openView()) {
+            found = Streams.named(stream, state, view);
+        }
+        // Nothing is read at the end: it must have no events, even if the stream grows at this moment.
+        return after.equals(StreamPositions.END)
+                ? new Page(List.of(), found.shown(found.end()), true)
+                : read(stream, found.shown(found.earliest()), selector);
+    }
+
+    private Page read(String stream, long offset, EventSelector selector) {
+        return pages.read(stream, offset, selector, MAX_EVENTS, MAX_PIECE_BYTES);
+    }
+
+    /** One client's way along the stream; asked for one piece at a time. */
+    final class Following implements Response.Feed {
+        private final Reader reader;
+        private final EventSelector selector;
+        private final Executor executor;
+        private volatile long next;
+        private volatile boolean atEnd;
+
+        /** Position that the client has received, and whether it was told that this is the end. */
+        private volatile long reported;
+
+        private volatile boolean reportedEnd;
+
+        Following(Reader reader, long next, boolean reportedEnd, Executor executor) {
+            this.reader = reader;
+            this.selector = selector(reader);
+            this.next = next;
+            this.reported = next;
+            this.reportedEnd = reportedEnd;
+            this.executor = executor;
+        }
+
+        @Override
+        public CompletableFuture<List<byte[]>> next() {
+            long untilNanos = System.nanoTime() + heartbeat.toNanos();
+            return (atEnd ? gather.end() : CompletableFuture.completedFuture(true))
+                    .thenComposeAsync(later -> next(untilNanos), executor);
+        }
+
+        private CompletableFuture<List<byte[]>> next(long untilNanos) {
+            // Registered before the read, so that no growth falls between the two.
+            StreamGrowth.StreamWaiter grown = growth.watch();
+            long offset = next;
+            return shared.read(
+                            new SharedReads.Position(
+                                    reader.stream(), offset, reader.filters(), reader.transforms(), reader.framing()),
+                            growth.count(),
+                            () -> readers.readEvents(() -> readShared(offset)))
+                    .whenComplete((piece, failure) -> {
+                        if (failure != null || piece.hasEvents() || !piece.atEnd()) {
+                            grown.leave();
+                        }
+                    })
+                    .thenCompose(piece -> {
+                        next = piece.next();
+                        atEnd = piece.atEnd();
+                        if (piece.hasEvents() || (atEnd && !reportedEnd && reader.framing() == EventFraming.SSE)) {
+                            grown.leave();
+                            return CompletableFuture.completedFuture(report(piece));
+                        }
+                        long left = untilNanos - System.nanoTime();
+                        CompletableFuture<Boolean> more =
+                                atEnd ? grown.within(left) : CompletableFuture.completedFuture(left > 0);
+                        return more.thenComposeAsync(
+                                again -> again ? next(untilNanos) : CompletableFuture.completedFuture(beat(piece)),
+                                executor);
+                    })
+                    .exceptionallyCompose(this::afterFailure);
+        }
+
+        private SharedReads.Piece readShared(long offset) {
+            Page page = read(reader.stream(), offset, selector);
+            return reader.framing().shared(page, positions.before(page.next()));
+        }
+
+        private List<byte[]> report(SharedReads.Piece piece) {
+            reported = piece.next();
+            reportedEnd = piece.atEnd();
+            List<byte[]> bytes = new ArrayList<>(List.of(piece.bytes()));
+            bytes.addAll(reader.framing()
+                    .control(positions.before(piece.next()), reader.cursor().at(Instant.now()), piece.atEnd()));
+            return bytes;
+        }
+
+        /** Reports the position after events that the filter rejected, so that they are not evaluated again after a reconnect. */
+        private List<byte[]> beat(SharedReads.Piece piece) {
+            return reported != piece.next() && reader.framing() == EventFraming.SSE
+                    ? report(piece)
+                    : reader.framing().beat();
+        }
+
+        /** Overload does not end the response: browsers would not reconnect. */
+        private CompletableFuture<List<byte[]>> afterFailure(Throwable failure) {
+            boolean over = failure.getCause() instanceof Refused refused
+                    && (refused.code() == ErrorCode.OFFSET_TRIMMED
+                            || refused.code() == ErrorCode.OFFSET_ABANDONED
+                            || refused.code() == ErrorCode.UNKNOWN_STREAM);
+            return over || state.isFallingBehind()
+                    ? CompletableFuture.failedFuture(failure)
+                    : new CompletableFuture<List<byte[]>>()
+                            .completeOnTimeout(reader.framing().beat(), PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+        }
+    }
+}

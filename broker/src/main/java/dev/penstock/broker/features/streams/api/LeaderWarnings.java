@@ -1,0 +1,101 @@
+package dev.penstock.broker.features.streams.api;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.broker.engine.planning.GroupFilter;
+import dev.penstock.broker.expressions.transforms.Transform;
+import dev.penstock.broker.expressions.transforms.TransformJson;
+import dev.penstock.broker.features.sources.FilterCheck;
+import dev.penstock.broker.features.sources.warnings.TransformNames;
+import dev.penstock.broker.features.sources.warnings.Warning;
+import dev.penstock.broker.http.HttpFailure;
+import dev.penstock.broker.http.Json;
+import dev.penstock.broker.http.peer.PeerCall;
+import dev.penstock.broker.http.route.LeaderCall;
+import dev.penstock.broker.http.route.ReaderPool;
+import dev.penstock.storage.model.EventFilter;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The warnings of a filter and a transform, for a request that any node serves itself. Only the leader knows the publication, and the
+ * request must not depend on it: without its answer there are no warnings. Thread-safe, never blocks.
+ */
+public final class LeaderWarnings {
+
+    public static final String PATH = "/internal/filter-warnings";
+
+    private static final int FEATURE_LEVEL = 5;
+    private static final Duration TIMEOUT = Duration.ofSeconds(1);
+
+    private final FilterCheck check;
+    private final ReaderPool readers;
+    private final LeaderCall leader;
+
+    public LeaderWarnings(FilterCheck check, ReaderPool readers, LeaderCall.Ports cluster) {
+        this.check = check;
+        this.readers = readers;
+        this.leader = new LeaderCall(cluster, PATH, FEATURE_LEVEL, TIMEOUT, this::check);
+    }
+
+    /**
+     * Fails if the transform has a mistyped name. A column that is merely unknown is a warning, because an application
+     * must still get its tokens when a hidden column has been dropped.
+     *
+     * @param filter one that compiles
+     */
+    CompletableFuture<List<String>> of(String stream, EventFilter filter, Transform transform) {
+        if (filter.equals(EventFilter.ALL) && transform.isNone()) {
+            return CompletableFuture.completedFuture(List.of());
+        }
+        ObjectNode request = JsonNodeFactory.instance.objectNode();
+        request.put("stream", stream).put("where", filter.where());
+        filter.tables().forEach(request.putArray("tables")::add);
+        filter.actions().forEach(request.putArray("actions")::add);
+        request.set("transform", TransformJson.write(transform));
+        return leader.ask(Json.bytes(out -> out.writeTree(request))).handle((answer, failure) -> {
+            if (answer != null && answer.has("refusal")) {
+                throw HttpFailure.invalid(answer.path("refusal").asText());
+            }
+            return answer == null ? List.of() : texts(answer, "warnings");
+        });
+    }
+
+    /** The leader's side of a call. */
+    public CompletableFuture<byte[]> respond(PeerCall call) {
+        return leader.respond(call);
+    }
+
+    /** The publication is read again only before a refusal, because tokens are made often. */
+    private CompletableFuture<JsonNode> check(JsonNode request) {
+        return readers.read(() -> answer(request))
+                .thenCompose(answer -> answer.has("refusal")
+                        ? check.refresh(request.path("stream").asText())
+                                .thenCompose(refreshed -> readers.read(() -> answer(request)))
+                        : CompletableFuture.completedFuture(answer));
+    }
+
+    private JsonNode answer(JsonNode request) {
+        EventFilter filter = new EventFilter(
+                texts(request, "tables"),
+                texts(request, "actions"),
+                request.path("where").asText());
+        String stream = request.path("stream").asText();
+        GroupFilter compiled = GroupFilter.compile(filter);
+        Transform transform =
+                request.has("transform") ? TransformJson.read(request.path("transform"), "transform") : Transform.NONE;
+        TransformNames names = check.names(transform, filter, compiled, stream);
+        ObjectNode answer = JsonNodeFactory.instance.objectNode();
+        ArrayNode warnings = answer.putArray("warnings");
+        Warning.texts(check.warnings(filter, transform, stream)).forEach(warnings::add);
+        names.refusal(TransformNames.Doubt.MISTYPED).ifPresent(refusal -> answer.put("refusal", refusal));
+        return answer;
+    }
+
+    private static List<String> texts(JsonNode object, String member) {
+        return object.path(member).valueStream().map(JsonNode::asText).toList();
+    }
+}

@@ -1,0 +1,46 @@
+package dev.penstock.broker.features.streams.api;
+
+import dev.penstock.broker.base.ports.AppliedState;
+import dev.penstock.broker.engine.events.Offsets;
+import dev.penstock.broker.http.OffsetInput;
+
+/** Positions in a followed stream, as Durable Streams has them: the offset of the last event that a client has. Thread-safe. */
+final class StreamPositions {
+
+    /** Asks for the oldest event that is left. */
+    static final String BEGINNING = "-1";
+
+    static final String END = "now";
+
+    /**
+     * The position before offset 0. The protocol reserves {@link #BEGINNING} for requests. This has the same value as a number,
+     * and sorts before every offset as text.
+     */
+    private static final String BEFORE_FIRST = "-000000000000001";
+
+    /** Nodes below this feature level refuse {@link #BEFORE_FIRST}, and a client may continue on any node. */
+    private static final int FEATURE_LEVEL = 5;
+
+    private final AppliedState state;
+
+    StreamPositions(AppliedState state) {
+        this.state = state;
+    }
+
+    /** The position of a client that needs the event at {@code next} next. */
+    String before(long next) {
+        if (next > 0) {
+            return Offsets.format(next - 1);
+        }
+        return state.hasFeatureLevel(FEATURE_LEVEL) ? BEFORE_FIRST : BEGINNING;
+    }
+
+    static boolean isOffset(String position) {
+        return !position.equals(BEGINNING) && !position.equals(END);
+    }
+
+    /** @param position one for which {@link #isOffset} is true */
+    static long firstAfter(String position) {
+        return position.equals(BEFORE_FIRST) ? 0 : Math.min(OffsetInput.parse(position), Long.MAX_VALUE - 1) + 1;
+    }
+}

@@ -1,5 +1,0 @@
-/** Groups: create, change, seek, describe, delete; their dead letters, and the retention of streams. */
-@NullMarked
-package dev.penstock.broker.groups;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Serves the files of the console, which are in the resource folder {@code console}. */
-@NullMarked
-package dev.penstock.broker.http.console;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,38 @@
+package dev.penstock.broker.http.route;
+
+import dev.penstock.broker.http.HttpFailure;
+import dev.penstock.storage.model.GroupName;
+import java.util.regex.Pattern;
+
+/** Names of groups and streams. Stateless. */
+public final class GroupNames {
+
+    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_-]{1,75}");
+
+    private GroupNames() {}
+
+    public static String checked(String name, String what) {
+        return checked(name, what, NAME.matcher(name).matches());
+    }
+
+    private static String checked(String name, String what, boolean valid) {
+        if (!valid) {
+            throw HttpFailure.invalid("expected 1 to 75 letters, digits, '-' and '_' as the name of a " + what
+                    + ", but got '" + HttpFailure.shown(name) + "'");
+        }
+        return name;
+    }
+
+    /** The log checks the length: names of queues can be longer. */
+    public static String checkedGroup(String name) {
+        return checked(name, "group", GroupName.isValid(name));
+    }
+
+    public static String ofGroup(Exchange exchange) {
+        return checkedGroup(exchange.parameter("group"));
+    }
+
+    public static String ofStream(Exchange exchange) {
+        return checked(exchange.parameter("stream"), "stream");
+    }
+}

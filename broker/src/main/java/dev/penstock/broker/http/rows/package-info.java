@@ -1,5 +1,0 @@
-/** The history of a row: finds its events by the key hashes in the index of each batch, and compares its versions. */
-@NullMarked
-package dev.penstock.broker.http.rows;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Attributes of queues: their checks, and their mapping to a group's settings. */
-@NullMarked
-package dev.penstock.broker.http.sqs.attributes;
-
-import org.jspecify.annotations.NullMarked;

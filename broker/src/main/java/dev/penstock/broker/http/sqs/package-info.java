@@ -1,5 +1,0 @@
-/** SQS' JSON protocol: input, responses and errors, which its operations share. */
-@NullMarked
-package dev.penstock.broker.http.sqs;
-
-import org.jspecify.annotations.NullMarked;

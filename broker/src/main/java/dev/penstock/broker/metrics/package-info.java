@@ -1,5 +1,0 @@
-/** What a node measures, in Prometheus' format. Micrometer is seen here only; the page docs/reference/metrics.md is generated. */
-@NullMarked
-package dev.penstock.broker.metrics;
-
-import org.jspecify.annotations.NullMarked;

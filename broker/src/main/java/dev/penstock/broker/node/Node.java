@@ -1,0 +1,371 @@
+package dev.penstock.broker.node;
+
+import dev.penstock.broker.base.config.NodeConfig;
+import dev.penstock.broker.base.config.TlsSettings;
+import dev.penstock.broker.base.ports.DaemonThreads;
+import dev.penstock.broker.features.members.ChangeSteps;
+import dev.penstock.broker.features.members.Handover;
+import dev.penstock.broker.features.members.JoinRequests;
+import dev.penstock.broker.features.members.OwnMembership;
+import dev.penstock.broker.features.streams.DiskShareInputs;
+import dev.penstock.broker.http.HttpCounters;
+import dev.penstock.broker.http.auth.KeyRing;
+import dev.penstock.broker.http.route.OwnRequests;
+import dev.penstock.broker.http.server.ServerTls;
+import dev.penstock.broker.node.cluster.ClusterPeers;
+import dev.penstock.broker.node.cluster.ClusterWatch;
+import dev.penstock.broker.node.cluster.DiskWatch;
+import dev.penstock.broker.node.cluster.HistoryCopy;
+import dev.penstock.broker.node.cluster.RepairPeers;
+import dev.penstock.broker.node.cluster.SkipPeers;
+import dev.penstock.broker.raft.RaftConfig;
+import dev.penstock.broker.raft.RaftNode;
+import dev.penstock.broker.raft.disk.DataDirectory;
+import dev.penstock.broker.raft.disk.DiskGuard;
+import dev.penstock.broker.raft.disk.FailStop;
+import dev.penstock.broker.raft.disk.NodeIdentity;
+import dev.penstock.broker.raft.disk.StartRefused;
+import dev.penstock.broker.raft.disk.StartRefused.Reason;
+import dev.penstock.broker.raft.skip.FailedEntries;
+import dev.penstock.broker.raft.skip.SkipDecisions;
+import dev.penstock.broker.raft.start.Startup;
+import dev.penstock.broker.raft.state.MachineFactory;
+import dev.penstock.broker.raft.state.MembersFile;
+import dev.penstock.broker.raft.state.Repair;
+import dev.penstock.broker.raft.state.RestoredState;
+import dev.penstock.broker.raft.state.SpareFiles;
+import dev.penstock.replicator.SourceConfig;
+import dev.penstock.replicator.setup.SourcePreflight;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One node: opens its parts in order and closes them in reverse, leadership handed over first. Opened by the starting
+ * thread, closed once, by that or by the shutdown hook.
+ */
+public final class Node implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Node.class);
+
+    /** Time for the operator to start the other nodes of a new cluster. */
+    private static final Duration FORMATION_PATIENCE = Duration.ofMinutes(10);
+
+    /** Time for a repair from another node. After it the start is refused, and the supervisor tries again. */
+    private static final Duration REPAIR_PATIENCE = Duration.ofMinutes(2);
+
+    /** Time for the operator to run {@code skip-entry} on the next node. */
+    private static final Duration SKIP_PATIENCE = Duration.ofMinutes(10);
+
+    private final NodeConfig config;
+    private final FailStop failStop;
+    private final OpenParts open = new OpenParts();
+    private final AtomicBoolean closing = new AtomicBoolean();
+    private final UnaryOperator<RaftConfig> raftChange;
+    private final Function<Path, DiskGuard.Probe> freeSpace;
+    private final CompletableFuture<StartRefused> removal = new CompletableFuture<>();
+    private @Nullable RaftNode raft;
+    private @Nullable NodeHttp http;
+
+    private Node(
+            NodeConfig config,
+            FailStop failStop,
+            UnaryOperator<RaftConfig> raftChange,
+            Function<Path, DiskGuard.Probe> freeSpace) {
+        this.config = config;
+        this.failStop = failStop;
+        this.raftChange = raftChange;
+        this.freeSpace = freeSpace;
+    }
+
+    /**
+     * Runs a node until SIGTERM or SIGINT, then stops it in order. Returns only by {@link StartRefused}, which a node that
+     * is removed from its cluster throws too.
+     *
+     * @param join an empty data directory joins the cluster that the peers already form
+     */
+    public static void run(NodeConfig config, boolean join, Consumer<OwnRequests> whenOpen) throws StartRefused {
+        ThreadRoom.require(task -> new Thread(task, "penstock-room"));
+        Node node = new Node(config, FailStop.process(), UnaryOperator.identity(), DiskGuard::probe);
+        Runtime.getRuntime().addShutdownHook(new Thread(node::stop, "penstock-shutdown"));
+        node.openOrClose(join);
+        whenOpen.accept(Objects.requireNonNull(node.http).own);
+        StartRefused removed = node.removal.join();
+        LOG.warn("{} It stops.", removed.getMessage());
+        node.close();
+        throw removed;
+    }
+
+    /** Opens a node beside others in this process, for a {@code rehearsal}; the caller closes it. */
+    public static Node open(NodeConfig config) throws StartRefused {
+        return open(config, UnaryOperator.identity());
+    }
+
+    /** The same, with other limits of Raft than the configuration gives, for a {@code soak}. */
+    public static Node open(NodeConfig config, UnaryOperator<RaftConfig> raftChange) throws StartRefused {
+        return open(config, raftChange, DiskGuard::probe);
+    }
+
+    /** @param freeSpace of the disk with the data directory */
+    static Node open(NodeConfig config, UnaryOperator<RaftConfig> raftChange, Function<Path, DiskGuard.Probe> freeSpace)
+            throws StartRefused {
+        Node node = new Node(config, FailStop.process(), raftChange, freeSpace);
+        node.openOrClose(false);
+        return node;
+    }
+
+    /** Raft of this node, which must be open. */
+    public RaftNode raft() {
+        return Objects.requireNonNull(raft);
+    }
+
+    private void openOrClose(boolean join) throws StartRefused {
+        try {
+            openParts(join);
+        } catch (StartRefused e) {
+            close();
+            throw e;
+        } catch (RuntimeException | Error e) {
+            try {
+                close();
+            } finally {
+                // Without threads, closing fails too.
+                StartRefused.ifLimited(e);
+            }
+            throw e;
+        }
+    }
+
+    private void openParts(boolean join) throws StartRefused {
+        checkSourceBeforeFirstStart(join);
+        DataDirectory directory =
+                open.add("data directory", DataDirectory.open(config.node().dataDir()));
+        Repair.deleteUnfinished(directory, config.cluster().id());
+        MembersFile.restore(directory, config.cluster().id());
+        DiskGuard disk = new DiskGuard(
+                freeSpace.apply(directory.root()), config.storage().minFreeBytes());
+        ScratchDirectory.use(directory.root());
+        NodeNetwork network = NodeNetwork.open(config, directory, open);
+        Startup startup = new Startup(
+                directory,
+                config.cluster().id(),
+                config.node().id(),
+                NodeSettings.peers(config).keySet());
+        network.introductions().serve(network.handlers(), startup);
+        NodeServices services = new NodeServices(config, directory, disk, network, open);
+        FailedEntries failedEntries =
+                new FailedEntries(directory, config.cluster().id());
+        SkipPeers.serve(network.handlers(), failedEntries, services.report::statusLines);
+        openHttp(network, services);
+
+        // All that follows needs disk space. Until there is enough, probes find a live node that names the reason.
+        awaitRoom(directory, disk);
+        ScratchDirectory.loadLibraries(directory.root());
+        NodeIdentity identity = startup.establish(
+                network.introductions().probe(), join || config.node().join(), FORMATION_PATIENCE);
+        RestoredState.install(directory, identity, NodeSettings.peers(config), NodeSettings.rocks(config));
+        OwnMembership membership = openMembership(identity, directory, network);
+        RaftNode started = openRaft(directory, disk, identity, failedEntries, network);
+        raft = started;
+        services.attach(started, directory.formedAtLevel());
+        ClusterPeers.serve(network.handlers(), started, services.report::statusLines);
+        JoinRequests joins = new JoinRequests(config.cluster().id(), network.client(), network.urls());
+        joins.serve(network.handlers(), started, services.upgrade);
+        services.ports.attach(started, directory.formedAtLevel());
+        requireKeysOpen(services.keyRing);
+        startLeaderTasks(started, disk, network, services, directory.formedAtLevel());
+        membership.start(started, join || !config.node().join() ? Optional.of(joins) : Optional.empty());
+        open.add("membership", membership);
+        LOG.info(
+                "Node {} is up: HTTP {}, Raft {}",
+                config.node().id(),
+                config.http().bind(),
+                config.raft().bind());
+    }
+
+    /** Repairs the state if it is damaged, then takes part in Raft. */
+    private RaftNode openRaft(
+            DataDirectory directory,
+            DiskGuard disk,
+            NodeIdentity identity,
+            FailedEntries failedEntries,
+            NodeNetwork network)
+            throws StartRefused {
+        FailStop marking = directory.markingDamage(failStop);
+        SkipDecisions skips = new SkipDecisions(
+                failedEntries,
+                config.node().id(),
+                network.members().addresses().keySet(),
+                new SkipPeers(network.client(), network.peers().others()));
+        MachineFactory machines = skips.await(SKIP_PATIENCE, MachineFactory.rocks(NodeSettings.rocks(config), marking));
+        RepairPeers repairPeers = new RepairPeers(network.client(), network.peers());
+        new Repair(directory, config.cluster().id(), machines, repairPeers, disk, REPAIR_PATIENCE).run();
+        RaftConfig raftConfig = raftChange.apply(NodeSettings.raft(config));
+        RaftNode opened = new RaftNode(raftConfig, identity, directory, machines, repairPeers, disk, marking);
+        opened.start(network.members());
+        open.add("Raft", opened);
+        ScheduledExecutorService repairs =
+                Executors.newSingleThreadScheduledExecutor(new DaemonThreads("penstock-repair"));
+        open.add("repairs", repairs::shutdownNow);
+        RepairPeers.serve(network.handlers(), opened, repairs);
+        return opened;
+    }
+
+    /** Starts the tasks of a leader, and the periodic checks of the cluster. */
+    private void startLeaderTasks(
+            RaftNode started, DiskGuard disk, NodeNetwork network, NodeServices services, int formedAtLevel) {
+        DiskWatch disks = open.add(
+                "disk watch", new DiskWatch(config.node().id(), disk, started, network.peers(), services.report));
+        disks.start();
+        services.tasks.start(
+                config.cluster().id(),
+                new DiskShareInputs(config.cluster().diskSharePercent(), formedAtLevel, disks::smallestDiskBytes));
+        open.add("leader tasks", services.tasks);
+        services.webhooks.task().start();
+        open.add("webhooks", services.webhooks.task());
+        open.add("backups", services.backups).start(started);
+        HistoryCopy copy = new HistoryCopy(
+                services.sampler.history(),
+                services.ports,
+                services.ports,
+                network.peers()::others,
+                network.client(),
+                Clock.systemUTC());
+        copy.serve(network.handlers());
+        open.add("history", new HistoryTimer(services.sampler, copy, services.ports));
+        Handover handover = new Handover(
+                started,
+                services.groups,
+                services.webhooks.task(),
+                config.timeouts().shutdownMillis() / 5);
+        // Closed before Raft, which hands the leadership over.
+        open.add("the leader's own leases", () -> handover.prepare().get());
+        ClusterWatch watch = open.add("cluster watch", new ClusterWatch(started, network.peers(), disk, handover));
+        ChangeSteps steps = new ChangeSteps(
+                config.cluster().id(),
+                started,
+                network.urls(),
+                network.introductions(),
+                services.report,
+                handover,
+                services.upgrade);
+        services.members.attach(steps::members, steps);
+        watch.watchDigests();
+        watch.watchRoom(services.report);
+        watch.watchUpgrade(services.ports, services.upgrade);
+        watch.watchSources(
+                services.sources, services.readers, services.unreachableSources, network.client(), network.handlers());
+    }
+
+    /**
+     * A source that cannot work is refused before anything is created. Later starts do not ask: events are served while
+     * Postgres is down, and its state is shown on {@code /health/sources}.
+     */
+    private void checkSourceBeforeFirstStart(boolean join) throws StartRefused {
+        if (join
+                || config.node().join()
+                || DataDirectory.hasRestoredState(config.node().dataDir())
+                || DataDirectory.isBelongingToANode(config.node().dataDir())) {
+            return;
+        }
+        List<String> problems = new ArrayList<>();
+        for (SourceConfig source : NodeSettings.sources(config)) {
+            SourcePreflight.check(source).forEach(problem -> problems.add(problem.detail()));
+        }
+        if (!problems.isEmpty()) {
+            throw new StartRefused(Reason.SOURCE, String.join("\n", problems));
+        }
+    }
+
+    private void awaitRoom(DataDirectory directory, DiskGuard disk) throws StartRefused {
+        try {
+            if (!disk.hasSpaceToStart()) {
+                SpareFiles.delete(directory, config.cluster().id());
+                disk.look();
+            }
+            disk.awaitRoomToStart();
+        } catch (IOException e) {
+            throw new StartRefused(Reason.UNWRITABLE, "The disk is full, and old snapshots cannot be deleted: " + e, e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new StartRefused(Reason.UNWRITABLE, "Interrupted while waiting for room on the disk.", e);
+        }
+    }
+
+    private Optional<ServerTls> openTls(HttpCounters counters) throws StartRefused {
+        if (config.http().tls().isEmpty()) {
+            return Optional.empty();
+        }
+        TlsSettings tls = config.http().tls().get();
+        try {
+            return Optional.of(open.add("TLS", ServerTls.open(tls.certificateFile(), tls.keyFile(), counters)));
+        } catch (IOException e) {
+            throw new StartRefused(Reason.TLS, "The files of http.tls are of no use: " + e.getMessage() + ".", e);
+        }
+    }
+
+    private void openHttp(NodeNetwork network, NodeServices services) throws StartRefused {
+        Optional<ServerTls> tls = openTls(network.counters());
+        try {
+            http = open.add("HTTP", NodeHttp.start(config, network, services, tls));
+        } catch (IOException e) {
+            throw new StartRefused(
+                    Reason.IN_USE,
+                    "The HTTP address " + config.http().bind() + " cannot be used (" + e.getMessage()
+                            + "): stop the program that listens there, or configure another http.bind.",
+                    e);
+        }
+    }
+
+    /** A node that cannot check the keys of its clients does not start: a clear error instead of 503s. */
+    private static void requireKeysOpen(KeyRing keys) throws StartRefused {
+        Optional<String> problem = keys.problem();
+        if (problem.isPresent()) {
+            throw new StartRefused(Reason.KEYS, "This node cannot use the keys of its cluster: " + problem.get() + ".");
+        }
+    }
+
+    private OwnMembership openMembership(NodeIdentity identity, DataDirectory directory, NodeNetwork network)
+            throws StartRefused {
+        network.members().identify(identity);
+        OwnMembership membership = new OwnMembership(identity, directory, network.urls(), network.introductions());
+        membership.requireNotRemoved();
+        var unused = membership.removal().thenAccept(removal::complete);
+        return membership;
+    }
+
+    /** In reverse order of opening: leader tasks end before leadership is handed over, Raft ends before HTTP. Runs once. */
+    @Override
+    public void close() {
+        if (closing.compareAndSet(false, true)) {
+            open.close();
+        }
+    }
+
+    /** Logs the request to stop and the end of the process, so that a stop and a crash can be distinguished. */
+    private void stop() {
+        if (closing.get()) {
+            // The start was refused, and has said why.
+            return;
+        }
+        String nodeId = config.node().id();
+        LOG.info("Node {} was told to stop", nodeId);
+        close();
+        LOG.info("Node {} has stopped", nodeId);
+    }
+}

@@ -1,0 +1,253 @@
+package dev.penstock.broker.node;
+
+import dev.penstock.broker.base.config.NodeConfig;
+import dev.penstock.broker.base.ports.DaemonThreads;
+import dev.penstock.broker.base.ports.DefaultStream;
+import dev.penstock.broker.engine.events.EventSearch;
+import dev.penstock.broker.engine.settings.SettingCodec;
+import dev.penstock.broker.features.backups.api.BackupRoutes;
+import dev.penstock.broker.features.console.ConsoleRoutes;
+import dev.penstock.broker.features.destinations.api.SinkRoutes;
+import dev.penstock.broker.features.destinations.api.WebhookRoutes;
+import dev.penstock.broker.features.groups.GroupService;
+import dev.penstock.broker.features.groups.api.FollowerReads;
+import dev.penstock.broker.features.groups.api.GroupCache;
+import dev.penstock.broker.features.groups.api.ReceiveResponses;
+import dev.penstock.broker.features.groups.api.StatsApi;
+import dev.penstock.broker.features.groups.api.WebhookGuard;
+import dev.penstock.broker.features.keys.api.AuditApi;
+import dev.penstock.broker.features.keys.api.ClusterKeyUses;
+import dev.penstock.broker.features.keys.api.KeyRoutes;
+import dev.penstock.broker.features.members.MemberAddresses;
+import dev.penstock.broker.features.members.MemberUrls;
+import dev.penstock.broker.features.members.api.MemberRoutes;
+import dev.penstock.broker.features.resources.api.ResourcePorts;
+import dev.penstock.broker.features.resources.api.ResourceRoutes;
+import dev.penstock.broker.features.sources.SourceTables;
+import dev.penstock.broker.features.sources.api.SourceRoutes;
+import dev.penstock.broker.features.streams.api.LeaderWarnings;
+import dev.penstock.broker.http.HttpLimits;
+import dev.penstock.broker.http.auth.Authenticator;
+import dev.penstock.broker.http.auth.KeyCatchUp;
+import dev.penstock.broker.http.auth.KeyLookup;
+import dev.penstock.broker.http.auth.StreamTokens;
+import dev.penstock.broker.http.peer.PeerServer;
+import dev.penstock.broker.http.route.CorsRules;
+import dev.penstock.broker.http.route.LeaderCall;
+import dev.penstock.broker.http.route.LeaderForward;
+import dev.penstock.broker.http.route.NewClusterGate;
+import dev.penstock.broker.http.route.OwnRequests;
+import dev.penstock.broker.http.route.ProblemForm;
+import dev.penstock.broker.http.route.ReaderPool;
+import dev.penstock.broker.http.route.Route;
+import dev.penstock.broker.http.route.Router;
+import dev.penstock.broker.http.server.HttpServer;
+import dev.penstock.broker.http.server.ServerTls;
+import dev.penstock.broker.http.server.TrustedProxies;
+import dev.penstock.broker.http.view.ViewFilter;
+import dev.penstock.broker.node.api.ApiRoutes;
+import dev.penstock.broker.protocols.pulse.Cursors;
+import dev.penstock.broker.protocols.pulse.PulseRoutes;
+import dev.penstock.broker.protocols.sequin.SequinRoutes;
+import dev.penstock.broker.protocols.sqs.SqsDefaults;
+import dev.penstock.broker.protocols.sqs.SqsForm;
+import dev.penstock.broker.protocols.sqs.operations.SqsRoutes;
+import dev.penstock.broker.protocols.sqs.query.QueryProtocol;
+import dev.penstock.replicator.flow.Replicator;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** Wires the HTTP port: routes of all protocols over the same services. */
+final class NodeHttp implements AutoCloseable {
+
+    private final ReaderPool readers;
+    private final HttpServer server;
+    final OwnRequests own;
+
+    private NodeHttp(ReaderPool readers, OwnRequests own, HttpServer server) {
+        this.own = own;
+        this.readers = readers;
+        this.server = server;
+    }
+
+    /** Binds; throws {@link IOException} if the address cannot be bound. */
+    static NodeHttp start(NodeConfig config, NodeNetwork network, NodeServices services, Optional<ServerTls> tls)
+            throws IOException {
+        HttpLimits limits = NodeSettings.http(config);
+        ReaderPool readers = new ReaderPool(ReaderPool.DEFAULT_THREADS, network.counters());
+        LeaderForward forward = new LeaderForward(
+                config.node().id(),
+                services.ports,
+                network.urls()::of,
+                network.client(),
+                new FollowerReads(services.ports, services.events, readers),
+                network.counters(),
+                services.groups.clock());
+        network.handlers().add(LeaderForward.PATH, forward::respond);
+        StreamTokens tokens = new StreamTokens(
+                config.cluster().secret().reveal().getBytes(StandardCharsets.UTF_8), Clock.systemUTC());
+        ViewFilter view = new ViewFilter(new WebhookGuard(services.groups));
+        NewClusterGate gate =
+                new NewClusterGate(services.ports, services.ports, services::formedAtLevel, NewClusterGate.MAX_WAIT);
+        Router router = new Router(
+                routes(config, network, services, tokens, readers).stream()
+                        .map(view::around)
+                        .map(gate::around)
+                        .toList(),
+                new ProblemForm(),
+                new SqsForm(),
+                new QueryProtocol(),
+                new Authenticator(
+                        new KeyLookup(NodeSettings.keys(config), services.keyRing),
+                        services.keyCatchUp,
+                        tokens,
+                        Clock.systemUTC()),
+                forward,
+                limits,
+                network.counters(),
+                services.audit,
+                new CorsRules(Set.copyOf(config.http().corsOrigins())),
+                services.metrics::answered);
+        PeerServer peers = new PeerServer(
+                config.node().id(),
+                network.keys(),
+                network.handlers(),
+                network.counters().responseMemory());
+        InetSocketAddress bind = new InetSocketAddress(
+                config.http().bind().host(), config.http().bind().port());
+        try {
+            return new NodeHttp(
+                    readers,
+                    new OwnRequests(router, network.loops()),
+                    HttpServer.start(
+                            network.loops(),
+                            bind,
+                            limits,
+                            network.counters(),
+                            members(network.urls()),
+                            TrustedProxies.of(config.http().trustedProxies()),
+                            router,
+                            peers,
+                            tls));
+        } catch (IOException e) {
+            readers.close();
+            throw e;
+        }
+    }
+
+    private static List<Route> routes(
+            NodeConfig config, NodeNetwork network, NodeServices services, StreamTokens tokens, ReaderPool readers) {
+        GroupService groups = services.groups;
+        GroupCache groupCache = new GroupCache(groups, readers);
+        DefaultStream stream = new DefaultStream(services.ports, config.source().map(source -> source.name()));
+        ReceiveResponses responses =
+                new ReceiveResponses(groups, groupCache, network.counters().responseMemory(), services.groups.clock());
+        LeaderCall.Ports cluster = new LeaderCall.Ports(
+                services.ports,
+                services.ports,
+                node -> Optional.ofNullable(network.peers().others().get(node)),
+                network.client());
+        LeaderWarnings warnings = new LeaderWarnings(services.backfills.filterCheck(), readers, cluster);
+        network.handlers().add(LeaderWarnings.PATH, warnings::respond);
+        List<Route> routes = new ArrayList<>(ApiRoutes.of(
+                new ApiRoutes.Ports(
+                        groups,
+                        new SettingCodec(services.ports::hasFeatureLevel, NodeSettings.masterKey(config)),
+                        services.sampler,
+                        services.backfills,
+                        services.events::read,
+                        new EventSearch(services.ports),
+                        tokens,
+                        warnings,
+                        services.filters::run,
+                        services.ports,
+                        () -> caughtUp(config, services.keyCatchUp),
+                        services.retention,
+                        services.report,
+                        services.upgrade,
+                        services.report.health(),
+                        services.metrics::scrape,
+                        config.metrics().isPublic(),
+                        stream),
+                readers,
+                responses));
+        routes.addAll(SourceRoutes.of(
+                services.ports,
+                services.report,
+                source -> services.readers.replicator(source).map(Replicator::acceptGap),
+                services.readers::status,
+                services.sourceAdministration,
+                services.backfills,
+                readers));
+        routes.addAll(ConsoleRoutes.of(readers));
+        routes.add(AuditApi.route(services.audit, network.peers()::others, network.client(), network.handlers()));
+        routes.addAll(MemberRoutes.of(services.members));
+        routes.addAll(
+                BackupRoutes.of(services.backups.exports, services.backups::status, services::startOver, readers));
+        routes.add(StatsApi.route(services.sampler.history(), groups, services.ports, readers, Clock.systemUTC()));
+        ClusterKeyUses uses = new ClusterKeyUses(
+                services.keyRing.uses(), services.ports, network.peers()::others, network.client(), network.handlers());
+        routes.addAll(KeyRoutes.of(services.keys, NodeSettings.keys(config), uses, readers));
+        routes.addAll(WebhookRoutes.of(
+                groups, services.backfills, services.webhooks.service(), services.webhooks.sinks(), readers, stream));
+        routes.addAll(SinkRoutes.of(
+                groups, services.backfills, services.sinks.service(), services.sinks.stored(), readers, stream));
+        routes.addAll(ResourceRoutes.of(resourcePorts(config, services, stream), services.audit));
+        SqsDefaults sqs = new SqsDefaults(
+                config.sqs().account(), config.sqs().region(), config.limits().purgeIntervalMillis(), stream);
+        routes.addAll(SqsRoutes.of(groups, groupCache, readers, responses, services.sending::send, sqs));
+        routes.addAll(SequinRoutes.of(groups, responses, services.readers::host));
+        Cursors cursors = new Cursors(
+                groups, services.backfills, cluster, new SourceTables(services.sources)::find, services.audit);
+        network.handlers().add(Cursors.PATH, cursors::respond);
+        routes.addAll(
+                PulseRoutes.of(services.events::read, services.ports, readers, cursors, network.counters(), stream));
+        return routes;
+    }
+
+    private static ResourcePorts resourcePorts(NodeConfig config, NodeServices services, DefaultStream stream) {
+        return new ResourcePorts(
+                services.ports,
+                services.sourceAdministration,
+                services.retention,
+                services.groups,
+                services.backfills,
+                services.webhooks.service(),
+                services.sinks.service(),
+                services.keys,
+                NodeSettings.masterKey(config),
+                stream,
+                services::formedAtLevel);
+    }
+
+    /** A leader that others have replaced steps down within the longest election timeout. */
+    private static CompletableFuture<Boolean> caughtUp(NodeConfig config, KeyCatchUp catchUp) {
+        return new CompletableFuture<Boolean>()
+                .completeOnTimeout(true, 2L * config.timeouts().electionMaxMillis(), TimeUnit.MILLISECONDS)
+                .thenCompose(past -> catchUp.reachesLeader());
+    }
+
+    private static MemberAddresses members(MemberUrls urls) {
+        return new MemberAddresses(
+                () -> urls.all().values().stream().map(URI::getHost).toList(),
+                InetAddress::getAllByName,
+                task -> new DaemonThreads("penstock-members").newThread(task).start(),
+                System::nanoTime);
+    }
+
+    @Override
+    public void close() {
+        server.close();
+        readers.close();
+    }
+}

@@ -1,0 +1,251 @@
+package dev.penstock.broker.node;
+
+import dev.penstock.broker.base.Build;
+import dev.penstock.broker.base.aws.AwsIdentity;
+import dev.penstock.broker.base.aws.RdsLogins;
+import dev.penstock.broker.base.config.NodeConfig;
+import dev.penstock.broker.base.ports.CommandExecutor;
+import dev.penstock.broker.base.ports.CommandSubmitter;
+import dev.penstock.broker.base.ports.DaemonThreads;
+import dev.penstock.broker.base.secrets.MasterKey;
+import dev.penstock.broker.engine.delivery.DeliveryPolicies;
+import dev.penstock.broker.engine.delivery.ReceiptHandles;
+import dev.penstock.broker.engine.events.EventReader;
+import dev.penstock.broker.engine.planning.BatchCache;
+import dev.penstock.broker.features.groups.GroupLimits;
+import dev.penstock.broker.features.groups.GroupService;
+import dev.penstock.broker.features.groups.stats.DeadLetterCounter;
+import dev.penstock.broker.features.groups.stats.Sampler;
+import dev.penstock.broker.features.health.StateSurveyor;
+import dev.penstock.broker.features.keys.KeyService;
+import dev.penstock.broker.features.members.MemberChanges;
+import dev.penstock.broker.features.members.UpgradeTask;
+import dev.penstock.broker.features.sources.BackfillService;
+import dev.penstock.broker.features.sources.ClusterSources;
+import dev.penstock.broker.features.sources.PostgresDatabases;
+import dev.penstock.broker.features.sources.SourceReaders;
+import dev.penstock.broker.features.sources.SourceService;
+import dev.penstock.broker.features.streams.FilterTrial;
+import dev.penstock.broker.features.streams.StreamRetention;
+import dev.penstock.broker.http.audit.AuditTrail;
+import dev.penstock.broker.http.auth.KeyCatchUp;
+import dev.penstock.broker.http.auth.KeyRing;
+import dev.penstock.broker.node.cluster.NodeReport;
+import dev.penstock.broker.node.cluster.OwnStatus;
+import dev.penstock.broker.node.cluster.UnreachableSources;
+import dev.penstock.broker.node.metrics.MeasuredMessageWriter;
+import dev.penstock.broker.node.metrics.MeasuredSubmitter;
+import dev.penstock.broker.node.metrics.NodeMetrics;
+import dev.penstock.broker.protocols.sqs.send.LogArrivals;
+import dev.penstock.broker.protocols.sqs.send.PostgresMessageWriter;
+import dev.penstock.broker.protocols.sqs.send.RepeatedMessages;
+import dev.penstock.broker.protocols.sqs.send.SendService;
+import dev.penstock.broker.raft.RaftNode;
+import dev.penstock.broker.raft.disk.DataDirectory;
+import dev.penstock.broker.raft.disk.DiskGuard;
+import dev.penstock.broker.raft.disk.StartRefused;
+import dev.penstock.replicator.SourceConfig;
+import dev.penstock.replicator.flow.SourceStatus;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.Collectors;
+
+/**
+ * The services of a node, without HTTP. They are opened before Raft, whose log and state they reach through {@link #ports},
+ * so that requests are refused with the reason while the node starts.
+ */
+final class NodeServices {
+
+    /** Decoded batches kept for readers at the end of the log; part of the 512 MiB heap that a node is started with. */
+    private static final long BATCH_CACHE_BYTES = 48L << 20;
+
+    /** Grants are read and rendered beside each other; reads of one batch are served from the cache. */
+    private static final int GRANT_READERS = 2;
+
+    final RaftPorts ports;
+    final NodeMetrics metrics;
+    final EventReader events;
+    final FilterTrial filters;
+    final StreamRetention retention;
+    final ClusterSources sources;
+    final SourceReaders readers;
+    final NodeBackups backups;
+    final LeaderTasks tasks;
+    final SourceService sourceAdministration;
+    final BackfillService backfills;
+    final KeyRing keyRing;
+    final KeyCatchUp keyCatchUp;
+    final KeyService keys;
+    final AuditTrail audit;
+    final NodeReport report;
+    final UpgradeTask upgrade;
+    final MemberChanges members = new MemberChanges(
+            task -> new DaemonThreads("penstock-member-change").newThread(task).start(),
+            System::nanoTime,
+            MemberChanges.WAIT_MILLIS);
+    final GroupService groups;
+    final Sampler sampler;
+    final NodeSinks sinks;
+    final NodeWebhooks webhooks;
+    final SendService sending;
+    final UnreachableSources unreachableSources = new UnreachableSources(OwnStatus::nowMillis);
+    private final NodeSamples samples;
+    private final OwnStatus status;
+
+    NodeServices(NodeConfig config, DataDirectory directory, DiskGuard disk, NodeNetwork network, OpenParts open)
+            throws StartRefused {
+        ports = new RaftPorts(
+                NodeSettings.sources(config).stream().map(SourceConfig::name).collect(Collectors.toSet()));
+        samples = new NodeSamples(ports, network.counters(), config.node().dataDir(), disk, Clock.systemUTC());
+        metrics = open.add("metrics", openMetrics(config, samples));
+        CommandSubmitter submitter = new MeasuredSubmitter(ports, metrics);
+        BatchCache batches = new BatchCache(BATCH_CACHE_BYTES);
+        events = new EventReader(ports, batches);
+        filters = new FilterTrial(ports, batches);
+        retention = new StreamRetention(ports, ports, ports);
+
+        Optional<AwsIdentity> aws = NodeSettings.aws(config);
+        RdsLogins logins = new RdsLogins(aws, Clock.systemUTC());
+        sources = new ClusterSources(
+                NodeSettings.sources(config, logins), ports, added -> NodeSettings.source(config, added, logins));
+        groups = openGroups(config, submitter, batches, network, open);
+        backups = new NodeBackups(config, ports, this::sourceStatus, aws, open);
+        readers = new SourceReaders(groups.delivery().sourceLog(), ports, sources, backups.guard());
+        backfills = new BackfillService(submitter, ports, ports, readers);
+
+        Optional<MasterKey> masterKey = NodeSettings.masterKey(config);
+        keyRing = new KeyRing(ports, masterKey, System::nanoTime);
+        keyCatchUp = new KeyCatchUp(keyRing, ports, ports, network.peers()::applied);
+        keys = new KeyService(submitter, ports, ports, masterKey, NodeSettings.keyIds(config));
+
+        tasks = new LeaderTasks(
+                new DeadLetterCounter(submitter, ports, groups.activities()),
+                ports,
+                ports,
+                readers,
+                network.counters().responseMemory().turn());
+        sampler = new Sampler(ports, ports, groups, readers::status, Clock.systemUTC(), System::nanoTime);
+        metrics.countWith(groups.activities()::counts, sampler::tables);
+        metrics.countWith(groups.delivery().policyCounts());
+        metrics.watchBackups(backups::status);
+        var endpoints = open.add("endpoint connections", NodeWebhooks.openClient(config, network.loops()));
+        sinks = NodeSinks.open(config, ports, groups, endpoints, sources, logins, metrics.sinks());
+        webhooks = NodeWebhooks.open(
+                config, ports, groups, masterKey, network, metrics.webhooks(), sinks.stored(), endpoints);
+        status = open.add("status", openStatus(config, disk, network));
+        report = open.add("alerts", new NodeReport(config, ports, network.peers(), status));
+        upgrade = new UpgradeTask(
+                submitter,
+                ports,
+                ports,
+                report::members,
+                report::statusOfAll,
+                config.cluster().finalizeUpgradeMillis());
+
+        sending = openSending(batches, open);
+        audit = open.add(
+                "audit trail",
+                new AuditTrail(config.node().id(), directory.root().resolve("audit"), Clock.systemUTC()));
+        sourceAdministration = open.add(
+                "source administration",
+                new SourceService(
+                        sources,
+                        new CommandExecutor(submitter, ports),
+                        masterKey,
+                        new PostgresDatabases(),
+                        tasks::followed));
+        samples.attach(groups, readers, backfills, upgrade);
+        samples.attach(report.health());
+        report.start();
+    }
+
+    private List<SourceStatus> sourceStatus() {
+        return readers.status();
+    }
+
+    private OwnStatus openStatus(NodeConfig config, DiskGuard disk, NodeNetwork network) {
+        StateSurveyor.LeaderKnowledge leader = new StateSurveyor.LeaderKnowledge(
+                backfills::missing,
+                groups::filterFailures,
+                webhooks.sinks()::attempts,
+                webhooks.service()::isUnreadable,
+                sinks.stored()::seen,
+                backfills::wait);
+        StateSurveyor surveyor = new StateSurveyor(ports, leader, Clock.systemUTC(), OwnStatus::nowMillis);
+        return new OwnStatus(
+                config,
+                new OwnStatus.Parts(
+                        ports,
+                        network.members(),
+                        sources,
+                        readers,
+                        unreachableSources,
+                        disk,
+                        network.counters(),
+                        keyRing::problem,
+                        surveyor,
+                        backups::status));
+    }
+
+    private static NodeMetrics openMetrics(NodeConfig config, NodeSamples samples) {
+        return new NodeMetrics(config.cluster().id(), config.node().id(), Build.current(), samples.samples());
+    }
+
+    private GroupService openGroups(
+            NodeConfig config, CommandSubmitter submitter, BatchCache batches, NodeNetwork network, OpenParts open) {
+        ExecutorService grantReaders =
+                Executors.newFixedThreadPool(GRANT_READERS, new DaemonThreads("penstock-grant-reader"));
+        open.add("grant readers", grantReaders::shutdownNow);
+        return open.add(
+                "groups",
+                new GroupService(
+                        submitter,
+                        ports,
+                        ports,
+                        batches,
+                        new ReceiptHandles(config.cluster().secret().reveal()),
+                        grantReaders,
+                        network.counters().responseMemory(),
+                        Clock.systemUTC(),
+                        new GroupLimits(
+                                config.limits().inFlightPerGroup(),
+                                config.limits().groups(),
+                                config.limits().webhooks(),
+                                new DeliveryPolicies(
+                                        config.delivery().prefetch(),
+                                        config.delivery().grantsWithAppends()))));
+    }
+
+    private SendService openSending(BatchCache batches, OpenParts open) {
+        ExecutorService watch = Executors.newSingleThreadExecutor(new DaemonThreads("penstock-arrivals"));
+        open.add("arrivals", watch::shutdownNow);
+        return new SendService(
+                new MeasuredMessageWriter(new PostgresMessageWriter(readers::emitter), metrics),
+                ports,
+                ports,
+                new LogArrivals(ports, batches, watch),
+                new RepeatedMessages(ports, batches, watch));
+    }
+
+    /** One decision ends both waits of a cluster that was founded in the place of another: for its backups, and for its slots. */
+    CompletableFuture<Boolean> startOver() {
+        return backups.isObstructed()
+                ? sourceAdministration.takeSlotsOfNewSources().thenCompose(taken -> backups.startOver())
+                : CompletableFuture.completedFuture(false);
+    }
+
+    int formedAtLevel() {
+        return status.formedAtLevel();
+    }
+
+    /** Raft runs: requests are served from now on. */
+    void attach(RaftNode raft, int formedAtLevel) {
+        raft.features().explainBy(upgrade::remedy);
+        status.attach(raft, formedAtLevel);
+        samples.attach(raft);
+    }
+}

@@ -1,0 +1,102 @@
+package dev.penstock.broker.node.cluster;
+
+import dev.penstock.broker.base.ports.DaemonThreads;
+import dev.penstock.broker.base.ports.LeaderView;
+import dev.penstock.broker.base.ports.RepeatedTask;
+import dev.penstock.broker.base.status.NodeStatus;
+import dev.penstock.broker.features.members.Handover;
+import dev.penstock.broker.features.members.UpgradeTask;
+import dev.penstock.broker.features.sources.ClusterSources;
+import dev.penstock.broker.features.sources.SourceReaders;
+import dev.penstock.broker.http.peer.PeerClient;
+import dev.penstock.broker.http.peer.PeerHandlers;
+import dev.penstock.broker.raft.RaftNode;
+import dev.penstock.broker.raft.disk.DiskGuard;
+import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Periodic checks of the whole cluster, on a thread of their own: digests are compared, and a leader looks for a node that can
+ * lead better, and for an upgrade that it can finish. Opened and closed by the node.
+ */
+public final class ClusterWatch implements AutoCloseable {
+
+    /** How often a leader without disk space looks for a better node. Longer than a change of the leader takes. */
+    private static final long BETTER_LEADER_SECONDS = 5;
+
+    private final ScheduledExecutorService scheduler =
+            Executors.newSingleThreadScheduledExecutor(new DaemonThreads("penstock-cluster-watch"));
+    private final ExecutorService connecting = Executors.newCachedThreadPool(new DaemonThreads("penstock-reach"));
+    private final RaftNode raft;
+    private final ClusterPeers peers;
+    private final DiskGuard disk;
+    private final Handover handover;
+
+    public ClusterWatch(RaftNode raft, ClusterPeers peers, DiskGuard disk, Handover handover) {
+        this.raft = raft;
+        this.peers = peers;
+        this.disk = disk;
+        this.handover = handover;
+    }
+
+    public void watchDigests() {
+        peers.watchDigests(raft, scheduler);
+    }
+
+    public void watchRoom(NodeReport others) {
+        DiskPressureTransfer roomy = new DiskPressureTransfer(
+                () -> disk.isFull() && raft.leaderView().leadership().leads(), peers::status, handover::to);
+        every(BETTER_LEADER_SECONDS, roomy::look);
+        MajorityRoom majority = new MajorityRoom();
+        every(1, () -> {
+            Map<String, NodeStatus> answering = others.latest();
+            disk.refuseForOthers(
+                    majority.refusal(peers.nodes().size(), answering.keySet(), NodeStatus.disksOf(answering)));
+        });
+    }
+
+    public void watchSources(
+            ClusterSources sources,
+            SourceReaders readers,
+            UnreachableSources unreachable,
+            PeerClient client,
+            PeerHandlers handlers) {
+        SourceReach reach = new SourceReach(
+                sources::toRead,
+                unreachable,
+                () -> !disk.isFull() && !raft.condition().isStalled(),
+                connecting,
+                client,
+                peers::others);
+        reach.serve(handlers);
+        SourceReachTransfer reaching =
+                new SourceReachTransfer(readers::status, reach::own, reach::others, handover::to, System::nanoTime);
+        every(1, reaching::look);
+        every(1, () -> {
+            if (!raft.leaderView().leadership().leads() && unreachable.beginAttempt()) {
+                var unused = reach.own();
+            }
+        });
+    }
+
+    /** Also as soon as this node leads: a new cluster has nothing to wait for. */
+    public void watchUpgrade(LeaderView leaderView, UpgradeTask upgrade) {
+        leaderView.onChange(upgrade::look);
+        every(1, upgrade::look);
+    }
+
+    private void every(long seconds, Runnable look) {
+        ScheduledFuture<?> unused =
+                scheduler.scheduleWithFixedDelay(() -> RepeatedTask.run(look), seconds, seconds, TimeUnit.SECONDS);
+    }
+
+    @Override
+    public void close() {
+        scheduler.shutdownNow();
+        connecting.shutdownNow();
+    }
+}

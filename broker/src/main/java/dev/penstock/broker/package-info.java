@@ -1,5 +1,0 @@
-/** A node of the cluster. */
-@NullMarked
-package dev.penstock.broker;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,88 @@
+package dev.penstock.broker.protocols.pulse;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import dev.penstock.broker.engine.events.RenderedEvent;
+import dev.penstock.broker.expressions.JsonSlice;
+import dev.penstock.broker.http.Json;
+import dev.penstock.broker.http.Pieces;
+import dev.penstock.storage.model.Action;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** Writes events as Prisma Pulse's client reads them. Pure. */
+final class PrismaRows {
+
+    private PrismaRows() {}
+
+    /**
+     * Empty if the filter does not select the event. Throws {@link Pieces.TooLarge} if the message exceeds {@code maxBytes}.
+     *
+     * @param afterGap whether changes before this one may be missing. The client would fail on a message for the gap itself.
+     */
+    static Optional<byte[]> event(RenderedEvent event, PulseFilter filter, boolean afterGap, long maxBytes) {
+        Map<String, JsonSlice> parts = JsonSlice.of(event.json()).members();
+        Map<String, JsonSlice> row =
+                parts.getOrDefault("record", JsonSlice.NULL).members();
+        if (!filter.selects(event.action(), row)) {
+            return Optional.empty();
+        }
+        ModelTable table = filter.table();
+        return Optional.of(Pieces.joined(Json.pieces(maxBytes, out -> {
+            out.writeStartObject();
+            out.writeStringField("action", PulseFilter.kind(event.action()));
+            out.writeStringField("id", event.ulid());
+            out.writeStringField("modelName", table.model());
+            if (event.action() == Action.UPDATE) {
+                update(out, table, before(parts, row), row);
+            } else {
+                row(out, event.action() == Action.INSERT ? "created" : "deleted", table, row);
+            }
+            if (afterGap) {
+                out.writeBooleanField("afterGap", true);
+            }
+            out.writeEndObject();
+        })));
+    }
+
+    private static void update(
+            JsonGenerator out, ModelTable table, Map<String, JsonSlice> before, Map<String, JsonSlice> after)
+            throws IOException {
+        if (before.isEmpty()) {
+            out.writeNullField("before");
+        } else {
+            row(out, "before", table, before);
+        }
+        row(out, "after", table, after);
+    }
+
+    /** The whole old row; none if Postgres sent nothing of it but the key. */
+    private static Map<String, JsonSlice> before(Map<String, JsonSlice> parts, Map<String, JsonSlice> row) {
+        Map<String, JsonSlice> metadata =
+                parts.getOrDefault("metadata", JsonSlice.NULL).members();
+        Map<String, JsonSlice> key =
+                metadata.getOrDefault("key", JsonSlice.NULL).members();
+        Map<String, JsonSlice> changes =
+                parts.getOrDefault("changes", JsonSlice.NULL).members();
+        if (key.keySet().containsAll(changes.keySet()) || metadata.containsKey("changes_omitted")) {
+            return Map.of();
+        }
+        Map<String, JsonSlice> before = new HashMap<>(row);
+        before.putAll(changes);
+        return before;
+    }
+
+    private static void row(JsonGenerator out, String name, ModelTable table, Map<String, JsonSlice> row)
+            throws IOException {
+        out.writeObjectFieldStart(name);
+        for (ModelColumn column : table.columns()) {
+            JsonSlice value = row.get(column.field().column());
+            if (value != null && !column.field().isOmitted()) {
+                out.writeFieldName(column.field().name());
+                PrismaValues.write(out, column, value);
+            }
+        }
+        out.writeEndObject();
+    }
+}

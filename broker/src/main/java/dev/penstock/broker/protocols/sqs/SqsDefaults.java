@@ -1,0 +1,16 @@
+package dev.penstock.broker.protocols.sqs;
+
+import dev.penstock.broker.base.ports.DefaultStream;
+
+/**
+ * Settings of the SQS API. URLs and ARNs with another account or region are accepted.
+ *
+ * @param account twelve digits
+ * @param purgeIntervalMillis least time between two purges of a queue; 0 = none
+ * @param defaultStream of new queues
+ */
+public record SqsDefaults(String account, String region, long purgeIntervalMillis, DefaultStream defaultStream) {
+    public static SqsDefaults defaults(DefaultStream stream) {
+        return new SqsDefaults("000000000000", "us-east-1", 0, stream);
+    }
+}

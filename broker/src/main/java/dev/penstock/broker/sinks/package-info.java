@@ -1,5 +1,0 @@
-/** Sinks are consumer groups whose messages the leader sends to a destination. See docs/internals/writing-a-sink.md. */
-@NullMarked
-package dev.penstock.broker.sinks;
-
-import org.jspecify.annotations.NullMarked;

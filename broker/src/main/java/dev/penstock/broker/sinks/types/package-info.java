@@ -1,5 +1,0 @@
-/** The types of sinks that users can create. Each is one class that turns its settings into a destination. */
-@NullMarked
-package dev.penstock.broker.sinks.types;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Rates and an hour of their history, which the leader samples and the other nodes copy. Nothing of it is in the log. */
-@NullMarked
-package dev.penstock.broker.stats;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Webhooks: consumer groups whose messages Penstock itself sends to HTTP endpoints. */
-@NullMarked
-package dev.penstock.broker.webhooks;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,224 @@
+package dev.penstock.broker.cli.sources;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.penstock.broker.cli.CliRun;
+import dev.penstock.broker.cli.NewNode;
+import dev.penstock.broker.node.api.AcceptingEndpoint;
+import dev.penstock.client.DatabaseReport;
+import dev.penstock.client.DatabaseReport.Finding;
+import dev.penstock.client.Databases;
+import dev.penstock.client.PenstockClient;
+import dev.penstock.client.Sources;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A node after {@code init}, whose only source has a name of its own and a role that owns the database. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
+class FirstSourceIT {
+
+    private NewNode node;
+    private PenstockClient client;
+    private Databases databases;
+    private String url;
+
+    /** The slot is older than its publication, so the source can be added only after the doctor's fix. */
+    @BeforeAll
+    void connect(@TempDir Path home) throws Exception {
+        node = new NewNode(home);
+        client = node.client;
+        databases = client.sources().databases();
+        url = "postgresql://app@localhost:" + node.postgres.getPort() + "/shop";
+        node.sql("postgres", "create role app login replication", "create database shop owner app");
+        sql(
+                "create table orders(id bigint primary key, amount numeric)",
+                "create table other(n int)",
+                "select pg_create_logical_replication_slot('old', 'pgoutput')",
+                "insert into other values (1)",
+                "create publication pub for table orders");
+        Sources.NewSource source = new Sources.NewSource("neondb", url, "first", null, "old", "pub", List.of(), "safe");
+
+        List<Finding> failed = failed(databases.check(source));
+        assertThat(failed).extracting(Finding::check).containsExactly("slot");
+        assertThatThrownBy(() -> client.sources().add(source))
+                .hasMessageContaining(failed.get(0).found());
+        assertThat(failed(databases.fix(source, null, null))).hasSize(1);
+        assertThat(failed(databases.fix(source, failed.get(0).fix().sql(), null)))
+                .isEmpty();
+        client.sources().add(source);
+    }
+
+    @BeforeEach
+    void awaitThePublication() {
+        await().atMost(Duration.ofSeconds(60))
+                .until(() -> said("filters", "test", "--table", "public.other").contains("is not published"));
+    }
+
+    @AfterAll
+    void stop() throws IOException {
+        node.close();
+    }
+
+    private void sql(String... statements) throws SQLException {
+        node.sql(
+                "shop",
+                Stream.concat(Stream.of("set role app"), Stream.of(statements)).toArray(String[]::new));
+    }
+
+    private static List<Finding> failed(DatabaseReport report) {
+        return report.findings().stream()
+                .filter(finding -> finding.status().equals("fail"))
+                .toList();
+    }
+
+    private String said(String... arguments) {
+        CliRun run = CliRun.of(node.cli, arguments);
+        return ("exit " + run.exitCode() + " " + run.out() + run.err()).replaceAll("\\s+", " ");
+    }
+
+    @Test
+    void shouldShowTheRefusalsOfTheClusterInTheCheck() {
+        for (Sources.NewSource source : List.of(
+                new Sources.NewSource("second", url, null, null, "old", "pub", List.of()),
+                new Sources.NewSource("neondb", url, null, null, "fresh", "pub", List.of()))) {
+            List<Finding> failed = failed(databases.check(source));
+
+            assertThat(failed).extracting(Finding::check).containsExactly("source");
+            assertThatThrownBy(() -> client.sources().add(source))
+                    .hasMessageContaining(failed.get(0).found());
+        }
+    }
+
+    @Test
+    void shouldWarnOfLostDeletesUntilTheIdentityIsFull() {
+        assertThat(said("groups", "create", "large", "--where", "record.amount > 100"))
+                .contains("exit 0", "never selects the action delete", "WAL");
+        assertThat(said("sources", "replica-identity", "--table", "public.orders", "--dry-run", "--json"))
+                .contains("\"applied\":false");
+        assertThat(client.json("/v1/groups/large")).contains("\"needs_full_identity\":[\"public.orders\"]");
+
+        assertThat(said("sources", "replica-identity", "--table", "public.orders"))
+                .contains("exit 0", "ALTER TABLE", "WAL");
+
+        await().atMost(Duration.ofSeconds(60))
+                .until(() -> !client.json("/v1/groups/large").contains("warnings"));
+    }
+
+    @Test
+    void shouldSetTheIdentityOfAllTablesOrNoneAndNeverBreakWrites() throws SQLException {
+        sql(
+                "create table parts(id int primary key) partition by list (id)",
+                "create table part partition of parts default",
+                "create table listed(id int primary key, n int)",
+                "create table doubled(id int primary key, n int generated always as (2 * id) stored)",
+                "create publication theirs for table listed(id), doubled",
+                "reset role",
+                "create table not_mine(id int primary key)");
+
+        Map.of(
+                        "listed",
+                        "column list",
+                        "doubled",
+                        "generated columns",
+                        "not_mine",
+                        "must be owner",
+                        "gone",
+                        "no such table")
+                .forEach((table, cause) -> assertThatThrownBy(() -> databases.setFullIdentity(
+                                "neondb", List.of("public.parts", "public." + table), null, false))
+                        .hasMessageContaining(cause));
+
+        assertThat(databases
+                        .setFullIdentity("neondb", List.of("public.parts"), null, false)
+                        .statements())
+                .hasSize(2);
+        assertThat(databases
+                        .setFullIdentity("neondb", List.of("public.parts"), null, false)
+                        .statements())
+                .isEmpty();
+    }
+
+    @Test
+    void shouldKeepWhatAChangeDoesNotName() {
+        assertThat(said("sources", "add", "neondb", url.replace("app@", "app:second@")))
+                .contains("exit 0");
+        assertThat(said("sources", "update", "--numeric", "number")).contains("exit 0");
+
+        assertThat(client.json("/v1/resources"))
+                .contains("\"bigint\":\"safe\"", "\"numeric\":\"number\"", "\"slot\":\"old\"", "\"password\":");
+        assertThat(said("sources", "update", "neondb", url + "2")).contains("cannot change");
+        assertThat(said("sources", "update", "nobody", "--bigint", "text")).contains("there is no 'nobody'");
+    }
+
+    @Test
+    void shouldPublishTheTablesOfAFileAndNoticeWhenOneLeaves(@TempDir Path directory) throws Exception {
+        sql("create table items(id int primary key)", "reset role", "create table locked(id int primary key)");
+        Path file = directory.resolve("resources.yaml");
+        String text = "sources: [{name: neondb, url: '" + url
+                + "', slot: old, publication: pub, bigint: safe, tables: [public.items]}]\nqueues: [{name: jobs}]";
+        Files.writeString(file, text.replace("items", "locked"));
+        assertThat(said("plan", "-f", file.toString())).contains("1 problem", "must be owner");
+
+        Files.writeString(file, text);
+        assertThat(said("plan", "-f", file.toString())).contains("ADD TABLE");
+        assertThat(said("sources", "tables")).contains("public.items no");
+        assertThat(said("apply", "-f", file.toString())).contains("exit 0");
+        assertThat(said("sources", "tables")).contains("public.items yes");
+        awaitThePublication();
+        assertThat(said("plan", "-f", file.toString())).contains("No changes");
+
+        sql("alter publication pub drop table items");
+        await().atMost(Duration.ofSeconds(60))
+                .until(() -> said("plan", "-f", file.toString()).contains("ADD TABLE"));
+    }
+
+    @Test
+    void shouldReachAWebhookOnThisMachine() throws Exception {
+        try (AcceptingEndpoint endpoint = new AcceptingEndpoint()) {
+            assertThat(said("webhooks", "add", "hook", endpoint.url().replace("127.0.0.1", "localhost")))
+                    .contains("exit 0");
+            assertThat(said("webhooks", "test", "hook")).contains("exit 0");
+            assertThat(said("webhooks", "pause", "hook")).contains("exit 0");
+        }
+    }
+
+    @Test
+    void shouldFailTheTestOfASinkUntilItsTableCanBeWritten() throws SQLException {
+        node.sql("postgres", "create database reports owner app");
+        String test = "sinks add postgres copy --dry-run --table public.orders --database "
+                + url.replace("/shop", "/reports?sslmode=disable");
+        assertThat(said((test + " --create-tables").split(" "))).contains("exit 0");
+        assertThat(said((test + " --write-mode audit").split(" "))).contains("no table public.penstock_audit");
+        assertThat(said((test + " --target-table 'shop_'+metadata.table").split(" ")))
+                .contains("no table public.shop_orders");
+        assertThat(said((test + " --target-table record.amount").split(" "))).contains("exit 0");
+
+        for (List<String> faultAndFix : List.of(
+                List.of("no table public.orders", "create table orders(id bigint, note text not null)"),
+                List.of("no column \"amount\"", "alter table orders add amount numeric"),
+                List.of("grant it DELETE, INSERT, SELECT, UPDATE", "grant all on orders to app"),
+                List.of("needs a value for \"note\"", "alter table orders alter note set default ''"),
+                List.of("no unique index", "alter table orders add primary key (id)"))) {
+            assertThat(said(test.split(" "))).contains("exit 1", faultAndFix.get(0));
+            node.sql("reports", faultAndFix.get(1));
+        }
+
+        assertThat(said(test.split(" "))).contains("exit 0");
+    }
+}

@@ -1,0 +1,22 @@
+package dev.penstock.broker.expressions.transforms;
+
+import dev.penstock.broker.http.Json;
+import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.TaggedFields;
+import java.nio.charset.StandardCharsets;
+
+/** Transforms for tests, written with single quotes. */
+public final class Transforms {
+
+    private Transforms() {}
+
+    /** Returns the configuration with this transform as its only further setting. */
+    public static GroupConfig in(GroupConfig config, String json) {
+        byte[] stored = TransformJson.write(of(json)).toString().getBytes(StandardCharsets.UTF_8);
+        return config.withSettings(TaggedFields.NONE.with(GroupConfig.TRANSFORM_TAG, stored));
+    }
+
+    public static Transform of(String json) {
+        return TransformJson.read(Json.object(json.replace('\'', '"').getBytes(StandardCharsets.UTF_8)), "transform");
+    }
+}

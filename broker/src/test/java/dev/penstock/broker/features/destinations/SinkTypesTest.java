@@ -1,0 +1,95 @@
+package dev.penstock.broker.features.destinations;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.penstock.broker.engine.settings.GroupSettings;
+import dev.penstock.broker.engine.settings.Setting;
+import dev.penstock.broker.engine.settings.SinkSettings;
+import dev.penstock.broker.engine.settings.ValueType;
+import dev.penstock.broker.features.destinations.types.SinkType;
+import dev.penstock.storage.command.CommandCodec;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** What must hold for every type of sink. */
+class SinkTypesTest {
+
+    private static final List<String> MEMBERS =
+            List.of("name type stream start ordering key_columns filter backfill exclusive_backfill".split(" ", -1));
+
+    @Test
+    void shouldGiveEachSettingItsOwnNameAndTagAndAKnownLevel() {
+        assertThat(SinkTypes.ALL).map(SinkType::name).doesNotHaveDuplicates();
+        for (SinkType type : SinkTypes.ALL) {
+            Stream<String> names = Stream.of(type.settings(), SinkSettings.SHARED, GroupSettings.ALL)
+                    .flatMap(List::stream)
+                    .map(Setting::name);
+            assertThat(names).as(type.name()).doesNotHaveDuplicates().doesNotContainAnyElementsOf(MEMBERS);
+            assertThat(type.settings()).as(type.name()).map(Setting::tag).doesNotHaveDuplicates();
+            assertThat(type.settings())
+                    .allMatch(setting -> setting.isTagged() && setting.level() <= CommandCodec.FEATURE_LEVEL);
+        }
+    }
+
+    /** The command {@code sinks update} has one option for them. */
+    @Test
+    void shouldReadSettingsWithOneNameAlike() {
+        assertThat(SinkTypes.ALL.stream()
+                        .flatMap(type -> type.settings().stream())
+                        .collect(Collectors.groupingBy(
+                                Setting::name, Collectors.mapping(SinkTypesTest::form, Collectors.toSet()))))
+                .allSatisfy((name, forms) -> assertThat(forms).as(name).hasSize(1));
+    }
+
+    private static String form(Setting<?> setting) {
+        ValueType<?> type = setting.type();
+        return setting.option() + " " + (type.argument() == ValueType.Argument.WORD ? type.label() : type.argument());
+    }
+
+    @Test
+    void shouldLoadNoClientLibraryToListTheTypes() throws ReflectiveOperationException {
+        RecordingLoader loader = new RecordingLoader();
+
+        List<?> types = (List<?>)
+                loader.loadClass(SinkTypes.class.getName()).getField("ALL").get(null);
+        for (Object type : types) {
+            assertThat(loader.loadClass(SinkType.class.getName())
+                            .getMethod("settings")
+                            .invoke(type))
+                    .isNotNull();
+        }
+
+        assertThat(loader.asked)
+                .contains(Setting.class.getName())
+                .noneMatch(name -> name.startsWith("org.apache.kafka.") || name.startsWith("org.postgresql."));
+    }
+
+    /** Defines our own classes again, and so is asked for every class that they need. */
+    private static final class RecordingLoader extends ClassLoader {
+
+        private final List<String> asked = new ArrayList<>();
+
+        RecordingLoader() {
+            super(SinkTypesTest.class.getClassLoader());
+        }
+
+        @Override
+        protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+            asked.add(name);
+            if (!name.startsWith("dev.penstock.") || findLoadedClass(name) != null) {
+                return super.loadClass(name, resolve);
+            }
+            try (InputStream in = getResourceAsStream(name.replace('.', '/') + ".class")) {
+                byte[] bytes = in.readAllBytes();
+                return defineClass(name, bytes, 0, bytes.length);
+            } catch (IOException e) {
+                throw new ClassNotFoundException(name, e);
+            }
+        }
+    }
+}

@@ -1,0 +1,349 @@
+package dev.penstock.broker.features.destinations;
+
+import static dev.penstock.broker.features.destinations.MemorySinkType.PASSWORD;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.penstock.broker.base.ports.ErrorCode;
+import dev.penstock.broker.base.ports.Refused;
+import dev.penstock.broker.base.secrets.MasterKey;
+import dev.penstock.broker.engine.events.Events;
+import dev.penstock.broker.engine.settings.SettingCodec;
+import dev.penstock.broker.engine.settings.SettingValues;
+import dev.penstock.broker.engine.settings.SinkFields;
+import dev.penstock.broker.engine.sinks.SinkTask;
+import dev.penstock.broker.engine.sinks.SteppedSinks;
+import dev.penstock.sinks.Outcome;
+import dev.penstock.sinks.SinkBatch;
+import dev.penstock.storage.command.CommandCodec;
+import dev.penstock.storage.model.GroupChange;
+import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.StartPosition;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Stored sinks with their runner, in virtual time. Only the sink with the name {@code hanging} has a real thread. */
+class StoredSinksTest implements SinkObserver {
+
+    private static final String MASTER_KEY = "a master key of 32 characters or more";
+
+    private final SteppedSinks stepped = new SteppedSinks(CommandCodec.FEATURE_LEVEL);
+    private final Events events = Events.open(stepped.log);
+    private final MemorySinkType type = new MemorySinkType();
+    private final SinkService service = service(stepped, MASTER_KEY);
+    private final StoredSinks sinks = new StoredSinks(service, stepped.log, this, stepped.wallClock);
+    private final ExecutorService thread = SinkTask.newThread("hanging");
+    private final List<String> counted = new ArrayList<>();
+    private Set<String> disabled = Set.of();
+    private SinkTask task;
+
+    @BeforeEach
+    void start() {
+        run(sinks);
+    }
+
+    private void run(StoredSinks catalog) {
+        task = stepped.newTask(catalog, () -> 0.5, 100, name -> name.equals("hanging") ? thread : stepped.newThread());
+        task.start();
+    }
+
+    /** Runs the same state under another cluster id. */
+    private void restoreAs(String cluster) {
+        var unused = task.drain();
+        stepped.pass(2_000);
+        SinkDestinations old = service.destinations();
+        SinkDestinations destinations = new SinkDestinations(old.types(), old.ports(), old.codec(), cluster);
+        run(new StoredSinks(
+                new SinkService(stepped.groups.service(), stepped.log, destinations),
+                stepped.log,
+                this,
+                stepped.wallClock));
+    }
+
+    @AfterEach
+    void stopThread() {
+        thread.shutdownNow();
+    }
+
+    @Override
+    public void sent(String sink, int accepted, int rejected, int failed, long millis) {
+        counted.add(sink + " " + accepted + " " + rejected + " " + failed);
+    }
+
+    @Override
+    public void existing(Set<String> all, Set<String> disabledNow) {
+        disabled = disabledNow;
+    }
+
+    private SinkService service(SteppedSinks on, String masterKey) {
+        SettingCodec codec = new SettingCodec(on.log::hasFeatureLevel, Optional.of(new MasterKey(masterKey)));
+        return new SinkService(
+                on.groups.service(), on.log, new SinkDestinations(List.of(type), MemorySinkType.PORTS, codec, "demo"));
+    }
+
+    private SettingValues values(Map<String, Object> members) {
+        return SettingValues.read(type.settings(), new ObjectMapper().<JsonNode>valueToTree(members));
+    }
+
+    private SinkService.Wanted wanted(String name, String host, String password) {
+        GroupConfig group =
+                new GroupConfig.Builder().ordering(GroupConfig.Ordering.KEY).build();
+        return new SinkService.Wanted(
+                name, "main", type, group, values(Map.of("endpoint", "mem://" + host, "password", password)));
+    }
+
+    private boolean add(String name, String host, String password) {
+        boolean existed = service.create(wanted(name, host, password), new StartPosition.Earliest())
+                .join()
+                .existed();
+        stepped.run();
+        return existed;
+    }
+
+    private void update(SinkService by, String name, Map<String, Object> members) {
+        GroupChange none = new GroupChange.Builder().build();
+        by.update(name, new SinkService.Change(stepped.group(name).id(), none, values(members)))
+                .join();
+    }
+
+    private SinkFields fields(String name) {
+        return SinkFields.of(stepped.group(name).config());
+    }
+
+    private SinkStatus status(String name) {
+        return sinks.seen(stepped.group(name));
+    }
+
+    @Test
+    void shouldWriteToEachDestinationAndStoreNoSecretInPlainText() {
+        events.insert(Events.ORDERS, 2);
+        add("one", "a", PASSWORD);
+        add("two", "b", PASSWORD);
+        events.insert(Events.CUSTOMERS, 1);
+        stepped.run();
+
+        assertThat(type.offsets("a")).containsExactly(0L, 1L, 2L).isEqualTo(type.offsets("b"));
+        assertThat(stepped.group("one").unsettledRows()).isZero();
+        assertThat(stepped.group("one").config().settings().get(11))
+                .asString(StandardCharsets.ISO_8859_1)
+                .contains("mem://a")
+                .doesNotContain(PASSWORD);
+    }
+
+    @Test
+    void shouldDisableASinkWithAWrongPasswordUntilItsGroupIsResumed() {
+        events.insert(Events.ORDERS, 2);
+        add("one", "a", "hunter2");
+        stepped.pass(2_000);
+
+        assertThat(fields("one").disabled()).isEqualTo("the password *** is wrong");
+        assertThat(disabled).containsExactly("one");
+        assertThat(add("one", "a", "hunter2")).as("the same sink exists").isTrue();
+
+        update(service, "one", Map.of("password", PASSWORD));
+        stepped.groups
+                .service()
+                .update("one", new GroupChange.Builder().paused(false).build())
+                .join();
+        stepped.pass(2_000);
+
+        assertThat(fields("one").disabled()).isEmpty();
+        assertThat(disabled).isEmpty();
+        assertThat(type.offsets("a")).containsExactly(0L, 1L);
+        assertThat(type.batches("a").get(0).deliveries()).isOne();
+    }
+
+    @Test
+    void shouldNotCallASinkDisabledThatAnOperatorHasPaused() {
+        events.insert(Events.ORDERS, 1);
+        add("one", "a", "hunter2");
+        add("two", "b", "hunter2");
+        stepped.pass(2_000);
+
+        service.pause("one", true).join();
+        stepped.pass(1_000);
+
+        assertThat(disabled).containsExactly("two");
+        assertThat(stepped.group("one").paused()).isTrue();
+    }
+
+    @Test
+    void shouldSayWhyASinkFailsUntilItIsMoved() {
+        events.insert(Events.ORDERS, 2);
+        add("one", "down", PASSWORD);
+        stepped.pass(100_000);
+
+        assertThat(status("one").failure()).isEqualTo("java.io.IOException: no route to mem://me:***@down");
+        assertThat(fields("one").failingSinceWallMillis()).isPositive();
+        assertThat(counted).containsOnly("one 0 0 2");
+
+        update(service, "one", Map.of("endpoint", "mem://a"));
+        stepped.run();
+
+        assertThat(type.offsets("a")).containsExactly(0L, 1L);
+        assertThat(status("one")).isEqualTo(new SinkStatus("mem://a", "", "", false, 0));
+        assertThat(fields("one").failingSinceWallMillis()).isZero();
+    }
+
+    @Test
+    void shouldGiveUpAnInvalidEventAtOnceAndRetryARejectedOne() {
+        type.verdict = event -> switch ((int) event.offset()) {
+            case 1 -> Outcome.invalid("the limit is 1 MB");
+            case 3 -> Outcome.rejected("its parent is missing");
+            default -> Outcome.ACCEPTED;
+        };
+        events.insert(Events.ORDERS, 4);
+
+        add("one", "a", PASSWORD);
+
+        assertThat(stepped.group("one").config().maxDeliveries()).isZero();
+        assertThat(stepped.group("one").exhausted()).isOne();
+        assertThat(stepped.group("one").delayed()).isOne();
+        assertThat(counted).startsWith("one 2 2 0");
+    }
+
+    @Test
+    void shouldTellASinkWhereItsGroupStands() {
+        type.verdict = event -> event.offset() == 2 ? Outcome.rejected("not yet") : Outcome.ACCEPTED;
+        events.insert(Events.ORDERS, 3);
+        add("one", "a", PASSWORD);
+        events.insert(Events.CUSTOMERS, 1);
+        stepped.run();
+        service.delete("one").join();
+        add("one", "b", PASSWORD);
+
+        assertThat(type.batches("a")).map(SinkBatch::lowWatermark).containsExactly(0L, 2L);
+        SinkBatch.Origin first = type.batches("a").get(0).origin();
+        SinkBatch.Origin again = type.batches("b").get(0).origin();
+        assertThat(again.stream()).isNotEmpty().isEqualTo(first.stream());
+        assertThat(again.group()).isNotEqualTo(first.group());
+    }
+
+    @Test
+    void shouldBeAnotherGroupToTheDestinationAfterARestore() {
+        events.insert(Events.ORDERS, 1);
+        add("one", "a", PASSWORD);
+
+        restoreAs("restored");
+        events.insert(Events.ORDERS, 1);
+        stepped.pass(2_000);
+
+        assertThat(type.batches("a"))
+                .map(batch -> batch.origin().group())
+                .hasSize(2)
+                .doesNotHaveDuplicates();
+    }
+
+    @Test
+    void shouldStopOnceAfterARestoreIfOffsetsAreVersions() {
+        type.versioned = true;
+        events.insert(Events.ORDERS, 1);
+        add("one", "a", PASSWORD);
+
+        restoreAs("restored");
+        events.insert(Events.ORDERS, 1);
+        stepped.pass(2_000);
+
+        assertThat(type.offsets("a")).containsExactly(0L);
+        assertThat(disabled).containsExactly("one");
+        assertThat(fields("one").disabled()).contains("restored from a backup", "delete the indexes");
+
+        service.pause("one", false).join();
+        stepped.pass(2_000);
+
+        assertThat(type.offsets("a")).containsExactly(0L, 1L);
+    }
+
+    @Test
+    void shouldKeepAGapUntilItIsAccepted() {
+        add("one", "a", PASSWORD);
+        add("two", "b", PASSWORD);
+        events.insert(Events.ORDERS, 1);
+        events.gap();
+        events.insert(Events.ORDERS, 1);
+        stepped.pass(2_000);
+
+        service.acceptGap("one").join();
+
+        assertThat(type.offsets("a")).containsExactly(0L, 1L, 2L);
+        assertThat(fields("one").gap()).isEmpty();
+        assertThat(fields("two").gap()).map(SinkFields.Gap::offset).hasValue(1L);
+    }
+
+    @Test
+    void shouldShowACallThatHangsWhileOthersGoOn() {
+        CompletableFuture<Outcome> socket = new CompletableFuture<>();
+        type.verdict = event -> Thread.currentThread().getName().equals("hanging") ? socket.join() : Outcome.ACCEPTED;
+        events.insert(Events.ORDERS, 1_000);
+        add("hanging", "a", PASSWORD);
+        add("two", "b", PASSWORD);
+        await().until(() -> !type.batches("a").isEmpty());
+        long held = stepped.memory.bytes();
+        assertThat(status("hanging").hangs()).isFalse();
+
+        for (int i = 0; i < 4; i++) {
+            events.insert(Events.ORDERS, 1_000);
+            stepped.pass(10_000);
+        }
+
+        assertThat(status("hanging").hangs()).isTrue();
+        assertThat(type.offsets("b")).hasSize(5_000);
+        assertThat(type.batches("a")).hasSize(1);
+        assertThat(stepped.memory.bytes()).isPositive().isLessThanOrEqualTo(held);
+
+        socket.complete(Outcome.ACCEPTED);
+        CompletableFuture.runAsync(() -> {}, thread).join();
+        stepped.pass(1_000);
+
+        assertThat(status("hanging").hangs()).isFalse();
+    }
+
+    @Test
+    void shouldSendNothingWithAnotherMasterKeyUntilTheSecretIsSetAgain() {
+        events.insert(Events.ORDERS, 1);
+        service(stepped, "another master key, which is long enough")
+                .create(wanted("one", "a", PASSWORD), new StartPosition.Earliest())
+                .join();
+        stepped.pass(2_000);
+
+        assertThat(status("one").fault()).contains("'password' of sink one", "another master key");
+        assertThat(type.offsets("a")).isEmpty();
+        stepped.log.lead(false);
+        stepped.run();
+        assertThat(status("one").fault()).as("on a follower").isEmpty();
+        stepped.log.lead(true);
+
+        update(service, "one", Map.of("password", PASSWORD));
+        stepped.run();
+
+        assertThat(type.offsets("a")).containsExactly(0L);
+    }
+
+    @Test
+    void shouldCreateNoSinkDuringAnUpgrade() {
+        SinkService upgrading = service(new SteppedSinks(4), MASTER_KEY);
+
+        assertThatThrownBy(() -> upgrading.create(wanted("one", "a", PASSWORD), new StartPosition.Earliest()))
+                .isInstanceOfSatisfying(
+                        Refused.class, refused -> assertThat(refused.code()).isEqualTo(ErrorCode.UPGRADE_UNFINISHED));
+    }
+
+    @Test
+    void shouldNotGiveAwayASecretByHidingItWhereItIsShownAnyway() {
+        Secrets secrets = new Secrets(values(Map.of("endpoint", "mem://shop", "password", "shop")), "mem://shop");
+
+        assertThat(secrets.hideIn("database shop is down")).isEqualTo("database shop is down");
+    }
+}

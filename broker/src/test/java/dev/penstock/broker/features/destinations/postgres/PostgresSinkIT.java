@@ -1,0 +1,283 @@
+package dev.penstock.broker.features.destinations.postgres;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.broker.protocols.sqs.QueueCluster;
+import dev.penstock.replicator.flow.TestCertificate;
+import java.io.IOException;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Postgres sinks on real nodes, from one database to another of the same server. */
+@Tag("slow")
+class PostgresSinkIT {
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+    /** Both databases have these. */
+    private static final String TYPES = """
+            create type mood as enum ('sad', 'very "happy"');
+            create type pair as (a int, b text, j jsonb, ns numeric[]);
+            create extension hstore; create extension citext
+            """;
+
+    /** Each line has a type, and after bars its values. */
+    private static final String VALUES = """
+            bigint | 9223372036854775807 | -9007199254740993 | 0
+            numeric | 1.500 | NaN | -Infinity | 123456789012345678901234567890.000000000000000000001
+            numeric(7,2) | 19.9
+            real | 0.1 | 16777217 | NaN
+            float8 | -0 | NaN | -Infinity | 1e-320 | 0.30000000000000004
+            boolean | t | f
+            char(5) | ab
+            varchar(9) | Zo\u00eb \ud83d\ude00 | NULL | "a\\b'
+            bytea | \\x00ff10 | \\x
+            bit(4) | 1010
+            date | 0044-03-15 BC | infinity | 5874897-12-31
+            time | 24:00:00
+            timetz | 12:34:56.789+05:30
+            timestamp | 294276-12-31 23:59:59.999999 | 0044-03-15 12:00:00 BC | -infinity
+            timestamptz | 2024-02-29 08:04:56.789123+01 | 0001-01-01 00:00:00+00 BC | infinity
+            interval | 1 year 2 mons 3 days 04:05:06.789 | -1 day +02:00 | -1 year -2 days -03:00
+            uuid | a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11
+            json | null | {"b" : 1,  "b":1e400, "c":"\\u0000,:]"} | "text" | [ ]
+            jsonb | null | "null" | {"a": null, "b": 1.10} | [[1], [2]]
+            xml | <a b="1">x</a>
+            money | -1234.5
+            inet | 192.168.1.5/24
+            point | (1.5,-2)
+            tsvector | a:1A cat:2
+            int4range | [1,5) | empty
+            tstzrange | [2024-01-01 00:00:00+00,infinity)
+            int4multirange | {[1,3),[5,7)}
+            int[] | {1,NULL,3} | {} | {{1,2},{3,4}}
+            text[] | {a,"b c","NULL",NULL,"q\\"uote","back\\\\slash",""}
+            numeric(5,2)[] | {1.1,NaN}
+            bytea[] | {"\\\\xdead"}
+            jsonb[] | {"null",NULL,"[1, 2]","{\\"a\\": 1}"}
+            box[] | {(1,1),(0,0);(3,3),(2,2)}
+            int2vector | 1 2 3
+            mood | very "happy"
+            mood[] | {sad,NULL}
+            pair | (1,"q,""w",null,"{1.0}") | (,"",,) | (,,,)
+            pair[] | {"(1,x,,)",NULL}
+            hstore | a=>1, b=>NULL, "c d"=>"x\\"y"
+            citext | MiXed
+            only_at_source | on
+            short_code | abc
+            """;
+
+    private static QueueCluster cluster;
+    private static int follower;
+
+    @BeforeAll
+    static void start() throws Exception {
+        cluster = new QueueCluster();
+        follower = (cluster.leader() + 1) % 3;
+        cluster.sql(
+                "create database reports",
+                TYPES,
+                "create type only_at_source as enum ('on'); create domain short_code as varchar(3)",
+                "alter default privileges grant select on tables to " + QueueCluster.ROLE,
+                // A role's own settings must not change how values are read.
+                "alter database reports set intervalstyle = 'sql_standard'");
+        query("reports", TYPES + "; select 1");
+    }
+
+    @AfterAll
+    static void stop() throws IOException {
+        cluster.close();
+    }
+
+    /** Returns the first column of the last statement's rows. */
+    private static List<String> query(String database, String statements) throws SQLException {
+        try (Connection connection = cluster.connect(database);
+                Statement sql = connection.createStatement()) {
+            boolean hasRows = sql.execute("set intervalstyle = postgres; " + statements);
+            while (!hasRows) {
+                hasRows = sql.getMoreResults();
+            }
+            List<String> values = new ArrayList<>();
+            for (ResultSet row = sql.getResultSet(); row.next(); ) {
+                values.add(row.getString(1));
+            }
+            return values;
+        }
+    }
+
+    private static String url(String database) {
+        return cluster.url().replaceFirst("//.*@", "//postgres:hunter2@").replaceFirst("/postgres$", "/" + database);
+    }
+
+    /** @param members further members, in which a single quote stands for a double quote */
+    private static ObjectNode sink(String name, String url, String members) throws IOException {
+        return ((ObjectNode) JSON.readTree("{" + members.replace('\'', '"') + "}"))
+                .put("name", name)
+                .put("type", "postgres")
+                .put("database", url);
+    }
+
+    private static String post(String path, Object body, int status) throws Exception {
+        HttpResponse<String> response = cluster.send(follower, "POST", path, body.toString());
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(status);
+        assertThat(response.body()).doesNotContain("hunter2");
+        return response.body();
+    }
+
+    private static void publish(String table) throws SQLException {
+        cluster.sql("alter publication penstock add table " + table);
+    }
+
+    private static void awaitRows(String sink, String table, List<String> expected) {
+        await().atMost(PATIENCE)
+                .ignoreException(org.postgresql.util.PSQLException.class)
+                .untilAsserted(() -> assertThat(rows("reports", table))
+                        .as(cluster.get(follower, "/v1/sinks/" + sink))
+                        .isEqualTo(expected));
+    }
+
+    private static List<String> rows(String database, String table) throws SQLException {
+        return query(database, "select whole::text collate \"C\" from " + table + " whole order by 1");
+    }
+
+    @Test
+    void shouldCreateATableAndCopyEveryTypeExactly() throws Exception {
+        List<String[]> columns =
+                VALUES.lines().map(line -> line.split(" \\| ", -1)).toList();
+        cluster.sql(IntStream.range(0, columns.size())
+                .mapToObj(i -> "c" + i + " " + columns.get(i)[0])
+                .collect(Collectors.joining(", ", "create table typed (id int primary key, ", ")")));
+        publish("typed");
+        post(
+                "/v1/sinks",
+                sink("typed", url("reports"), "'create_tables':true,'filter':{'tables':['public.typed']}"),
+                201);
+
+        for (int id = 1; id <= 6; id++) {
+            int row = id;
+            cluster.sql(columns.stream()
+                    .map(values -> row < values.length ? "'" + values[row].replace("'", "''") + "'" : "null")
+                    .collect(Collectors.joining(", ", "insert into typed values (" + id + ", ", ")")));
+        }
+
+        awaitRows("typed", "typed", rows("postgres", "typed"));
+        List<String> types = new ArrayList<>(query("postgres", typesOf("typed")));
+        types.replaceAll(type -> type.replace("only_at_source", "text").replace("short_code", "character varying(3)"));
+        assertThat(query("reports", typesOf("typed"))).isEqualTo(types);
+    }
+
+    private static String typesOf(String table) {
+        return "select format_type(atttypid, atttypmod) from pg_attribute where attrelid = '" + table
+                + "'::regclass and attnum > 0 order by attnum";
+    }
+
+    @Test
+    void shouldFollowATransformAlsoForLargeValuesThatItReadsFromTheSource() throws Exception {
+        cluster.sql("""
+                create table users (org text, id int, hash text, pin int, bio text, cv text, n int, primary key (id, org));
+                alter table users alter hash set storage external, alter bio set storage external,
+                  alter cv set storage external;
+                insert into users select 'a', n, repeat('h', 3000), 1, repeat('b', 3000), repeat('c', 3000), 0
+                  from generate_series(1, 2) n
+                """);
+        publish("users");
+        post("/v1/sinks", sink("users", url("reports"), """
+                'create_tables':true,'target_schema':'crm','filter':{'tables':['public.users']},
+                'transform':{'exclude':{'public.users':['hash']},'mask':{'public.users':['pin','cv']},
+                  'rename':{'public.users':{'id':'user id','bio':'about'}}}
+                """).put("target_table", "'all_' + metadata.table"), 201);
+
+        cluster.sql("update users set n = 1 where id = 1", "update users set id = 3 where id = 2");
+
+        String about = "b".repeat(3000);
+        awaitRows("users", "crm.all_users", List.of("(a,1,***," + about + ",***,1)", "(a,3,***," + about + ",***,0)"));
+        assertThat(query(
+                        "reports",
+                        "select pg_get_constraintdef(oid) from pg_constraint where conname = 'all_users_pkey'"))
+                .containsExactly("PRIMARY KEY (\"user id\", org)");
+    }
+
+    @Test
+    void shouldMakeADeadLetterOfABadRowAndStopAtANewColumnUntilItExists() throws Exception {
+        cluster.sql("create table stock (id int primary key, amount text)");
+        query("reports", "create table stock (id int primary key, amount int); select 1");
+        publish("stock");
+        post("/v1/sinks", sink("stock", url("reports"), "'filter':{'tables':['public.stock']}"), 201);
+
+        cluster.sql("insert into stock values (1, '1'), (2, 'many'), (3, '3')");
+        awaitRows("stock", "stock", List.of("(1,1)", "(3,3)"));
+        cluster.sql("alter table stock add shelf text", "insert into stock values (4, '4', 'top')");
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(cluster.get(follower, "/v1/sinks/stock"))
+                        .contains("\"state\":\"disabled\"", "no column \\\"shelf\\\"", "\"dead_letters\":1"));
+
+        query("reports", "alter table stock add shelf text; select 1");
+        post("/v1/sinks/stock/resume", "", 200);
+        awaitRows("stock", "stock", List.of("(1,1,)", "(3,3,)", "(4,4,top)"));
+    }
+
+    @Test
+    void shouldRefuseItsOwnSourceUnderAnotherName() throws Exception {
+        String own = url("postgres").replace("127.0.0.1", "localhost");
+
+        assertThat(post("/v1/sinks/test", sink("own", own, ""), 200)).contains("\"ok\":false", "feed back");
+        assertThat(post("/v1/sinks/test", sink("own", own, "'target_schema':'copy','create_tables':true"), 200))
+                .contains("\"ok\":true");
+    }
+
+    @Test
+    void shouldVerifyTheServerAndLogInWithThePasswordOfTheUrl(@TempDir Path directory) throws Exception {
+        TestCertificate certificate = TestCertificate.make(directory, "EC", "dns:localhost");
+        requireTlsAndPassword(certificate);
+        String byAddress = url("reports").replace("postgres:", "copier:") + "?channel_binding=require";
+        String byName = byAddress.replace("127.0.0.1", "localhost");
+        String pem = certificate.certificatePem;
+
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(test(byName, pem)).contains("\"ok\":true"));
+        assertThat(test(byAddress + "&sslmode=require", null)).contains("\"ok\":true");
+        assertThat(test(byAddress + "&sslmode=require", pem)).contains("\"ok\":true");
+        assertThat(test(byAddress, pem)).contains("is for another host");
+        assertThat(test(byName + "&sslmode=verify-full", null)).contains("is not trusted", "tls_ca");
+        assertThat(test(byName.replace("hunter2", "hunter22"), pem))
+                .contains("password authentication failed", "correct the settings");
+    }
+
+    private static String test(String url, String authorities) throws Exception {
+        ObjectNode sink = sink("tls", url, "'target_schema':'tls','create_tables':true");
+        return post("/v1/sinks/test", authorities == null ? sink : sink.put("tls_ca", authorities), 200);
+    }
+
+    private static void requireTlsAndPassword(TestCertificate certificate) throws Exception {
+        Path data = Path.of(query("postgres", "show data_directory").get(0));
+        Files.writeString(data.resolve("server.crt"), certificate.certificatePem);
+        Path key = Files.writeString(data.resolve("server.key"), certificate.keyPem);
+        Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-------"));
+        Path rules = data.resolve("pg_hba.conf");
+        Files.writeString(rules, "hostssl all copier all scram-sha-256\n" + Files.readString(rules));
+        cluster.sql(
+                "create role copier login superuser password 'hunter2'",
+                "alter system set ssl = on",
+                "select pg_reload_conf()");
+    }
+}

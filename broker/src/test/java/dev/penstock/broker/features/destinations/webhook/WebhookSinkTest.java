@@ -1,0 +1,61 @@
+package dev.penstock.broker.features.destinations.webhook;
+
+import dev.penstock.broker.base.httpclient.EndpointRequest;
+import dev.penstock.broker.base.httpclient.EndpointResponse;
+import dev.penstock.sinks.Sink;
+import dev.penstock.sinks.SinkContract;
+import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+
+class WebhookSinkTest extends SinkContract {
+
+    private final List<Long> stored = new ArrayList<>();
+    private boolean reachable = true;
+
+    private Sink sinkTo(String url) {
+        Endpoint endpoint =
+                SteppedWebhooks.change(url, 1_000, 100, 1).unsaved("/s", SigningSecret.create(new SecureRandom()));
+        return new WebhookSink(
+                endpoint,
+                request -> CompletableFuture.completedFuture(respond(request)),
+                Clock.systemUTC(),
+                attempt -> {});
+    }
+
+    private EndpointResponse respond(EndpointRequest request) {
+        if (!reachable) {
+            return EndpointResponse.failed("the connection was refused", 1);
+        }
+        boolean gone = request.url().getPath().equals("/gone");
+        if (!gone && !new String(request.body(), StandardCharsets.UTF_8).contains("penstock:test")) {
+            UnreliableEndpoint.events(request, 2).forEach(offset -> stored.add(Long.valueOf(offset)));
+        }
+        return new EndpointResponse(gone ? 410 : 200, "", OptionalLong.empty(), Map.of(), new byte[0], 1);
+    }
+
+    @Override
+    protected Sink newSink() {
+        return sinkTo("https://example.com/hook");
+    }
+
+    @Override
+    protected Sink newMisconfiguredSink() {
+        return sinkTo("https://example.com/gone");
+    }
+
+    @Override
+    protected List<Long> storedOffsets() {
+        return stored;
+    }
+
+    @Override
+    protected void setReachable(boolean changed) {
+        reachable = changed;
+    }
+}

@@ -1,0 +1,215 @@
+package dev.penstock.broker.features.destinations.webhook;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import dev.penstock.broker.base.httpclient.EndpointRequest;
+import dev.penstock.broker.engine.events.Events;
+import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.StartPosition;
+import dev.penstock.storage.model.Webhook;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
+
+class WebhookSinksTest {
+
+    private final ServedWebhooks webhooks = new ServedWebhooks();
+
+    @AfterEach
+    void close() {
+        webhooks.close();
+    }
+
+    private WebhookService.Issued create(Webhook.Format format, int batchSize) {
+        return create(webhooks, format, batchSize);
+    }
+
+    private static WebhookService.Issued create(ServedWebhooks webhooks, Webhook.Format format, int batchSize) {
+        WebhookChange settings = new WebhookChange(
+                Optional.of(URI.create("https://example.com/hook")),
+                Optional.empty(),
+                Optional.of(format),
+                OptionalLong.empty(),
+                OptionalInt.of(batchSize),
+                OptionalInt.empty(),
+                Map.of("authorization", "Bearer t0ken"),
+                Optional.empty(),
+                Optional.empty());
+        return webhooks.service
+                .create("hook", "main", new StartPosition.Earliest(), GroupConfig.defaults(), settings)
+                .join();
+    }
+
+    private EndpointRequest next() {
+        await().atMost(Duration.ofSeconds(30)).until(() -> !webhooks.requests.isEmpty());
+        return webhooks.requests.remove();
+    }
+
+    private static List<String> signatures(EndpointRequest request) {
+        return List.of(
+                String.valueOf(request.headers().get("webhook-signature")).split(" "));
+    }
+
+    private static String signature(EndpointRequest request, SigningSecret secret) {
+        Map<String, String> signed = SigningSecret.headers(
+                header(request, "webhook-id"),
+                Long.parseLong(header(request, "webhook-timestamp")),
+                request.body(),
+                List.of(secret));
+        return Objects.requireNonNull(signed.get("webhook-signature"));
+    }
+
+    private static String header(EndpointRequest request, String name) {
+        return Objects.requireNonNull(request.headers().get(name), name);
+    }
+
+    @Test
+    void shouldSendASignedEventAndAcknowledgeIt() {
+        SigningSecret secret = create(Webhook.Format.NATIVE, 1).secret();
+        webhooks.events.insert(Events.ORDERS, 1);
+
+        EndpointRequest request = next();
+
+        assertThat(request.headers())
+                .containsEntry("authorization", "Bearer t0ken")
+                .containsEntry("content-type", "application/json");
+        String body = new String(request.body(), StandardCharsets.UTF_8);
+        assertThat(body).startsWith("{\"id\":\"" + header(request, "webhook-id") + "\"");
+        assertThat(signatures(request)).containsExactly(signature(request, secret));
+        await().atMost(Duration.ofSeconds(30))
+                .until(() -> webhooks.service.describe("hook").group().lowWatermark() == 1);
+        assertThat(webhooks.sinks.attempts("hook"))
+                .singleElement()
+                .satisfies(attempt -> assertThat(attempt.status()).isEqualTo(200));
+    }
+
+    @Test
+    void shouldSignWithBothSecretsAfterARotation() {
+        SigningSecret old = create(Webhook.Format.NATIVE, 1).secret();
+        SigningSecret now = webhooks.service.rotate("hook", 60_000).join().secret();
+
+        EndpointRequest request = tested();
+
+        assertThat(signatures(request)).containsExactly(signature(request, now), signature(request, old));
+        SigningSecret last = webhooks.service.rotate("hook", 0).join().secret();
+        EndpointRequest later = tested();
+        assertThat(signatures(later)).containsExactly(signature(later, last));
+    }
+
+    private EndpointRequest tested() {
+        assertThat(webhooks.sinks.test("hook").join().status()).isEqualTo(200);
+        return next();
+    }
+
+    @Test
+    void shouldSendSeveralEventsAsOneArray() {
+        create(Webhook.Format.CLOUDEVENTS, 5);
+        webhooks.events.insert(Events.ORDERS, 3);
+
+        EndpointRequest request = next();
+
+        assertThat(request.headers()).containsEntry("content-type", "application/cloudevents-batch+json");
+        assertThat(new String(request.body(), StandardCharsets.UTF_8))
+                .startsWith("[{")
+                .contains("\"source\":\"/penstock/demo/main\"");
+        assertThat(header(request, "webhook-id")).matches("[0-9A-Z]{26}_[0-9a-f]{16}");
+    }
+
+    @Test
+    void shouldDisableAnEndpointThatIsGoneAndGoOnWhereItStood() {
+        webhooks.status = 410;
+        create(Webhook.Format.NATIVE, 1);
+        webhooks.events.insert(Events.ORDERS, 1);
+        String first = header(next(), "webhook-id");
+
+        await().atMost(Duration.ofSeconds(30)).until(() -> webhooks.disabled.contains("hook"));
+        WebhookService.Shown disabled = webhooks.service.describe("hook");
+        assertThat(disabled.group().group().paused()).isTrue();
+        assertThat(disabled.webhook().disabled()).contains("410");
+
+        webhooks.status = 200;
+        webhooks.requests.clear();
+        webhooks.service.pause("hook", false).join();
+        webhooks.log.advance(5_000);
+        assertThat(next().headers()).containsEntry("webhook-id", first);
+        assertThat(webhooks.service.describe("hook").webhook().disabled()).isEmpty();
+    }
+
+    @Test
+    void shouldDisableAnEndpointThatFailsForTooLong() {
+        try (ServedWebhooks impatient = new ServedWebhooks(0)) {
+            impatient.status = 500;
+            create(impatient, Webhook.Format.NATIVE, 1);
+            impatient.events.insert(Events.ORDERS, 1);
+
+            await().atMost(Duration.ofSeconds(30)).until(() -> impatient.disabled.contains("hook"));
+            assertThat(impatient.service.describe("hook").webhook().disabled()).contains("no request succeeded since");
+        }
+    }
+
+    @Test
+    void shouldBeUsableAgainAfterAChangeOfTheMasterKey() {
+        create(Webhook.Format.NATIVE, 1);
+        WebhookService changed = webhooks.service("another master key of 32 characters");
+
+        assertThat(changed.list()).singleElement().satisfies(shown -> {
+            assertThat(shown.headers()).isEmpty();
+            assertThat(shown.fault()).contains("headers", "cluster.master_key");
+        });
+        ListAppender<ILoggingEvent> logged = new ListAppender<>();
+        logged.start();
+        Logger logger = (Logger) LoggerFactory.getLogger(WebhookService.class);
+        logger.setLevel(Level.ERROR);
+        logger.addAppender(logged);
+        assertThat(changed.current().active()).isEmpty();
+        assertThat(changed.current().active()).isEmpty();
+        logger.detachAppender(logged);
+        assertThat(logged.list).hasSize(1);
+        changed.rotate("hook", 60_000).join();
+        WebhookChange headers = new WebhookChange(
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                OptionalLong.empty(),
+                OptionalInt.empty(),
+                OptionalInt.empty(),
+                Map.of("authorization", "Bearer t0ken"),
+                Optional.empty(),
+                Optional.empty());
+        changed.update("hook", headers).join();
+        assertThat(changed.current().active())
+                .singleElement()
+                .satisfies(endpoint -> assertThat(endpoint.headers()).containsKey("authorization"));
+        assertThat(changed.describe("hook").fault()).isEmpty();
+    }
+
+    @Test
+    void shouldSendNothingWhilePausedOrToADeletedWebhook() {
+        create(Webhook.Format.NATIVE, 1);
+        webhooks.service.pause("hook", true).join();
+        webhooks.events.insert(Events.ORDERS, 1);
+        assertThat(webhooks.requests).isEmpty();
+
+        webhooks.service.pause("hook", false).join();
+        next();
+        webhooks.service.delete("hook").join();
+        webhooks.events.insert(Events.ORDERS, 1);
+
+        assertThat(webhooks.service.list()).isEmpty();
+        assertThat(webhooks.requests).isEmpty();
+    }
+}

@@ -1,0 +1,212 @@
+package dev.penstock.broker.features.health;
+
+import static dev.penstock.broker.base.status.Statuses.GIB;
+import static dev.penstock.broker.base.status.Statuses.NOW_MILLIS;
+import static dev.penstock.broker.base.status.Statuses.candidate;
+import static dev.penstock.broker.base.status.Statuses.follower;
+import static dev.penstock.broker.base.status.Statuses.leader;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.penstock.broker.base.alerts.AlertCode;
+import dev.penstock.broker.base.alerts.AlertList;
+import dev.penstock.broker.base.alerts.ClusterView;
+import dev.penstock.broker.base.alerts.Finding;
+import dev.penstock.broker.base.alerts.Severity;
+import dev.penstock.broker.base.status.SourceMeasures;
+import dev.penstock.broker.base.status.Statuses;
+import dev.penstock.broker.features.groups.GroupRules;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class AlertRulesTest {
+
+    private static final AlertList NONE = new AlertList("n1", List.of());
+
+    @Test
+    void shouldFindNothingInAHealthyCluster() {
+        assertThat(Statuses.THREE).allSatisfy(node -> {
+            assertThat(new Scene().from(node).found()).isEmpty();
+            assertThat(AlertRules.isInStep(new Scene().view(), NONE, node)).isTrue();
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource(value = AlertCode.class, mode = EnumSource.Mode.EXCLUDE, names = "NO_MAJORITY")
+    void shouldRaiseExactlyOneAlertForOneFault(AlertCode code) {
+        assertThat(Scenes.of(code).findings()).singleElement().satisfies(finding -> {
+            assertThat(finding.code()).isEqualTo(code);
+            assertThat(finding.summary()).matches("[A-Z].*[^.]\\.");
+            assertThat(finding.fix()).matches("[A-Z][^`]*(`[^`]+`[^`]*)*\\.");
+        });
+    }
+
+    @Test
+    void shouldSayHowPeersDiffersAndHowToRemoveAMemberThatItLacks() {
+        assertThat(Scenes.third(follower().peers("n1", "n3")).findings())
+                .singleElement()
+                .satisfies(finding -> assertThat(finding.fix()).contains("`penstock cluster remove-node n2`"));
+        assertThat(Scenes.third(follower().moved("n2")).findings())
+                .extracting(Finding::summary)
+                .containsExactly("The configuration of n3 has an old address of n2.");
+    }
+
+    @Test
+    void shouldWarnWhileTheRowsOfAFailedBackfillAreMissing() {
+        assertThat(Scenes.of(AlertCode.BACKFILL_FAILED).findings())
+                .extracting(finding -> finding.code().severity())
+                .containsExactly(Severity.WARNING);
+    }
+
+    @Test
+    void shouldOfferACheckOfTheSourceThatNeedsNoConfigurationFile() {
+        assertThat(Scenes.of(AlertCode.SOURCE_RETRYING).findings())
+                .singleElement()
+                .satisfies(finding -> assertThat(finding.fix()).contains("`penstock sources check shop`"));
+    }
+
+    @Test
+    void shouldBlameANodeForASourceOnlyIfAnotherNodeReadsIt() {
+        Scene down = Scenes.of(AlertCode.SOURCE_RETRYING).with("n3", follower().unreachableSources("shop", "removed"));
+        Scene back = new Scene().with("n1", leader().unreachableSources("shop"));
+
+        assertThat(down.found()).containsExactly("source_retrying shop");
+        assertThat(back.found()).isEmpty();
+    }
+
+    @Test
+    void shouldSayHowMuchAFullDiskHasAndHowMuchItNeeds() {
+        assertThat(Scenes.of(AlertCode.DISK_FULL).findings())
+                .singleElement()
+                .satisfies(
+                        finding -> assertThat(finding.summary()).contains("512.0 MiB are free, and it needs 1.1 GiB"));
+    }
+
+    @Test
+    void shouldNotClaimThatTheClusterHasNoLeaderOnANodeThatIsCutOff() {
+        Scene alone = Scenes.of(AlertCode.NO_MAJORITY);
+
+        assertThat(alone.found()).containsExactly("no_majority n1", "node_unreachable n2", "node_unreachable n3");
+        assertThat(alone.findings()).noneMatch(finding -> finding.fix().contains("recover"));
+    }
+
+    @Test
+    void shouldNotBelieveALeaderThatNoMajorityAnswers() {
+        Scene deposed = new Scene().with("n1", leader().silent("n2", "n3")).without("n2", "n3");
+
+        assertThat(deposed.view().leader()).isEmpty();
+        assertThat(deposed.found()).contains("no_majority n1");
+    }
+
+    @Test
+    void shouldBelieveTheLeaderOfTheHighestTerm() {
+        Scene scene = new Scene()
+                .with("n2", leader().under("n2", 4))
+                .with("n3", follower().under("n2", 4));
+
+        assertThat(scene.view().leader()).contains("n2");
+        assertThat(scene.found()).containsExactly("node_cut_off n1");
+    }
+
+    @Test
+    void shouldLearnOfTheLeaderFromItsFollower() {
+        Scene scene = new Scene().from("n3").with("n3", candidate()).without("n1");
+
+        assertThat(scene.found()).containsExactly("node_unreachable n1");
+    }
+
+    @Test
+    void shouldNameANodeThatIsCutOffOneWayOrFromOneNode() {
+        assertThat(new Scene().with("n1", leader().silent("n3")).found()).containsExactly("node_cut_off n3");
+        assertThat(Scenes.third(follower().unreachable("n2")).found()).containsExactly("node_cut_off n3");
+        assertThat(Scenes.third(follower().noMember()).found()).containsExactly("node_cut_off n3");
+    }
+
+    @Test
+    void shouldNotBlameTheOthersForANodeThatIsDown() {
+        Scene scene = new Scene()
+                .with("n1", leader().silent("n3"))
+                .with("n2", follower().unreachable("n3"))
+                .without("n3");
+
+        assertThat(scene.found()).containsExactly("node_unreachable n3");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"NODE_UNREACHABLE", "NODE_CUT_OFF", "NODE_BEHIND", "DISK_STALLED"})
+    void shouldNotCountAFaultyNodeAsInStep(AlertCode code) {
+        ClusterView view = Scenes.of(code).view();
+
+        assertThat(Statuses.THREE)
+                .filteredOn(node -> AlertRules.isInStep(view, NONE, node))
+                .containsExactly("n1", "n2");
+    }
+
+    @Test
+    void shouldBlameTheOneClockThatDiffersAlsoIfItIsTheLeaders() {
+        long behind = NOW_MILLIS - 60_000;
+        Scene scene = new Scene()
+                .with("n2", follower().clock(behind))
+                .with("n3", follower().clock(behind));
+
+        assertThat(scene.found()).containsExactly("clock_differs n1");
+    }
+
+    @Test
+    void shouldNotWarnOfWhatIsUsual() {
+        assertThat(Scenes.third(follower().applied(100)).found())
+                .as("a small lag")
+                .isEmpty();
+        assertThat(Scenes.third(follower().free(10 * GIB)).found())
+                .as("a tenth of a large disk")
+                .isEmpty();
+        assertThat(Scenes.third(follower().raftCertificateEndsIn(Duration.ofDays(31)))
+                        .found())
+                .isEmpty();
+        assertThat(Scenes.measured(100, new SourceMeasures(999_000, 0, -1, 0, 0))
+                        .found())
+                .as("a quiet source")
+                .isEmpty();
+        assertThat(Scenes.measured(GIB, new SourceMeasures(30_000, GIB, 2 * GIB, 0, 0))
+                        .found())
+                .as("a burst")
+                .isEmpty();
+    }
+
+    @Test
+    void shouldSayHowManyMessagesWereLostForAWeek() {
+        long weekAgo = NOW_MILLIS - GroupRules.LOSS_SHOWN_MILLIS;
+        Scene scene = new Scene().groups(List.of(Scenes.lost("new", weekAgo + 1), Scenes.lost("old", weekAgo)));
+
+        assertThat(scene.findings()).singleElement().satisfies(finding -> {
+            assertThat(finding.summary())
+                    .isEqualTo("Retention has deleted up to 291,222 messages that group new had not acknowledged.");
+            assertThat(finding.beganWallMillis()).isEqualTo(weekAgo + 1);
+        });
+    }
+
+    @Test
+    void shouldCountTheGroupsBeyondTheLimit() {
+        Scene scene = new Scene()
+                .groups(IntStream.range(0, 1_000)
+                        .mapToObj(i -> Scenes.lost("g" + i, NOW_MILLIS))
+                        .toList());
+
+        assertThat(scene.findings())
+                .hasSize(51)
+                .last()
+                .extracting(Finding::summary)
+                .isEqualTo("This alert applies to 950 more groups.");
+    }
+
+    @Test
+    void shouldKeepTheNameOfATableOneArgumentOfAFix() {
+        assertThat(Scenes.uncovered("public.\"it's; $x\"").findings().get(0).fix())
+                .contains("`penstock backfill start 'public.\"it'\\''s; $x\"' --source shop`");
+        assertThat(Scenes.uncovered("public.\"a`b\"").findings().get(0).fix())
+                .contains("`penstock backfill start TABLE --source shop`");
+    }
+}

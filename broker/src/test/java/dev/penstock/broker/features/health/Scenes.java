@@ -1,0 +1,168 @@
+package dev.penstock.broker.features.health;
+
+import static dev.penstock.broker.base.status.Statuses.GIB;
+import static dev.penstock.broker.base.status.Statuses.NOW_MILLIS;
+import static dev.penstock.broker.base.status.Statuses.candidate;
+import static dev.penstock.broker.base.status.Statuses.follower;
+import static dev.penstock.broker.base.status.Statuses.leader;
+
+import dev.penstock.broker.base.alerts.AlertCode;
+import dev.penstock.broker.base.alerts.Finding;
+import dev.penstock.broker.base.alerts.StateSurvey;
+import dev.penstock.broker.base.alerts.StateSurvey.Endpoint;
+import dev.penstock.broker.base.alerts.StateSurvey.Group;
+import dev.penstock.broker.base.status.BackupStatus;
+import dev.penstock.broker.base.status.DiskSpeed;
+import dev.penstock.broker.base.status.HttpReport;
+import dev.penstock.broker.base.status.SourceMeasures;
+import dev.penstock.broker.base.status.SourceProgress;
+import dev.penstock.broker.base.status.SourceReport;
+import dev.penstock.broker.base.status.Statuses;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** For each code of the catalogue, a cluster that has this fault. */
+public final class Scenes {
+
+    private Scenes() {}
+
+    /** The fixes of all alerts. */
+    public static List<String> fixes() {
+        return Arrays.stream(AlertCode.values())
+                .flatMap(code -> of(code).findings().stream())
+                .map(Finding::fix)
+                .toList();
+    }
+
+    static Scene of(AlertCode code) {
+        Scene well = new Scene();
+        return switch (code) {
+            case NO_LEADER ->
+                well.with("n1", candidate()).with("n2", candidate()).with("n3", candidate());
+            case NO_MAJORITY -> well.with("n1", candidate()).without("n2", "n3");
+            case LOGS_DIFFER -> third(follower().digest("0bad"));
+            case UPGRADE_UNFINISHED -> well.level(4);
+            case VERSIONS_DIFFER -> third(follower().released(4));
+            case NODE_UNREACHABLE -> well.without("n3");
+            case NODE_CUT_OFF -> third(candidate()).with("n1", leader().silent("n3"));
+            case NODE_BEHIND -> third(follower().applied(99));
+            case NODE_WITHOUT_SOURCE -> third(follower().unreachableSources("shop"));
+            case PEERS_DIFFER -> third(follower().peers("n3"));
+            case CLOCK_DIFFERS -> third(follower().clock(NOW_MILLIS + 60_000));
+            case DISK_STALLED -> third(follower().applied(99).speed(new DiskSpeed(true, false, 4_000)));
+            case DISK_SLOW -> third(follower().speed(new DiskSpeed(false, true, 1_500)));
+            case DISK_FULL -> third(follower().free(GIB / 2));
+            case DISK_LOW -> third(follower().free(2 * GIB));
+            case DISK_FILLING -> third(follower().fullIn(Duration.ofDays(3)));
+            case CERTIFICATE_EXPIRED -> third(follower().raftCertificateEndsIn(Duration.ofDays(-1)));
+            case CERTIFICATE_EXPIRING -> third(follower().raftCertificateEndsIn(Duration.ofDays(29)));
+            case CERTIFICATE_UNUSABLE -> third(follower().http(new HttpReport(0, true, List.of(), 0)));
+            case MASTER_KEY_WRONG -> third(follower().wrongMasterKey());
+            case LIMIT_REACHED -> third(follower().http(new HttpReport(0, false, List.of("connections"), 0)));
+            case PULSE_MESSAGE_TOO_LARGE ->
+                third(follower().http(new HttpReport(0, false, List.of("pulse_message"), 0)));
+            case REQUESTS_DENIED -> third(follower().http(new HttpReport(0, false, List.of(), 11)));
+            case SOURCE_STOPPED -> well.with("n1", leader().source("shop", "stopped", "slot_missing"));
+            case SOURCE_RETRYING -> well.with("n1", leader().source("shop", "retrying", "unreachable"));
+            case SOURCE_STALLED -> well.with("n1", leader().source("shop", "streaming", "stalled"));
+            case CLUSTER_PAUSED -> well.state(StateSurvey.EMPTY.withPause(true));
+            case SOURCE_PAUSED -> well.with("n1", leader().source("shop", "paused", "paused"));
+            case SOURCE_LAGGING -> measured(GIB, new SourceMeasures(180_000, 0, -1, 0, 0));
+            case SOURCE_UNOBSERVED -> measured(0, new SourceMeasures(0, 0, -1, 61_000, 0));
+            case SLOT_NEAR_LIMIT -> measured(0, new SourceMeasures(0, 2 * GIB, GIB, 0, 0));
+            case EVENT_NEAR_LIMIT -> measured(0, new SourceMeasures(0, 0, -1, 0, 13 << 20));
+            case TABLES_UNPUBLISHED -> uncovered("public.items");
+            case BACKFILL_FAILED, BACKFILL_FAILING ->
+                well.state(new StateSurvey(
+                        List.of(),
+                        List.of(new StateSurvey.FailedBackfill(
+                                "shop", "public.a", "denied", NOW_MILLIS, code == AlertCode.BACKFILL_FAILING)),
+                        List.of()));
+            case NO_SOURCE -> well.with("n1", leader().withoutSources());
+            case BACKUP_FOREIGN -> stoppedBackups(well, BackupStatus.Obstacle.Kind.FOREIGN);
+            case BACKUP_MISSING -> stoppedBackups(well, BackupStatus.Obstacle.Kind.MISSING);
+            case BACKUP_FAILED -> backups(well, 0, "cannot write /mnt/backups", true);
+            case BACKUP_OLD -> backups(well, 3 * 3_600_000, "", true);
+            case BACKUP_GAP -> backups(well, 0, "", false);
+            case RETENTION_UNLIMITED -> well.state(new StateSurvey(List.of("shop"), List.of(), List.of()));
+            case MESSAGES_LOST -> well.groups(List.of(lost("g", NOW_MILLIS)));
+            case DEAD_LETTERS -> group(3, List.of(), 0, false, Optional.empty());
+            case NAMES_UNPUBLISHED -> group(0, List.of("public.itmes"), 0, false, Optional.empty());
+            case FILTER_FAILING -> group(0, List.of(), 2, false, Optional.empty());
+            case MESSAGES_WAITING -> group(0, List.of(), 0, true, Optional.empty());
+            case WEBHOOK_DISABLED -> group(0, List.of(), 0, false, Optional.of(new Endpoint("it is gone", "", 0)));
+            case WEBHOOK_FAILING -> group(0, List.of(), 0, false, Optional.of(new Endpoint("", "it fails", 0)));
+            case SINK_DISABLED -> sink("the password is wrong", "", false, OptionalLong.empty());
+            case SINK_FAILING -> sink("", "it is down", false, OptionalLong.empty());
+            case SINK_HANGING -> sink("", "it did not respond in time", true, OptionalLong.empty());
+            case SINK_GAP -> sink("", "", false, OptionalLong.of(NOW_MILLIS));
+        };
+    }
+
+    static Scene third(Statuses status) {
+        return new Scene().with("n3", status);
+    }
+
+    static Scene measured(long lagBytes, SourceMeasures measures) {
+        SourceProgress progress = Statuses.progress("streaming", "ok", lagBytes, List.of());
+        return new Scene().with("n1", leader().source("shop", new SourceReport(progress, measures, Map.of())));
+    }
+
+    static Scene uncovered(String table) {
+        SourceProgress progress = Statuses.progress("streaming", "ok", 0, List.of(table));
+        return new Scene()
+                .with("n1", leader().source("shop", new SourceReport(progress, SourceMeasures.UNKNOWN, Map.of())));
+    }
+
+    static Group lost(String name, long atWallMillis) {
+        return new Group(
+                name, "shop", 291_222, atWallMillis, 0, List.of(), 0, false, Optional.empty(), Optional.empty());
+    }
+
+    private static Scene group(
+            long deadLetters, List<String> missing, long filterFailures, boolean waits, Optional<Endpoint> endpoint) {
+        return new Scene()
+                .groups(List.of(new Group(
+                        "g", "shop", 0, 0, deadLetters, missing, filterFailures, waits, endpoint, Optional.empty())));
+    }
+
+    private static Scene sink(String disabled, String failure, boolean hangs, OptionalLong gap) {
+        Optional<StateSurvey.Sink> sink = Optional.of(new StateSurvey.Sink(disabled, failure, 0, hangs, gap));
+        return new Scene()
+                .groups(List.of(new Group("g", "shop", 0, 0, 0, List.of(), 0, false, Optional.empty(), sink)));
+    }
+
+    private static Scene backups(Scene well, long ageMillis, String failure, boolean covered) {
+        BackupStatus status = new BackupStatus(
+                "/mnt/backups",
+                3_600_000,
+                true,
+                Optional.of("000001_c1_7"),
+                well.view().wallMillis() - ageMillis,
+                failure,
+                List.of(new BackupStatus.Source("main", covered, 0, 0, false)),
+                "",
+                Optional.empty(),
+                List.of());
+        return well.state(StateSurvey.EMPTY.withBackups(Optional.of(status)));
+    }
+
+    private static Scene stoppedBackups(Scene well, BackupStatus.Obstacle.Kind kind) {
+        BackupStatus status = new BackupStatus(
+                "/mnt/backups",
+                3_600_000,
+                false,
+                Optional.empty(),
+                well.view().wallMillis(),
+                "",
+                List.of(),
+                "",
+                Optional.of(new BackupStatus.Obstacle(kind, "the target has other backups")),
+                List.of());
+        return well.state(StateSurvey.EMPTY.withBackups(Optional.of(status)));
+    }
+}

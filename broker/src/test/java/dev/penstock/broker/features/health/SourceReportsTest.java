@@ -1,0 +1,84 @@
+package dev.penstock.broker.features.health;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.penstock.broker.base.alerts.AlertList;
+import dev.penstock.broker.base.alerts.StateSurvey;
+import dev.penstock.broker.base.ports.DiskReport;
+import dev.penstock.broker.base.status.DiskSpeed;
+import dev.penstock.broker.base.status.SourceReport;
+import dev.penstock.broker.base.status.Statuses;
+import dev.penstock.broker.node.cluster.HealthChecks;
+import dev.penstock.replicator.feed.SourceSession;
+import dev.penstock.replicator.flow.SourceStatus;
+import dev.penstock.storage.model.Lsn;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class SourceReportsTest {
+
+    private static final DiskReport ROOMY = Statuses.follower().build().disk().orElseThrow();
+    private static final DiskReport FULL =
+            Statuses.follower().free(0).build().disk().orElseThrow();
+
+    private static final long HOUR_MILLIS = 3_600_000;
+
+    private final SourceReports reports = new SourceReports();
+
+    private static SourceStatus streaming(boolean caughtUp, long lastCommitMillis) {
+        return new SourceStatus(
+                "main",
+                SourceStatus.State.STREAMING,
+                "ok",
+                "",
+                Lsn.ZERO,
+                Lsn.ZERO,
+                Lsn.ZERO,
+                0,
+                -1,
+                1,
+                lastCommitMillis * 1_000,
+                caughtUp,
+                new SourceSession.Coverage(List.of(), List.of()),
+                0,
+                0,
+                0);
+    }
+
+    private long lagMillis(SourceStatus source, long wallMillis) {
+        return reports.of(List.of(source), StateSurvey.EMPTY, ROOMY, DiskSpeed.FAST, wallMillis)
+                .get("main")
+                .measures()
+                .lagMillis();
+    }
+
+    @Test
+    void shouldNotCountTheQuietTimeBeforeALargeTransactionAsLag() {
+        assertThat(lagMillis(streaming(true, 1), HOUR_MILLIS)).isZero();
+        assertThat(lagMillis(streaming(false, 1), HOUR_MILLIS + 1_000)).isZero();
+        assertThat(lagMillis(streaming(false, 1), HOUR_MILLIS + 31_000)).isEqualTo(30_000);
+        assertThat(lagMillis(streaming(false, 2 * HOUR_MILLIS - 200), 2 * HOUR_MILLIS))
+                .as("busy, but close")
+                .isEqualTo(200);
+    }
+
+    private static NodeHealth.Check check(DiskReport disk, DiskSpeed speed) {
+        SourceStatus idle = streaming(true, 0);
+        SourceReport report = new SourceReports()
+                .of(List.of(idle), StateSurvey.EMPTY, disk, speed, 1)
+                .get("main");
+        return HealthChecks.source("main", report, new AlertList("n1", List.of()));
+    }
+
+    /** A source that has just reconnected, or has nothing to store, says that it is well. */
+    @Test
+    void shouldFailTheCheckOfASourceWhileItsLeaderCannotStore() {
+        assertThat(check(ROOMY, DiskSpeed.FAST).ok()).isTrue();
+        assertThat(check(FULL, DiskSpeed.FAST))
+                .extracting(NodeHealth.Check::ok, NodeHealth.Check::code)
+                .containsExactly(false, "disk_full");
+        assertThat(check(ROOMY, new DiskSpeed(true, false, 3_000)))
+                .extracting(NodeHealth.Check::ok, NodeHealth.Check::code)
+                .containsExactly(false, "disk_stalled");
+    }
+}

@@ -1,0 +1,234 @@
+package dev.penstock.broker.features.health;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.penstock.broker.base.alerts.StateSurvey;
+import dev.penstock.broker.engine.events.Events;
+import dev.penstock.broker.engine.settings.SinkFields;
+import dev.penstock.broker.features.destinations.SinkStatus;
+import dev.penstock.broker.features.destinations.webhook.Attempt;
+import dev.penstock.broker.features.destinations.webhook.ServedWebhooks;
+import dev.penstock.broker.features.destinations.webhook.WebhookChange;
+import dev.penstock.broker.features.groups.LossService;
+import dev.penstock.broker.features.sources.warnings.GroupNeeds;
+import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.RetentionCommand;
+import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.GroupChange;
+import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.Retention;
+import dev.penstock.storage.model.StartPosition;
+import dev.penstock.storage.model.TaggedFields;
+import java.net.URI;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** What the survey finds in a real state, with two groups and two webhooks. */
+class StateSurveyorTest {
+
+    private final ServedWebhooks served = new ServedWebhooks();
+    private final LossService losses = new LossService(served.groups, served.log);
+    private Function<String, List<Attempt>> attempts = served.sinks::attempts;
+
+    @AfterEach
+    void close() {
+        served.close();
+    }
+
+    private StateSurvey survey(Clock clock) {
+        StateSurveyor.LeaderKnowledge leader = new StateSurveyor.LeaderKnowledge(
+                (group, source) -> GroupNeeds.MET,
+                served.groups::filterFailures,
+                attempts,
+                served.service::isUnreadable,
+                sink -> new SinkStatus("", "", "it is down", false, 0),
+                (source, backfill) -> Optional.empty());
+        return new StateSurveyor(served.log, leader, clock, () -> 0).survey();
+    }
+
+    private Map<String, Long> lost() {
+        return survey(Clock.systemUTC()).groups().stream()
+                .filter(group -> group.lost() > 0)
+                .collect(Collectors.toMap(StateSurvey.Group::name, StateSurvey.Group::lost));
+    }
+
+    private void apply(Command... commands) {
+        served.log.submit(List.of(commands)).join();
+    }
+
+    private void group(String name, StartPosition start) {
+        served.groups.create(name, "main", start, GroupConfig.defaults()).join();
+    }
+
+    private void webhook(String name) {
+        WebhookChange settings = new WebhookChange(
+                Optional.of(URI.create("https://example.com/" + name)),
+                Optional.empty(),
+                Optional.empty(),
+                OptionalLong.empty(),
+                OptionalInt.empty(),
+                OptionalInt.empty(),
+                Map.of(),
+                Optional.empty(),
+                Optional.empty());
+        served.service
+                .create(name, "main", new StartPosition.Latest(), GroupConfig.defaults(), settings)
+                .join();
+    }
+
+    private List<String> endpoints(Function<StateSurvey.Endpoint, String> text) {
+        return survey(Clock.systemUTC()).groups().stream()
+                .filter(group -> group.endpoint()
+                        .map(text)
+                        .filter(said -> !said.isEmpty())
+                        .isPresent())
+                .map(StateSurvey.Group::name)
+                .toList();
+    }
+
+    @Test
+    void shouldReportALossUntilItIsAcceptedAndAgainWhenMoreIsLost() {
+        apply(new Command.RaiseFeatureLevel(5));
+        group("a", new StartPosition.Earliest());
+        webhook("hook");
+        served.service.pause("hook", true).join();
+        for (int i = 0; i < 4; i++) {
+            served.events.insert(Events.ORDERS, 10);
+        }
+        assertThat(survey(Clock.systemUTC()).unlimitedStreams()).containsExactly("main");
+
+        apply(new RetentionCommand.SetRetention(1, new Retention(0, 1, 0)), new RetentionCommand.Trim(1, 2));
+        assertThat(lost()).isEqualTo(Map.of("a", 20L, "hook", 20L));
+        assertThat(survey(Clock.systemUTC()).unlimitedStreams()).isEmpty();
+
+        losses.accept("a").join();
+        assertThat(lost()).isEqualTo(Map.of("hook", 20L));
+        assertThat(served.groups.describe("a").attributes()).isEmpty();
+
+        apply(new RetentionCommand.Trim(1, 1));
+        losses.accept("hook").join();
+        assertThat(lost()).isEqualTo(Map.of("a", 10L));
+    }
+
+    @Test
+    void shouldAcceptNoLossBeforeTheUpgradeIsFinished() {
+        group("a", new StartPosition.Earliest());
+
+        assertThat(losses.accept("a"))
+                .isCompletedExceptionally()
+                .failsWithin(Duration.ZERO)
+                .withThrowableThat()
+                .withMessageContaining("finalize-upgrade");
+    }
+
+    @Test
+    void shouldReportADisabledWebhookButNotOneThatAnOperatorHasPaused() {
+        apply(new Command.RaiseFeatureLevel(5));
+        webhook("gone");
+        webhook("paused");
+        served.service.pause("paused", true).join();
+        served.status = 410;
+
+        served.events.insert(Events.ORDERS, 1);
+
+        await().untilAsserted(() ->
+                assertThat(endpoints(StateSurvey.Endpoint::disabled)).containsExactly("gone"));
+        served.status = 200;
+        served.service.pause("gone", false).join();
+        assertThat(endpoints(StateSurvey.Endpoint::disabled)).isEmpty();
+    }
+
+    @Test
+    void shouldReportAWebhookThatFailsUntilItDelivers() {
+        apply(new Command.RaiseFeatureLevel(5));
+        webhook("hook");
+        served.status = 500;
+        served.events.insert(Events.ORDERS, 1);
+        await().untilAsserted(() ->
+                assertThat(endpoints(StateSurvey.Endpoint::failure)).containsExactly("hook"));
+
+        served.status = 200;
+
+        await().untilAsserted(() -> {
+            served.service.retryNow("hook", OptionalLong.empty()).join();
+            assertThat(endpoints(StateSurvey.Endpoint::failure)).isEmpty();
+        });
+    }
+
+    @Test
+    void shouldNotReportAWebhookThatFailsNowAndThen() {
+        apply(new Command.RaiseFeatureLevel(5));
+        webhook("hook");
+        served.status = 500;
+        served.events.insert(Events.ORDERS, 1);
+        await().until(() -> !endpoints(StateSurvey.Endpoint::failure).isEmpty());
+        Clock clock = Clock.fixed(Instant.ofEpochMilli(10_000), ZoneOffset.UTC);
+
+        attempts = name -> List.of(attempt(9_900, 1, 500), attempt(9_800, 0, 200));
+
+        assertThat(survey(clock).groups()).isEmpty();
+        assertThat(survey(Clock.offset(clock, Duration.ofSeconds(3))).groups()).hasSize(1);
+    }
+
+    private static Attempt attempt(long wallMillis, int failed, int status) {
+        return new Attempt(wallMillis, List.of("event"), List.of(0L), 1, failed, status, "", 3, Map.of(), new byte[0]);
+    }
+
+    @Test
+    void shouldReportOnlyTheGroupsThatWaitAtAnOldEvent() {
+        group("a", new StartPosition.Earliest());
+        served.events.insert(Events.ORDERS, 1);
+        group("b", new StartPosition.Earliest());
+        group("done", new StartPosition.Latest());
+        Instant stored;
+        try (MachineView view = served.log.openView()) {
+            stored = Instant.ofEpochMilli(
+                    view.batchAt(1, view.stream(1).orElseThrow().earliest())
+                            .orElseThrow()
+                            .wallMillis());
+        }
+        Clock then = Clock.fixed(stored, ZoneOffset.UTC);
+
+        assertThat(survey(Clock.offset(then, Duration.ofMinutes(59))).groups()).isEmpty();
+        assertThat(survey(Clock.offset(then, Duration.ofMinutes(61))).groups())
+                .extracting(StateSurvey.Group::name)
+                .containsExactly("a", "b");
+    }
+
+    @Test
+    void shouldReportWhatIsStoredOfASinkAndWhatTheLeaderSees() {
+        TaggedFields sink = SinkFields.storing("memory", TaggedFields.NONE);
+        TaggedFields afterGap = sink.changedBy(SinkFields.recording(new SinkFields.Gap(3, 7)));
+        Map.of("disabled", sink, "failing", afterGap, "paused", sink)
+                .forEach((name, fields) -> served.groups
+                        .create(
+                                name,
+                                "main",
+                                new StartPosition.Latest(),
+                                GroupConfig.defaults().withSettings(fields))
+                        .join());
+        GroupChange pause = new GroupChange.Builder().paused(true).build();
+        served.groups.update("paused", pause).join();
+        served.groups
+                .update("disabled", pause.withSettings(SinkFields.disabling("wrong password")))
+                .join();
+
+        List<StateSurvey.Group> groups = survey(Clock.systemUTC()).groups();
+
+        assertThat(groups).map(StateSurvey.Group::name).containsExactly("disabled", "failing");
+        assertThat(groups.get(0).sink()).map(StateSurvey.Sink::disabled).hasValue("wrong password");
+        assertThat(groups.get(1).sink()).hasValue(new StateSurvey.Sink("", "it is down", 0, false, OptionalLong.of(7)));
+    }
+}

@@ -1,0 +1,87 @@
+package dev.penstock.broker.features.health;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.penstock.broker.base.alerts.Alert;
+import dev.penstock.broker.base.alerts.AlertList;
+import dev.penstock.broker.base.alerts.Severity;
+import dev.penstock.broker.base.alerts.Subject;
+import dev.penstock.broker.base.ports.LeaderView;
+import dev.penstock.broker.base.status.DiskSpeed;
+import dev.penstock.broker.base.status.HttpReport;
+import dev.penstock.broker.base.status.NodeStatus;
+import dev.penstock.broker.base.status.Progress;
+import dev.penstock.broker.base.status.Statuses;
+import dev.penstock.broker.features.members.KeyValueLines;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class StatusLinesTest {
+
+    /** As a leader of the release 38d1fe27 writes them. */
+    private static final String RELEASED = """
+            role=LEADER
+            term=3
+            commit=121
+            leader=n1
+            applied=120
+            level=4
+            formed_at_level=1
+            up_ms=60000
+            room=true
+            end=4711
+            chain=00ff
+            bound.main=0/10
+            last.main=0/8
+            skipped.77=2
+            missing.main=w+public.itmes
+            source.main=streaming|ok|0/10|0/20|8|2||
+            """;
+
+    private static Map<String, String> lines(String text) {
+        return KeyValueLines.decode(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    @Test
+    void shouldReadTheReleasedLinesAndWriteThemUnchanged() {
+        NodeStatus status = StatusLines.read(lines(RELEASED));
+
+        assertThat(status.raft()).isEqualTo(new Progress(LeaderView.Role.LEADER, 3, Optional.of("n1"), 120, 121));
+        assertThat(status.details()).isEmpty();
+        assertThat(status.sources().get("main").missing()).isEqualTo(Map.of("w", List.of("public.itmes")));
+        assertThat(StatusLines.write(status)).containsAllEntriesOf(lines(RELEASED));
+    }
+
+    @Test
+    void shouldReadWhatItWritesAndIgnoreLinesOfALaterVersion() {
+        NodeStatus status = Statuses.leader()
+                .fullIn(Duration.ofDays(2))
+                .speed(new DiskSpeed(true, false, 4_000))
+                .http(new HttpReport(17, true, List.of("connections", "body_bytes"), 12))
+                .raftCertificateEndsIn(Duration.ofDays(1))
+                .silent("n2")
+                .unreachable("n3")
+                .build();
+        String text = new String(KeyValueLines.encode(StatusLines.write(status)), StandardCharsets.UTF_8);
+
+        assertThat(StatusLines.read(lines(text + "later=1\n"))).isEqualTo(status);
+    }
+
+    @Test
+    void shouldPassOnAlertsWithAnyTextAndTheirAge() {
+        Alert alert = new Alert(
+                "of_a_later_version", Severity.INFO, new Subject(Subject.Kind.GROUP, "g"), 17, "a,b=c\n|größer", "`x`");
+        AlertList list = new AlertList("n1", List.of(alert));
+        Map<String, String> written = new LinkedHashMap<>();
+
+        new LeaderAlerts(list, 3, 1_000).write(written, 1_400);
+
+        assertThat(LeaderAlerts.read(KeyValueLines.decode(KeyValueLines.encode(written)), 90_000))
+                .contains(new LeaderAlerts(list, 3, 89_600));
+    }
+}

@@ -1,0 +1,74 @@
+package dev.penstock.broker.features.sources;
+
+import dev.penstock.replicator.SourceConfig;
+import dev.penstock.replicator.doctor.Report;
+import dev.penstock.replicator.postgres.FullIdentity;
+import dev.penstock.replicator.postgres.Removal;
+import dev.penstock.replicator.postgres.ServerIdentity;
+import dev.penstock.replicator.postgres.TableList;
+import dev.penstock.replicator.setup.FixResult;
+import dev.penstock.replicator.setup.SetupProblem;
+import dev.penstock.replicator.setup.SourcePreflight;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+
+/** Databases in memory that are as a test wants them. */
+public final class FakeDatabases implements Databases {
+
+    public volatile List<SetupProblem> problems = List.of();
+    public volatile boolean ownsPublication = true;
+
+    /** Slots that exist on every server. */
+    public final Set<String> slots = ConcurrentHashMap.newKeySet();
+
+    /** Servers by name of the source; that of any other source does not respond. */
+    public final Map<String, ServerIdentity> servers = new ConcurrentHashMap<>();
+
+    /** Slots that were dropped. */
+    public final Queue<String> dropped = new ConcurrentLinkedQueue<>();
+
+    @Override
+    public SourcePreflight.Result check(SourceConfig source) {
+        return new SourcePreflight.Result(problems, slots.contains(source.slot()), List.of());
+    }
+
+    @Override
+    public Report examine(SourceConfig source, boolean dryRun) {
+        return new Report("PostgreSQL 18.1", Optional.empty(), false, List.of());
+    }
+
+    @Override
+    public FixResult apply(SourceConfig as, List<String> statements) {
+        return new FixResult(statements, List.of());
+    }
+
+    @Override
+    public TableList tables(SourceConfig source) {
+        return new TableList(source.publication(), true, false, List.of());
+    }
+
+    @Override
+    public Optional<ServerIdentity> identify(SourceConfig source) {
+        return Optional.ofNullable(servers.get(source.name()));
+    }
+
+    @Override
+    public Removal.Kept drop(SourceConfig source, Removal.Kept kept, List<String> unrelatedSlots) {
+        if (kept.slot().isEmpty()) {
+            dropped.add(source.slot());
+        }
+        return ownsPublication
+                ? kept
+                : new Removal.Kept(kept.slot(), Optional.of("run DROP PUBLICATION \"" + source.publication() + "\""));
+    }
+
+    @Override
+    public FullIdentity fullIdentity(SourceConfig source) {
+        return new FullIdentity(List.of(), List.of());
+    }
+}

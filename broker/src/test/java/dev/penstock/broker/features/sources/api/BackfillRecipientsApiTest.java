@@ -1,0 +1,137 @@
+package dev.penstock.broker.features.sources.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.penstock.broker.http.Json;
+import dev.penstock.broker.http.OnTestNode;
+import dev.penstock.broker.http.TestNode;
+import dev.penstock.storage.command.BackfillCommand;
+import dev.penstock.storage.command.GroupCommand;
+import dev.penstock.storage.model.EventFilter;
+import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.StartPosition;
+import dev.penstock.storage.model.Webhook;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Who gets the rows of a backfill, and backfills of patterns. The source publishes audit.log and public.items. */
+class BackfillRecipientsApiTest extends OnTestNode {
+    private static final String BACKFILLS = "/v1/sources/main/backfills";
+    private static final String PREVIEW = "/v1/backfills/preview";
+    private static final String ITEMS = "'filter':{'tables':['public.items']}";
+    private static final String OF_ITEMS = "{\"groups\":[\"all\",\"by-value\"],\"webhooks\":[\"items-hook\"]}";
+
+    private JsonNode post(int status, String path, String body) throws IOException {
+        var response = client.call("POST", path, TestNode.ADMIN, body.replace('\'', '"'));
+        assertThat(response.status()).as(response.text()).isEqualTo(status);
+        return Json.trustedObject(response.body());
+    }
+
+    private JsonNode backfills() throws IOException {
+        return Json.trustedObject(
+                        client.call("GET", BACKFILLS, TestNode.ADMIN, "").body())
+                .get("backfills");
+    }
+
+    /** The node's routes for webhooks have a log of their own, which its backfills do not see. */
+    private void createWebhook(String name, String table) {
+        GroupConfig config = new GroupConfig.Builder()
+                .filter(new EventFilter(List.of(table), List.of(), ""))
+                .build();
+        Webhook webhook = new Webhook.Builder()
+                .url("http://127.0.0.1:1/")
+                .secret(new byte[] {1})
+                .build();
+        node.stored
+                .append(new GroupCommand.CreateWebhook(
+                        new GroupCommand.CreateGroup(name, 1, new StartPosition.Latest(), config), webhook))
+                .join();
+    }
+
+    @BeforeEach
+    void createConsumers() throws IOException {
+        post(201, "/v1/groups", "{'name':'by-value','filter':{'tables':['*.item*'],'where':'record.id > 1'}}");
+        post(201, "/v1/groups", "{'name':'all'}");
+        post(201, "/v1/groups", "{'name':'inserts','filter':{'actions':['insert']}}");
+        post(201, "/v1/groups", "{'name':'log','filter':{'where':'metadata.table == \\'log\\''}}");
+        createWebhook("items-hook", "public.items");
+        createWebhook("log-hook", "audit.*");
+        assertThat(client.sqs("CreateQueue", TestNode.ADMIN, "{\"QueueName\":\"jobs\"}")
+                        .status())
+                .isEqualTo(200);
+    }
+
+    @Test
+    void shouldNameThemWithoutStartingAnything() throws IOException {
+        assertThat(post(200, PREVIEW, "{'table':'items'}"))
+                .hasToString("{\"tables\":[\"public.items\"],\"recipients\":" + OF_ITEMS + "}");
+        assertThat(post(200, PREVIEW, "{'name':'all','filter':{'tables':['audit.*']}}")
+                        .get("recipients"))
+                .hasToString("{\"groups\":[\"log\"],\"webhooks\":[\"log-hook\"]}");
+        post(404, PREVIEW, "{'stream':'none','table':'items'}");
+        post(400, PREVIEW, "{'table':'items'," + ITEMS + "}");
+        assertThat(backfills()).isEmpty();
+    }
+
+    @Test
+    void shouldNameThemWhenABackfillStarts() throws IOException {
+        assertThat(post(201, BACKFILLS, "{'table':'items'}").get("recipients")).hasToString(OF_ITEMS);
+    }
+
+    @Test
+    void shouldNameTheOthersToANewGroup() throws IOException {
+        String group = "{'name':'new','backfill':true," + ITEMS + "}";
+
+        assertThat(post(201, "/v1/groups", group).get("backfill_recipients")).hasToString(OF_ITEMS);
+        assertThat(post(200, "/v1/groups", group).get("backfill_recipients")).hasToString(OF_ITEMS);
+    }
+
+    @Test
+    void shouldNameTheOthersToANewWebhookAndCopyOnlyItsTables() throws IOException {
+        JsonNode created = post(
+                201,
+                "/v1/webhooks",
+                "{'name':'new','url':'http://127.0.0.1:1/','backfill':true,"
+                        + "'filter':{'where':'metadata.table == \\'items\\''}}");
+
+        assertThat(created.get("backfill_recipients")).hasToString(OF_ITEMS);
+        assertThat(backfills().findValuesAsText("table")).containsExactly("public.items");
+    }
+
+    @Test
+    void shouldStartEachTableOfAPatternAndLetARunningOneGoOn() throws IOException {
+        post(201, BACKFILLS, "{'table':'items'}");
+        node.stored
+                .append(new BackfillCommand.BackfillChunk(1, 1, 0, new byte[] {1}, 200, 1_000, false, new byte[0]))
+                .join();
+
+        JsonNode started = post(201, BACKFILLS, "{'table':'*.*'}");
+
+        assertThat(started.get("backfills").findValuesAsText("id")).containsExactly("2", "1");
+        assertThat(started.at("/recipients/webhooks")).hasToString("[\"items-hook\",\"log-hook\"]");
+        post(200, BACKFILLS, "{'table':'*.*'}");
+        assertThat(backfills().findValuesAsText("state")).containsExactly("running", "running");
+    }
+
+    @Test
+    void shouldGiveEachTableOfAPatternTheConditionAndTheRate() throws IOException {
+        post(201, BACKFILLS, "{'table':'*.*','where':'id > 5','rows_per_second':7}");
+
+        assertThat(backfills().findValuesAsText("where")).containsExactly("id > 5", "id > 5");
+        assertThat(backfills().findValuesAsText("rows_per_second")).containsExactly("7", "7");
+    }
+
+    @Test
+    void shouldStartNoTableOfAPatternThatIsRefused() throws IOException {
+        post(201, BACKFILLS, "{'table':'items','where':'id > 5'}");
+
+        post(409, BACKFILLS, "{'table':'*.*'}");
+        post(404, "/v1/sources/none/backfills", "{'table':'*.*'}");
+        assertThat(post(400, BACKFILLS, "{'table':'tenant_*.orders'}").toString())
+                .contains("tenant_*.orders");
+        assertThat(backfills()).hasSize(1);
+    }
+}

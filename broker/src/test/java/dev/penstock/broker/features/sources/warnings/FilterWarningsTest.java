@@ -1,0 +1,195 @@
+package dev.penstock.broker.features.sources.warnings;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.penstock.broker.base.ports.SourceView.Published;
+import dev.penstock.broker.engine.planning.GroupFilter;
+import dev.penstock.broker.expressions.formats.Format;
+import dev.penstock.broker.expressions.formats.MessageShape;
+import dev.penstock.broker.expressions.transforms.ColumnRules;
+import dev.penstock.broker.expressions.transforms.Transform;
+import dev.penstock.storage.model.EventFilter;
+import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.PublicationFacts;
+import dev.penstock.storage.model.PublicationFacts.Kind;
+import dev.penstock.storage.model.PublicationFacts.Table;
+import dev.penstock.storage.model.PublicationFacts.Unpublished;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class FilterWarningsTest {
+
+    private static final List<String> ID = List.of("id");
+
+    private static final Published PUBLISHED = new Published(
+            true,
+            Map.of(
+                    "public.orders", List.of("id", "status"),
+                    "public.users", List.of("id", "name"),
+                    "tenant_1.bills", List.of("id", "total"),
+                    "tenant_2.bills", List.of("id", "total")),
+            Map.of("public.orders", ID, "tenant_2.bills", ID),
+            Map.of(),
+            new PublicationFacts(
+                    "pub",
+                    false,
+                    List.of("truncate"),
+                    Map.of("public.users", new Table(ID, List.of("email"), List.of("initial"), true, "", false)),
+                    Map.of(
+                            "public.notes", new Unpublished(Kind.TABLE, ""),
+                            "public.links", new Unpublished(Kind.WITHOUT_IDENTITY, ""),
+                            "public.recent", new Unpublished(Kind.NO_TABLE, ""),
+                            "public.orders_1", new Unpublished(Kind.BY_ROOT, "public.orders"))));
+
+    private static List<String> warnings(String tables, String actions, String where) {
+        return warnings(new EventFilter(words(tables), words(actions), where), Map.of(), PUBLISHED);
+    }
+
+    private static List<String> warnings(EventFilter filter, Map<String, List<String>> keys, Published published) {
+        GroupConfig config = new GroupConfig.Builder()
+                .filter(filter)
+                .keyColumns(new TreeMap<>(keys))
+                .build();
+        return Warning.texts(
+                FilterWarnings.of(config, GroupFilter.compile(filter), Transform.NONE, Map.of(), published));
+    }
+
+    private static List<String> words(String text) {
+        return text.isEmpty() ? List.of() : List.of(text.split(" "));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            public.ordres   | `` | ``                          | did you mean public.orders?
+            pubilc.orders   | `` | ``                          | did you mean public.orders?
+            public.Orders   | `` | record.status == 'paid'     | did you mean public.orders?
+            pubilc.*        | `` | ``                          | did you mean public.*?
+            tenant_*.bils   | `` | ``                          | did you mean tenant_*.bills?
+            shop_*.bills    | `` | ``                          | shop_*.bills matches no published table
+            public."ord*"   | `` | ``                          | "ord*" is not published
+            *.notes         | `` | ``                          | ADD TABLE "public"."notes"
+            public.notes    | `` | ``                          | ALTER PUBLICATION "pub" ADD TABLE "public"."notes"
+            public.links    | `` | ``                          | REPLICA IDENTITY FULL; ALTER PUBLICATION
+            public.recent   | `` | ``                          | is a view
+            public.orders_1 | `` | ``                          | did you mean public.orders?
+            ``              | `` | metadata.table == 'ordres'  | did you mean 'orders'?
+            ``              | `` | metadata.table == 'public.orders' | did you mean 'orders'?
+            ``              | `` | metadata.schema in ['pubic'] | did you mean 'public'?
+            ``              | `` | record.stauts == 'paid'     | did you mean status?
+            public.orders   | `` | has(record.stauts)          | did you mean status?
+            public.orders   | `` | has(changes.stauts)         | did you mean status?
+            public.users    | `` | metadata.key.di == 1        | did you mean id?
+            public.users    | `` | record.email != ''          | ADD TABLE ONLY "public"."users" ("id", "name", "email")
+            public.users    | `` | record.initial == 'a'       | generated column
+            public.orders public.users | `` | record.name == 'a' | no column name in public.orders
+            public.orders   | `` | has(changes.status)         | ALTER TABLE "public"."orders" REPLICA IDENTITY FULL
+            ``              | `` | changes.status == 'new'     | ALTER TABLE "public"."orders" REPLICA IDENTITY FULL
+            tenant_*.bills  | `` | has(changes.total)          | Run: ALTER TABLE "tenant_2"."bills" REPLICA IDENTITY FULL
+            public.orders   | `` | record.status == 'paid'     | action delete of public.orders
+            ``              | `` | record.status == 'paid'     | action delete of public.orders
+            *.bills         | `` | record.total > 1            | action delete of tenant_2.bills,
+            public.orders   | `` | record.status == 'paid' or record.id == 1 | the deletes of public.orders lack
+            public.orders   | insert delete | record.status == 'paid' | action delete of public.orders
+            public.orders   | `` | action == 'delete' and record.status == 'paid' | replica identity (id)
+            public.orders   | delete | record.stauts == 'paid' | did you mean status?
+            public.users    | insert update | has(changes.name) | only an update has changes
+            public.users    | truncate | ``                    | ALTER PUBLICATION "pub" SET (publish =
+            public.users    | `` | "name" != 'a'               | write record["name"]
+            public.users    | `` | "name" LIKE 'a%'            | write record["name"]
+            public.users    | `` | "name" not in ['a']         | write record["name"]
+            public.users    | `` | record.id = 1 OR "createdAt" > '2026-01-01' | write record["createdAt"]
+            public.users    | insert | action == 'update'      | can never match
+            """)
+    void shouldWarnOnce(String tables, String actions, String where, String expected) {
+        assertThat(warnings(tables, actions, where)).singleElement().asString().contains(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            ``             | ``      | ``
+            public.*       | delete  | ``
+            ``             | insert  | record.status == 'paid'
+            public.orders  | insert  | record.status == 'paid'
+            public.orders  | delete  | record.id > 5 and metadata.key.id < 9
+            public.orders  | ``      | action == 'delete' or record.status == 'paid'
+            public.orders  | ``      | has(changes.id)
+            public.orders  | ``      | not has(record.deleted_at) or record.deleted_at == null
+            public.users   | ``      | "a" == record.name or record.name != "b" or "c" in record.name
+            public.users   | delete  | record.name == 'a'
+            public.users   | ``      | has(changes.name)
+            public.users   | insert update | action == 'insert' or has(changes.name)
+            *.bills        | insert  | record.total > 1
+            ``             | ``      | metadata.table != 'gone'
+            ``             | ``      | metadata.schema == 'tenant_1' and has(changes.total)
+            ``             | message | record.prefix == 'outbox'
+            ``             | ``      | record.prefix == 'outbox'
+            public.orders public.users | insert | record.status == 'paid' or record.name == 'a'
+            """)
+    void shouldNotWarnOfAGoodFilter(String tables, String actions, String where) {
+        assertThat(warnings(tables, actions, where)).isEmpty();
+    }
+
+    @Test
+    void shouldCheckKeyColumns() {
+        assertThat(warnings(EventFilter.ALL, Map.of(".*.bills", List.of("totl", "id")), PUBLISHED))
+                .singleElement()
+                .asString()
+                .contains("key_columns", "did you mean total?");
+        assertThat(warnings(EventFilter.ALL, Map.of("public.ordres", ID), PUBLISHED))
+                .singleElement()
+                .asString()
+                .contains("key_columns", "did you mean public.orders?");
+    }
+
+    @Test
+    void shouldLimitTheWarningsAndHaveNoneWhileThePublicationIsUnknown() {
+        EventFilter many = new EventFilter(
+                IntStream.range(0, 1_000).mapToObj(i -> "public.t" + i).toList(), List.of(), "");
+
+        assertThat(warnings(many, Map.of(), PUBLISHED)).hasSize(FilterWarnings.MAX_WARNINGS);
+        assertThat(warnings(many, Map.of(), Published.UNKNOWN)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            record.status                                   | public.orders
+            changes.total                                   | tenant_2.bills
+            changes                                         | public.orders tenant_2.bills
+            record                                          | ``
+            [record.id, record.name, changes.id]            | ``
+            action == 'delete' ? record.id : record.status  | ``
+            has(record.status) ? record.status : 'unknown'  | ``
+            """)
+    void shouldNameTheTablesWhoseOldValuesABodyNeeds(String body, String tables) {
+        assertThat(Warning.tables(ofGroup(new GroupConfig.Builder(), MessageShape.ofBody(body))))
+                .isEqualTo(words(tables));
+    }
+
+    @Test
+    void shouldWarnOfFormatsKeyColumnsAndTheModeRows() {
+        GroupConfig.Builder byStatus =
+                new GroupConfig.Builder().keyColumns(new TreeMap<>(Map.of("public.orders", List.of("status"))));
+
+        assertThat(Warning.tables(ofGroup(byStatus, Format.NATIVE))).containsExactly("public.orders");
+        assertThat(Warning.tables(ofGroup(new GroupConfig.Builder(), Format.DEBEZIUM)))
+                .containsExactly("public.orders", "tenant_2.bills");
+        assertThat(Warning.texts(ofGroup(new GroupConfig.Builder().mode(GroupConfig.Mode.ROWS), Format.ROW)))
+                .singleElement()
+                .asString()
+                .contains("no deletes");
+    }
+
+    private static List<Warning> ofGroup(GroupConfig.Builder group, MessageShape shape) {
+        return FilterWarnings.of(
+                group.build(),
+                GroupFilter.compile(group.build()),
+                new Transform(ColumnRules.NONE, shape, false),
+                Map.of(),
+                PUBLISHED);
+    }
+}

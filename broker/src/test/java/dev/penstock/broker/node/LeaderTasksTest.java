@@ -1,0 +1,77 @@
+package dev.penstock.broker.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.penstock.broker.base.ports.AppliedState;
+import dev.penstock.broker.base.ports.AppliedState.Listener;
+import dev.penstock.broker.base.ports.LocalLog;
+import dev.penstock.broker.engine.planning.LargeEventTurn;
+import dev.penstock.broker.features.sources.ClusterSources;
+import dev.penstock.broker.features.sources.SlotGuard;
+import dev.penstock.broker.features.sources.SourceReaders;
+import dev.penstock.broker.features.streams.DiskShareInputs;
+import dev.penstock.storage.kv.InMemoryStore;
+import dev.penstock.storage.machine.Machine;
+import dev.penstock.storage.machine.MachineView;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+
+@Order(2)
+class LeaderTasksTest {
+
+    /** Each of the four tasks reads the index once at its first look, and twice when it goes to rest. */
+    private static final int READS_UNTIL_ALL_REST = 12;
+
+    private final LocalLog log = new LocalLog(new Machine(new InMemoryStore()));
+    private final AtomicInteger reads = new AtomicInteger();
+    private volatile Thread scheduler = Thread.currentThread();
+
+    private final AppliedState state = new AppliedState() {
+        @Override
+        public MachineView openView() {
+            return log.openView();
+        }
+
+        @Override
+        public long appliedIndex() {
+            scheduler = Thread.currentThread();
+            reads.incrementAndGet();
+            return log.appliedIndex();
+        }
+
+        @Override
+        public boolean isCaughtUp() {
+            return log.isCaughtUp();
+        }
+
+        @Override
+        public long logTimeMillis() {
+            return log.logTimeMillis();
+        }
+
+        @Override
+        public void onApplied(Listener listener) {
+            log.onApplied(listener);
+        }
+    };
+
+    /** The tasks of a leader without traffic rest for seconds: its stop must not wait for them. */
+    @Test
+    void shouldEndWhileItsTasksRest() throws Exception {
+        ClusterSources sources = new ClusterSources(List.of(), state, added -> {
+            throw new AssertionError("there is no source");
+        });
+        LeaderTasks tasks = new LeaderTasks(
+                log, log, state, new SourceReaders(log, state, sources, SlotGuard.NONE), new LargeEventTurn());
+        tasks.start("shop", DiskShareInputs.NONE);
+        await().until(() -> reads.get() >= READS_UNTIL_ALL_REST);
+
+        tasks.close();
+
+        scheduler.join(2_000);
+        assertThat(scheduler.isAlive()).isFalse();
+    }
+}

@@ -1,0 +1,27 @@
+package dev.penstock.broker.node.api;
+
+import dev.penstock.broker.protocols.sqs.QueueCluster;
+import java.util.Map;
+
+/** Prepares the examples of the OpenAPI document that change members: n4 is added, n5 replaces it, and n5 is removed. */
+final class MemberExamples {
+
+    private MemberExamples() {}
+
+    /** Returns what is there in place of the texts of the example. */
+    static Map<String, String> prepare(QueueCluster cluster, String example) throws Exception {
+        return switch (example) {
+            case "added" -> Map.of("d.example:7800", cluster.startNewcomer(3));
+            case "replaced" -> Map.of("e.example:7800", cluster.startNewcomer(4));
+            case "removed" -> {
+                cluster.stop(3);
+                yield Map.of();
+            }
+            case "transferred" -> {
+                cluster.stop(4);
+                yield Map.of("n2", "n" + (cluster.leader() + 1));
+            }
+            default -> Map.of();
+        };
+    }
+}

@@ -1,0 +1,385 @@
+package dev.penstock.broker.node.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.penstock.broker.node.api.ApiDocument.Operation;
+import dev.penstock.broker.protocols.sqs.QueueCluster;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodySubscribers;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.TestInstance;
+
+/**
+ * Every example of the OpenAPI document, executed: three nodes, a Postgres, a follower that is asked. An example's name ties a
+ * request (body, query, path) to the answer that has it; {@code usual} stands for path parameters that have no example of that
+ * name, and the first body for bodies. {@code no_key} is sent without a key, {@code no_scope} with a stranger's.
+ */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Order(1)
+@Tag("slow")
+class OpenApiIT {
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final String ADMIN = "Bearer ADMIN." + QueueCluster.SECRET;
+    private static final String STRANGER = "Bearer STRANGER." + QueueCluster.SECRET;
+
+    /** As they stand in the document; what is there instead is known when an example runs. */
+    private static final String RECEIPT = "receipt-of-a-lease";
+
+    private static final String DEAD_LETTER = "0000000000000007";
+    private static final String KEY = "orders-app";
+    private static final String BACKFILL = "4711";
+    private static final String SOURCE = "crm";
+    private static final String SOURCE_URL = "postgresql://penstock@db.example:5432/crm";
+    private static final String CRM =
+            "{\"name\":\"crm\",\"url\":\"" + SOURCE_URL + "\",\"password\":\"" + QueueCluster.PASSWORD + "\"}";
+
+    private static final String HOOK_URL = "https://example.com/hook";
+    private static final String HOOK =
+            "{\"name\":\"orders-hook\",\"url\":\"" + HOOK_URL + "\",\"headers\":{\"authorization\":\"Bearer token\"}}";
+
+    private static final String BROKER = "kafka.example.com:9092";
+    private static final String SINK = "{\"name\":\"orders-topic\",\"type\":\"kafka\",\"brokers\":[\"" + BROKER
+            + "\"],\"sasl\":\"plain\",\"user\":\"app\",\"password\":\"secret\"}";
+
+    private static final String GROUP = "{\"name\":\"orders-worker\",\"stream\":\"main\",\"start\":\"earliest\","
+            + "\"max_deliveries\":1,\"filter\":{\"tables\":[\"public.orders\"]}}";
+
+    private final HttpClient http = HttpClient.newHttpClient();
+    private final Map<String, String> live = new LinkedHashMap<>();
+    /** Gets what is sent to webhooks, whatever the document has as their address. */
+    private AcceptingEndpoint endpoint;
+
+    private QueueCluster cluster;
+    private ApiDocument document;
+    private int node;
+    private int keys;
+    private int sources;
+
+    @BeforeAll
+    void start() throws Exception {
+        document = ApiDocument.read();
+        endpoint = new AcceptingEndpoint();
+        cluster = new QueueCluster();
+        node = (cluster.leader() + 1) % 3;
+        cluster.sql(
+                "create table orders (id int primary key, status text, amount numeric(10,2), note text)",
+                "alter publication penstock add table orders",
+                "grant select on all tables in schema public to " + QueueCluster.ROLE,
+                "insert into orders select i, 'new', i * 50, 'a note' from generate_series(1, 5) i",
+                "update orders set status = 'paid' where id = 1",
+                "delete from orders where id = 5",
+                "select pg_logical_emit_message(true, 'app', 'hello')");
+        await().atMost(Duration.ofSeconds(30))
+                .until(() -> cluster.get(node, "/v1/streams/main/events").contains("hello"));
+    }
+
+    @AfterAll
+    void stop() throws Exception {
+        cluster.close();
+        endpoint.close();
+    }
+
+    @TestFactory
+    List<DynamicTest> shouldAnswerEveryExampleAsDocumented() {
+        List<DynamicTest> tests = new ArrayList<>();
+        for (Operation operation : document.operations()) {
+            List<Example> examples = Example.of(document, operation);
+            assertThat(examples)
+                    .as(operation + " has an example that succeeds")
+                    .anyMatch(example -> example.status() < 300);
+            examples.forEach(example -> tests.add(DynamicTest.dynamicTest(example.toString(), () -> run(example))));
+        }
+        assertThat(tests).hasSizeGreaterThan(150);
+        return tests;
+    }
+
+    /** The leader counts and samples; the node that is asked is a follower. */
+    @Test
+    void shouldShowTheLeadersFiguresAndTheUsesOfKeysOnEveryNode() throws Exception {
+        expect(201, send("POST", "/v1/groups", ADMIN, GROUP.replace("orders-worker", "counted")));
+        JsonNode messages = expect(200, send("POST", "/v1/groups/counted/receive", ADMIN, "{\"max\":2}"))
+                .get("messages");
+        expect(
+                200,
+                send("POST", "/v1/groups/counted/ack", ADMIN, "{\"receipts\":[" + messages.at("/0/receipt") + "]}"));
+        expect(
+                200,
+                send("POST", "/v1/groups/counted/nack", ADMIN, "{\"receipts\":[" + messages.at("/1/receipt") + "]}"));
+        expect(200, send("GET", "/v1/me", STRANGER, ""));
+
+        await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> {
+            assertThat(cluster.get(cluster.leader(), "/metrics"))
+                    .contains(
+                            "penstock_group_dead_messages_total{group=\"counted\"} 1",
+                            "penstock_group_commit_to_ack_seconds_count{group=\"counted\"} 1",
+                            "penstock_table_events_total{stream=\"main\",table=\"public.orders\"}");
+            assertThat(expect(200, send("GET", "/v1/stats?group=counted", ADMIN, ""))
+                            .at("/series/backlog"))
+                    .anyMatch(backlog -> backlog.asLong() > 0);
+        });
+        assertThat(JSON.readTree(cluster.get((node + 1) % 3, "/v1/keys")).path("keys"))
+                .anyMatch(key -> key.path("id").asText().equals("STRANGER")
+                        && key.path("last_used_at").isTextual());
+        send("DELETE", "/v1/groups/counted", ADMIN, "");
+    }
+
+    private void run(Example example) throws Exception {
+        prepare(example);
+        Optional<JsonNode> body = example.body(document);
+        if (body.isPresent() && example.status() < 300) {
+            JsonNode schema = ApiDocument.content(
+                            document.resolve(example.operation().node().get("requestBody")))
+                    .orElseThrow()
+                    .getValue()
+                    .get("schema");
+            assertThat(document.faults(schema, body.get())).as("the body").isEmpty();
+        }
+        HttpResponse<String> answer = send(
+                example.operation().method(),
+                path(example),
+                switch (example.name()) {
+                    case "no_key" -> "";
+                    case "no_scope" -> STRANGER;
+                    default -> ADMIN;
+                },
+                living(body.map(JsonNode::toString).orElse("")));
+
+        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(example.status());
+        new ResponseCheck(document).check(example, answer);
+    }
+
+    private String path(Example example) {
+        String path = example.operation().path();
+        StringBuilder query = new StringBuilder();
+        for (JsonNode parameter : example.operation().parameters()) {
+            Map<String, JsonNode> values = ApiDocument.examples(parameter);
+            String name = parameter.get("name").asText();
+            if (parameter.get("in").asText().equals("path")) {
+                JsonNode value = Optional.ofNullable(values.get(example.name()))
+                        .orElseGet(() -> Objects.requireNonNull(values.get("usual"), name));
+                path = path.replace("{" + name + "}", living(value.asText()));
+            } else if (values.containsKey(example.name())) {
+                query.append(query.isEmpty() ? '?' : '&').append(name).append('=');
+                query.append(URLEncoder.encode(values.get(example.name()).asText(), StandardCharsets.UTF_8));
+            }
+        }
+        return path + query;
+    }
+
+    /** With what is there now in place of what stands in the document. */
+    private String living(String text) {
+        String living = text;
+        for (Map.Entry<String, String> one : live.entrySet()) {
+            living = living.replace(one.getKey(), one.getValue());
+        }
+        return living;
+    }
+
+    /** What an example finds: a group with a lease, and what else its operation is about. */
+    private void prepare(Example example) throws Exception {
+        String path = example.operation().path();
+        live.clear();
+        live.put(SOURCE_URL, cluster.url());
+        if (path.startsWith("/v1/sources")) {
+            anotherSource(example);
+        }
+        if (path.equals("/v1/streams/{stream}")
+                && example.operation().method().equals("DELETE")
+                && example.status() == 204) {
+            live.put("main", streamWithoutASource());
+        }
+        live.putAll(path.startsWith("/v1/cluster/") ? MemberExamples.prepare(cluster, example.name()) : Map.of());
+        if (path.contains("{snapshot}")) {
+            live.put(
+                    "id-of-a-snapshot",
+                    expect(201, send("POST", "/v1/backup/snapshots", ADMIN, ""))
+                            .get("id")
+                            .asText());
+        }
+        if (path.startsWith("/v1/keys")) {
+            String id = KEY + "-" + ++keys;
+            expect(201, send("POST", "/v1/keys", ADMIN, "{\"id\":\"" + id + "\",\"scopes\":[\"consume:orders-*\"]}"));
+            live.put(KEY, id);
+        }
+        send("DELETE", "/v1/webhooks/new-hook", ADMIN, "");
+        send("DELETE", "/v1/webhooks/orders-hook", ADMIN, "");
+        if (path.startsWith("/v1/webhooks")) {
+            live.put(HOOK_URL, endpoint.url());
+            expect(201, send("POST", "/v1/webhooks", ADMIN, living(HOOK)));
+        }
+        send("DELETE", "/v1/sinks/new-topic", ADMIN, "");
+        send("DELETE", "/v1/sinks/orders-topic", ADMIN, "");
+        if (path.startsWith("/v1/sinks")) {
+            live.put(BROKER, URI.create(endpoint.url()).getAuthority());
+            expect(201, send("POST", "/v1/sinks", ADMIN, living(SINK)));
+        }
+        if (path.contains("/backfills")) {
+            backfill(example);
+        }
+        boolean loses = path.endsWith("{source}/accept-gap") || path.endsWith("/resync");
+        if (loses && example.status() == 200) {
+            loseTheSlot();
+        }
+        boolean ofAGroup = path.startsWith("/v1/groups") || path.contains("{group}") || path.endsWith("/trace");
+        if (!ofAGroup) {
+            return;
+        }
+        send("DELETE", "/v1/groups/new-orders", ADMIN, "");
+        send("DELETE", "/v1/groups/orders-by-key", ADMIN, "");
+        send("DELETE", "/v1/groups/orders-worker", ADMIN, "");
+        expect(201, send("POST", "/v1/groups", ADMIN, GROUP));
+        JsonNode messages = expect(200, send("POST", "/v1/groups/orders-worker/receive", ADMIN, "{\"max\":2}"))
+                .get("messages");
+        live.put(RECEIPT, messages.get(0).get("receipt").asText());
+        expect(
+                200,
+                send(
+                        "POST",
+                        "/v1/groups/orders-worker/nack",
+                        ADMIN,
+                        "{\"receipts\":[\"" + messages.get(1).get("receipt").asText() + "\"]}"));
+        boolean dead = example.name().equals("dead") || path.contains("dead-letters") || path.endsWith("/redrive");
+        if (dead) {
+            awaitDeadLetter();
+        }
+        if (example.name().equals("parked")) {
+            parkAKey();
+        }
+    }
+
+    /** There before an example that needs it, and gone after it. */
+    private void anotherSource(Example example) throws Exception {
+        send("DELETE", "/v1/sources/" + SOURCE + "-" + sources + "?drop=true", ADMIN, "");
+        live.put(SOURCE, SOURCE + "-" + ++sources);
+        if (List.of("again", "changed", "removed", "dropped").contains(example.name())) {
+            expect(201, send("POST", "/v1/sources", ADMIN, living(CRM)));
+        }
+    }
+
+    private String streamWithoutASource() throws Exception {
+        String source = CRM.replace(SOURCE_URL, cluster.url()).replace("\"crm\"", "\"removed\"");
+        expect(201, send("POST", "/v1/sources", ADMIN, source));
+        await().atMost(Duration.ofSeconds(30))
+                .until(() -> cluster.get(node, "/v1/sources/removed").contains("\"phase\":\"ready\""));
+        expect(200, send("DELETE", "/v1/sources/removed?drop=true", ADMIN, ""));
+        return "removed";
+    }
+
+    /** One that does not end by itself, or none where one is to be begun. */
+    private void backfill(Example example) throws Exception {
+        String all = "/v1/sources/main/backfills";
+        for (JsonNode one : expect(200, send("GET", all, ADMIN, "")).get("backfills")) {
+            String state = one.get("state").asText();
+            if (state.equals("running") || state.equals("paused")) {
+                // Refused if it has ended since it was listed.
+                send("POST", all + "/" + one.get("id").asLong() + "/cancel", ADMIN, "");
+            }
+        }
+        if (example.name().equals("started")) {
+            return;
+        }
+        String id = JSON.readTree(send("POST", all, ADMIN, "{\"table\":\"public.orders\",\"rows_per_second\":1}")
+                        .body())
+                .get("id")
+                .asText();
+        expect(200, send("POST", all + "/" + id + (example.name().equals("over") ? "/cancel" : "/pause"), ADMIN, ""));
+        if (example.name().equals("under_way")) {
+            expect(200, send("POST", all + "/" + id + "/resume", ADMIN, ""));
+        }
+        live.put(BACKFILL, id);
+    }
+
+    private void loseTheSlot() {
+        await().atMost(Duration.ofSeconds(30)).ignoreExceptions().until(() -> {
+            cluster.sql(
+                    "select pg_terminate_backend(active_pid) from pg_replication_slots where active_pid is not null",
+                    "select pg_drop_replication_slot(slot_name) from pg_replication_slots");
+            return true;
+        });
+        await().atMost(Duration.ofSeconds(30))
+                .until(() -> cluster.get(node, "/v1/sources/main").contains("\"state\":\"stopped\""));
+    }
+
+    private void awaitDeadLetter() {
+        await().atMost(Duration.ofSeconds(20)).until(() -> {
+            JsonNode found = expect(200, send("GET", "/v1/groups/orders-worker/dead-letters", ADMIN, ""))
+                    .at("/dead_letters/0/dead_letter");
+            live.put(DEAD_LETTER, found.asText());
+            return found.isTextual();
+        });
+    }
+
+    /** The first order is leased, and its update waits for that. */
+    private void parkAKey() throws Exception {
+        expect(
+                201,
+                send(
+                        "POST",
+                        "/v1/groups",
+                        ADMIN,
+                        GROUP.replace("orders-worker\"", "orders-by-key\",\"ordering\":\"key\"")));
+        expect(200, send("POST", "/v1/groups/orders-by-key/receive", ADMIN, "{\"max\":1}"));
+        expect(200, send("POST", "/v1/groups/orders-by-key/receive", ADMIN, "{\"max\":10}"));
+    }
+
+    private static JsonNode expect(int status, HttpResponse<String> answer) throws Exception {
+        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(status);
+        return JSON.readTree(answer.body());
+    }
+
+    private HttpResponse<String> send(String method, String path, String authorization, String body) throws Exception {
+        HttpRequest.Builder request = HttpRequest.newBuilder(cluster.uri(node, path))
+                .timeout(Duration.ofSeconds(60))
+                .method(method, HttpRequest.BodyPublishers.ofString(body));
+        if (!authorization.isEmpty()) {
+            request.header("Authorization", authorization);
+        }
+        return http.send(
+                request.build(),
+                head -> Example.LIVE.contains(
+                                head.headers().firstValue("content-type").orElse(""))
+                        ? BodySubscribers.mapping(BodySubscribers.ofInputStream(), OpenApiIT::beginning)
+                        : BodySubscribers.ofString(StandardCharsets.UTF_8));
+    }
+
+    /** Of what does not end: up to the first events and where they end. */
+    private static String beginning(InputStream live) {
+        StringBuilder text = new StringBuilder();
+        try (BufferedReader lines = new BufferedReader(new InputStreamReader(live, StandardCharsets.UTF_8))) {
+            for (String line = ""; !line.startsWith("{") && !line.contains("streamNextOffset"); ) {
+                line = Objects.requireNonNull(lines.readLine(), "expected more than " + text);
+                text.append(line).append('\n');
+            }
+            return text.toString();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,46 @@
+package dev.penstock.broker.node.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.penstock.broker.base.status.NodeStatus;
+import dev.penstock.broker.base.status.Statuses;
+import dev.penstock.broker.features.health.StatusLines;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+class DiskPressureTransferTest {
+
+    private static final NodeStatus ROOM = Statuses.follower().build();
+    private static final NodeStatus NO_ROOM = Statuses.follower().free(0).build();
+    private static final NodeStatus FIRST_RELEASE = StatusLines.read(Map.of("role", "FOLLOWER"));
+
+    private final List<Set<String>> handedOver = new ArrayList<>();
+
+    private void look(boolean leadsWithoutRoom, Map<String, NodeStatus> others) {
+        new DiskPressureTransfer(() -> leadsWithoutRoom, () -> CompletableFuture.completedFuture(others), nodes -> {
+                    handedOver.add(nodes);
+                    return CompletableFuture.completedFuture(true);
+                })
+                .look();
+    }
+
+    @Test
+    void shouldHandOverToNodesWithRoomOnly() {
+        // a node of an earlier version says nothing of its room
+        look(true, Map.of("n2", NO_ROOM, "n3", ROOM, "n4", FIRST_RELEASE));
+
+        assertThat(handedOver).containsExactly(Set.of("n3"));
+    }
+
+    @Test
+    void shouldGoOnLeadingIfNobodyHasMoreRoom() {
+        look(true, Map.of("n2", NO_ROOM, "n3", FIRST_RELEASE));
+        look(false, Map.of("n2", ROOM, "n3", ROOM));
+
+        assertThat(handedOver).isEmpty();
+    }
+}

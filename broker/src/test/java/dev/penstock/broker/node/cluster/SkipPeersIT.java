@@ -1,0 +1,110 @@
+package dev.penstock.broker.node.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.penstock.broker.FreePorts;
+import dev.penstock.broker.http.TestNode;
+import dev.penstock.broker.node.cluster.SourceReachTransfer.Reach;
+import dev.penstock.broker.raft.disk.DataDirectory;
+import dev.penstock.broker.raft.skip.EntryId;
+import dev.penstock.broker.raft.skip.FailedEntries;
+import dev.penstock.broker.raft.skip.SkipReport;
+import dev.penstock.replicator.SourceConfig;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What nodes ask each other of skipped entries and of sources, over a real server. */
+@Tag("slow")
+class SkipPeersIT {
+
+    @TempDir
+    Path directory;
+
+    private TestNode node;
+    private Map<String, URI> others = Map.of();
+
+    @BeforeEach
+    void start() throws Exception {
+        node = TestNode.start();
+        others = Map.of("n2", node.uri());
+    }
+
+    @AfterEach
+    void stop() {
+        node.close();
+    }
+
+    @Test
+    void shouldReportWhatIsSkippedBeforeAndAfterRaftStarts() throws Exception {
+        SkipPeers peers = new SkipPeers(node.peerClient, others);
+        assertThat(peers.reports()).isEqualTo(Map.of("n2", SkipReport.EARLIER_VERSION));
+
+        Map<String, String> status = new LinkedHashMap<>();
+        try (DataDirectory data = DataDirectory.open(directory)) {
+            FailedEntries failed = new FailedEntries(data, "c1");
+            SkipPeers.serve(node.peerHandlers, failed, () -> CompletableFuture.completedFuture(status));
+            failed.skip(new EntryId(7, 4711), false);
+            failed.skip(new EntryId(5, 12), true);
+            assertThat(peers.reports())
+                    .isEqualTo(Map.of(
+                            "n2", new SkipReport(true, Set.of(new EntryId(7, 4711)), Set.of(new EntryId(5, 12)), -1)));
+
+            status.put("applied", "5000");
+            status.put("skipped.3", "2");
+            assertThat(peers.reports())
+                    .isEqualTo(Map.of(
+                            "n2",
+                            new SkipReport(
+                                    true,
+                                    Set.of(new EntryId(7, 4711)),
+                                    Set.of(new EntryId(5, 12), new EntryId(2, 3)),
+                                    5000)));
+        }
+    }
+
+    @Test
+    void shouldReportWhichSourcesAcceptAConnection() throws Exception {
+        try (ServerSocket database = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            UnreachableSources unreachable = new UnreachableSources(() -> 0);
+            SourceReach reach = new SourceReach(
+                    () -> List.of(source("main", database.getLocalPort()), source("crm", FreePorts.one())),
+                    unreachable,
+                    () -> true,
+                    Runnable::run,
+                    node.peerClient,
+                    () -> others);
+            assertThat(reach.others().join()).isEqualTo(Map.of("n2", new Reach(false, Set.of())));
+
+            reach.serve(node.peerHandlers);
+
+            assertThat(reach.others().join()).isEqualTo(Map.of("n2", new Reach(true, Set.of("main"))));
+            assertThat(unreachable.names()).containsExactly("crm");
+        }
+    }
+
+    private static SourceConfig source(String name, int port) {
+        return new SourceConfig(
+                name,
+                "jdbc:postgresql://127.0.0.1:" + port + "/shop?sslmode=disable",
+                "penstock",
+                () -> "",
+                "slot",
+                "publication",
+                List.of(),
+                "c1",
+                "n1",
+                SourceConfig.Limits.defaults());
+    }
+}
