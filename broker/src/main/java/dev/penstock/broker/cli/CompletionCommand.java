@@ -1,5 +1,6 @@
 package dev.penstock.broker.cli;
 
+import dev.penstock.broker.cli.common.CliEnvironment;
 import java.io.PrintWriter;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +38,7 @@ final class CompletionCommand implements Runnable {
     public void run() {
         CommandLine line = Objects.requireNonNull(spec).commandLine();
         PrintWriter out = line.getOut();
-        CommandLine program = PenstockCommand.commandLine(PenstockCommand.cli(spec), out, line.getErr());
+        CommandLine program = PenstockCommand.commandLine(CliEnvironment.of(spec), out, line.getErr());
         // The launcher runs these from the jar of the demo.
         program.addSubcommand("demo", CommandSpec.create());
         program.addSubcommand("dev", CommandSpec.create());

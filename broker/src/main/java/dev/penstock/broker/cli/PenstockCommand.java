@@ -49,7 +49,6 @@ import java.util.function.Supplier;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.HelpCommand;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.TypeConversionException;
 
 /** The program: {@code penstock <command>}. */
@@ -63,7 +62,7 @@ import picocli.CommandLine.TypeConversionException;
             "Exit codes: 0 ok, 1 failure, 2 usage or configuration, 3 not found, 4 conflict, 5 key, 6 unavailable, 7"
                     + " plan has changes, 8 backfill failed."
         })
-public final class PenstockCommand extends ParentCommand {
+public final class PenstockCommand extends ParentCommand implements CliEnvironment.Root {
 
     private final CliEnvironment cli;
 
@@ -71,9 +70,9 @@ public final class PenstockCommand extends ParentCommand {
         this.cli = cli;
     }
 
-    /** Environment of the program to which the command belongs. */
-    public static CliEnvironment cli(CommandSpec command) {
-        return ((PenstockCommand) command.root().userObject()).cli;
+    @Override
+    public CliEnvironment environment() {
+        return cli;
     }
 
     public static void main(String[] arguments) {

@@ -1,5 +1,6 @@
 package dev.penstock.broker.node;
 
+import dev.penstock.broker.base.config.IdentitySettings;
 import dev.penstock.broker.base.config.NodeConfig;
 import dev.penstock.broker.base.config.TlsSettings;
 import dev.penstock.broker.base.ports.DaemonThreads;
@@ -280,7 +281,7 @@ public final class Node implements AutoCloseable {
         if (join
                 || config.node().join()
                 || DataDirectory.hasRestoredState(config.node().dataDir())
-                || DataDirectory.isBelongingToANode(config.node().dataDir())) {
+                || IdentitySettings.belongsToANode(config.node().dataDir())) {
             return;
         }
         List<String> problems = new ArrayList<>();

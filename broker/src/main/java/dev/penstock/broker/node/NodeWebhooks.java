@@ -39,7 +39,7 @@ record NodeWebhooks(WebhookService service, WebhookSinks sinks, SinkTask task) {
                 groups, ports, masterKey, clock, config.cluster().id());
         WebhookSinks sinks = new WebhookSinks(service, client, observer, clock);
         SinkParts parts = new SinkParts(
-                groups,
+                groups.delivery(),
                 ports,
                 config.webhooks().disableAfterMillis(),
                 clock,

@@ -15,6 +15,10 @@ public final class Words {
     private static final List<String> UNITS = List.of("KiB", "MiB", "GiB", "TiB", "PiB");
     private static final Pattern PLAIN_ARGUMENT = Pattern.compile("[A-Za-z0-9_./:@,=+-]+");
 
+    public static final String FREE_SPACE =
+            "Enlarge the disk, or run `penstock streams retention STREAM --disk-share 70`, which"
+                    + " deletes the events that every group has acknowledged. With `--bytes SIZE` it deletes unacknowledged ones too.";
+
     private Words() {}
 
     /** The first few names, and the number of the others. */
@@ -66,5 +70,10 @@ public final class Words {
             return "TABLE";
         }
         return PLAIN_ARGUMENT.matcher(table).matches() ? table : "'" + table.replace("'", "'\\''") + "'";
+    }
+
+    /** Returns the kind and the name of a group, such as "webhook orders". */
+    public static String called(StateSurvey.Group group) {
+        return group.subject().kind().word() + " " + group.name();
     }
 }

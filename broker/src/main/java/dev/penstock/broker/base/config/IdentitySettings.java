@@ -1,5 +1,6 @@
 package dev.penstock.broker.base.config;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
@@ -40,4 +41,11 @@ public record IdentitySettings(
 
     /** Syntax of node ids. */
     public static final String ID = "[a-z][a-z0-9-]{0,30}";
+
+    /** The file in which a data directory records the node that it belongs to. */
+    public static final String FILE = "identity";
+
+    public static boolean belongsToANode(Path dataDir) {
+        return Files.exists(dataDir.resolve(FILE));
+    }
 }

@@ -2,7 +2,6 @@ package dev.penstock.broker.base.config;
 
 import dev.penstock.broker.base.httpclient.EndpointProxy;
 import dev.penstock.broker.base.net.Network;
-import dev.penstock.broker.raft.disk.DataDirectory;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -130,7 +129,7 @@ final class NodeChecks {
     private boolean formsCluster() {
         return !bound.isTrue("node.join")
                 && bound.get("node.data_dir", Path.class)
-                        .filter(DataDirectory::isBelongingToANode)
+                        .filter(IdentitySettings::belongsToANode)
                         .isEmpty();
     }
 

@@ -5,7 +5,7 @@ import dev.penstock.broker.base.config.BackupSettings;
 import dev.penstock.broker.base.config.NodeConfig;
 import dev.penstock.broker.base.config.S3Settings;
 import dev.penstock.broker.base.config.Secret;
-import dev.penstock.broker.cli.PenstockCommand;
+import dev.penstock.broker.cli.common.CliEnvironment;
 import dev.penstock.broker.cli.common.CommandFailed;
 import dev.penstock.broker.cli.common.ExitCode;
 import dev.penstock.broker.cli.common.StoppedNode;
@@ -158,8 +158,6 @@ final class BackupTargetOptions {
     }
 
     private String variable(String name) {
-        return PenstockCommand.cli(Objects.requireNonNull(command))
-                .variable(name)
-                .strip();
+        return CliEnvironment.of(Objects.requireNonNull(command)).variable(name).strip();
     }
 }

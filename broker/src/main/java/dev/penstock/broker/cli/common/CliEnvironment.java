@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import picocli.CommandLine.Model.CommandSpec;
 
 /**
  * Environment of a command. Tests supply their own.
@@ -15,9 +16,18 @@ import java.util.function.Supplier;
 public record CliEnvironment(
         Map<String, String> environment, Path home, Supplier<Optional<Terminal>> terminal, Runnable endWithOutput) {
 
-    /** Of a script that reads all output. */
+    /** The topmost command, which holds the environment for all commands below it. */
+    public interface Root {
+        CliEnvironment environment();
+    }
+
+    /** Creates the environment of a script that reads all output. */
     public CliEnvironment(Map<String, String> environment, Path home) {
         this(environment, home, Optional::empty, () -> {});
+    }
+
+    public static CliEnvironment of(CommandSpec command) {
+        return ((Root) command.root().userObject()).environment();
     }
 
     public static CliEnvironment ofThisProcess() {

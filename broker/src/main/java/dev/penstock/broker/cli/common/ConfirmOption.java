@@ -1,6 +1,5 @@
 package dev.penstock.broker.cli.common;
 
-import dev.penstock.broker.cli.PenstockCommand;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -60,8 +59,6 @@ public final class ConfirmOption {
     private Optional<Terminal> person() {
         return given
                 ? Optional.empty()
-                : PenstockCommand.cli(Objects.requireNonNull(command))
-                        .terminal()
-                        .get();
+                : CliEnvironment.of(Objects.requireNonNull(command)).terminal().get();
     }
 }

@@ -1,6 +1,5 @@
 package dev.penstock.broker.cli.common;
 
-import dev.penstock.broker.cli.PenstockCommand;
 import dev.penstock.client.ClientContext;
 import dev.penstock.client.ClientOptions;
 import dev.penstock.client.PenstockClient;
@@ -101,7 +100,7 @@ public final class Session {
     }
 
     public CliEnvironment cli() {
-        return PenstockCommand.cli(Objects.requireNonNull(command));
+        return CliEnvironment.of(Objects.requireNonNull(command));
     }
 
     public boolean isJson() {
@@ -262,5 +261,9 @@ public final class Session {
 
     private static String first(String one, String other) {
         return one.isEmpty() ? other : one;
+    }
+
+    public void warn(List<String> warnings) {
+        warnings.forEach(warning -> err().println("warning: " + warning));
     }
 }

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.penstock.broker.base.text.DurationText;
-import dev.penstock.broker.cli.PenstockCommand;
 import dev.penstock.broker.engine.settings.AddedSourceSettings;
 import dev.penstock.broker.engine.settings.Setting;
 import dev.penstock.broker.engine.settings.SinkSettings;
@@ -131,7 +130,7 @@ public final class SettingOptions {
     }
 
     private static String secretIn(String variable, OptionSpec option) {
-        String secret = PenstockCommand.cli(option.command()).variable(variable);
+        String secret = CliEnvironment.of(option.command()).variable(variable);
         if (secret.isEmpty()) {
             // The name is not quoted, because the secret itself may have been given by mistake.
             throw new CommandFailed(

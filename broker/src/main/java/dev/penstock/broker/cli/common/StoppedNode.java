@@ -2,8 +2,8 @@ package dev.penstock.broker.cli.common;
 
 import dev.penstock.broker.base.config.ConfigLoader;
 import dev.penstock.broker.base.config.ConfigRefused;
+import dev.penstock.broker.base.config.IdentitySettings;
 import dev.penstock.broker.base.config.NodeConfig;
-import dev.penstock.broker.cli.PenstockCommand;
 import dev.penstock.broker.raft.disk.DataDirectory;
 import dev.penstock.broker.raft.disk.StartRefused;
 import java.io.IOException;
@@ -39,7 +39,7 @@ public final class StoppedNode {
     public void change(Change change) {
         NodeConfig node = load(config, Objects.requireNonNull(command));
         Path root = node.node().dataDir();
-        if (!DataDirectory.isBelongingToANode(root)) {
+        if (!IdentitySettings.belongsToANode(root)) {
             throw new CommandFailed(
                     ExitCode.NOT_FOUND,
                     root + " is not the data directory of a node",
@@ -58,7 +58,7 @@ public final class StoppedNode {
 
     public static NodeConfig load(Path config, CommandSpec command) {
         try {
-            return ConfigLoader.load(config, PenstockCommand.cli(command).environment())
+            return ConfigLoader.load(config, CliEnvironment.of(command).environment())
                     .config();
         } catch (ConfigRefused e) {
             throw new CommandFailed(

@@ -134,7 +134,7 @@ final class GroupChangeCommands {
             }
             GroupInfo updated = session.client().updateGroup(group, update);
             show(session, updated);
-            GroupsCommand.warn(session, updated.warnings());
+            session.warn(updated.warnings());
         }
     }
 }

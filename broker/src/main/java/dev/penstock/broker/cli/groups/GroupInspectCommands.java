@@ -35,7 +35,7 @@ final class GroupInspectCommands {
             } else {
                 print(session.out(), found);
             }
-            GroupsCommand.warn(session, found.warnings());
+            session.warn(found.warnings());
         }
 
         private static void print(PrintWriter out, GroupInfo group) {

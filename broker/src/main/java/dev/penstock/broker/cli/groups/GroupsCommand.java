@@ -59,10 +59,6 @@ public final class GroupsCommand extends ParentCommand {
         table.print(out);
     }
 
-    public static void warn(Session session, List<String> warnings) {
-        warnings.forEach(warning -> session.err().println("warning: " + warning));
-    }
-
     static void seek(Session session, ConfirmOption consent, String group, String to, boolean dryRun) {
         StartAt position = StartPositionOption.parse(to);
         PenstockClient client = session.client();
@@ -163,7 +159,7 @@ public final class GroupsCommand extends ParentCommand {
             } else {
                 print(session.out(), List.of(client.group(group)));
             }
-            warn(session, created.warnings());
+            session.warn(created.warnings());
             // A node of version 0.1 names the tables, but has no warnings.
             if (created.warnings().isEmpty() && !created.unpublishedTables().isEmpty()) {
                 session.err()

@@ -7,7 +7,6 @@ import dev.penstock.broker.cli.common.ClientCommand;
 import dev.penstock.broker.cli.common.ExitCode;
 import dev.penstock.broker.cli.common.Lines;
 import dev.penstock.broker.cli.common.Quantities;
-import dev.penstock.broker.cli.members.ClusterCommand;
 import dev.penstock.client.Alert;
 import dev.penstock.client.Backfill;
 import dev.penstock.client.ClusterInfo;
@@ -60,8 +59,8 @@ public final class StatusCommand extends ClientCommand implements Callable<Integ
         PrintWriter out = Lines.wrapping(session.report(), INDENT);
         NodeAnswer preferred = answers.preferred();
         StatusText.cluster(answers).forEach(out::println);
-        ClusterCommand.upgrade(preferred.cluster()).ifPresent(out::println);
-        ClusterCommand.skipped(preferred.cluster()).forEach(out::println);
+        ClusterNotices.upgrade(preferred.cluster()).ifPresent(out::println);
+        ClusterNotices.skipped(preferred.cluster()).forEach(out::println);
         StatusText.alerts(preferred.alerts(), all ? Integer.MAX_VALUE : MOST_ALERTS)
                 .forEach(out::println);
         boolean served = printSourcesAndGroups(out, preferred);

@@ -7,15 +7,13 @@ import dev.penstock.broker.cli.common.ExitCode;
 import dev.penstock.broker.cli.common.Lines;
 import dev.penstock.broker.cli.common.Quantities;
 import dev.penstock.broker.cli.common.TextTable;
+import dev.penstock.broker.cli.health.ClusterNotices;
 import dev.penstock.broker.cli.health.StatusCommand;
 import dev.penstock.client.ClusterInfo;
 import dev.penstock.client.PenstockClient;
 import dev.penstock.client.PenstockException;
 import java.io.PrintWriter;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -58,8 +56,8 @@ public final class ClusterCommand extends ClientCommand implements Callable<Inte
             printHealth(out, cluster);
         }
         PrintWriter err = Lines.wrapping(session.err(), StatusCommand.INDENT);
-        upgrade(cluster).ifPresent(err::println);
-        skipped(cluster).forEach(err::println);
+        ClusterNotices.upgrade(cluster).ifPresent(err::println);
+        ClusterNotices.skipped(cluster).forEach(err::println);
         return exitCode;
     }
 
@@ -108,38 +106,6 @@ public final class ClusterCommand extends ClientCommand implements Callable<Inte
         }
         return Quantities.bytes(disk.freeBytes()) + " free of " + Quantities.bytes(disk.totalBytes())
                 + (disk.full() ? ", full" : "") + (disk.stalled() ? ", stalled" : "");
-    }
-
-    /** Reason why an upgrade is not finished; empty if there is no upgrade. */
-    public static Optional<String> upgrade(ClusterInfo cluster) {
-        int newest = cluster.nodes().stream()
-                .mapToInt(node -> Objects.requireNonNullElse(node.featureLevel(), 0))
-                .max()
-                .orElse(0);
-        if (newest <= cluster.featureLevel()) {
-            return Optional.empty();
-        }
-        List<String> inTheWay = new ArrayList<>();
-        for (ClusterInfo.Node node : cluster.nodes()) {
-            Integer level = node.featureLevel();
-            if (level == null) {
-                inTheWay.add(node.id() + " does not answer");
-            } else if (level < newest) {
-                inTheWay.add(node.id() + " runs an older version");
-            }
-        }
-        return Optional.of("upgrade  not finished, feature level " + cluster.featureLevel() + " of " + newest + ": "
-                + (inTheWay.isEmpty()
-                        ? "all nodes run the new version; finish it with penstock cluster finalize-upgrade"
-                        : String.join(", ", inTheWay)));
-    }
-
-    /** One line for each entry that was skipped with {@link SkipEntryCommand}. */
-    public static List<String> skipped(ClusterInfo cluster) {
-        return cluster.skippedEntries().stream()
-                .map(entry -> "skipped  the Raft entry of term " + entry.term() + ", index " + entry.index()
-                        + ": its commands took no effect")
-                .toList();
     }
 
     @Command(

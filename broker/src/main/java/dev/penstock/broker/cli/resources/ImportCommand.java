@@ -2,7 +2,7 @@ package dev.penstock.broker.cli.resources;
 
 import dev.penstock.broker.base.config.ConfigProblem;
 import dev.penstock.broker.base.config.YamlFile;
-import dev.penstock.broker.cli.PenstockCommand;
+import dev.penstock.broker.cli.common.CliEnvironment;
 import dev.penstock.broker.cli.common.Failures;
 import dev.penstock.broker.protocols.sequin.importer.SequinImport;
 import java.io.PrintWriter;
@@ -37,7 +37,7 @@ public final class ImportCommand implements Runnable {
         CommandSpec command = Objects.requireNonNull(spec);
         YamlFile file = ResourceFile.yaml(path);
         SequinImport result =
-                SequinImport.of(file.content(), PenstockCommand.cli(command).environment());
+                SequinImport.of(file.content(), CliEnvironment.of(command).environment());
         result.mistakes().forEach(mistake -> file.report(mistake.key(), mistake.message()));
         if (!file.problems().isEmpty()) {
             throw ResourceFile.refusal(path, file.problems());

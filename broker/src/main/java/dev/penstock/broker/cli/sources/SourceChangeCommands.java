@@ -7,7 +7,6 @@ import dev.penstock.broker.cli.common.ExitCode;
 import dev.penstock.broker.cli.common.PasswordFile;
 import dev.penstock.broker.cli.common.Session;
 import dev.penstock.broker.cli.common.SettingOptions;
-import dev.penstock.broker.cli.groups.GroupsCommand;
 import dev.penstock.client.SourceInfo;
 import dev.penstock.client.Sources;
 import java.util.ArrayList;
@@ -32,7 +31,7 @@ final class SourceChangeCommands {
             SourcesCommand.print(session, List.of(changed));
         }
         if (changed.warnings() != null) {
-            GroupsCommand.warn(session, changed.warnings());
+            session.warn(changed.warnings());
         }
     }
 

@@ -2,7 +2,6 @@ package dev.penstock.broker.cli.streams;
 
 import dev.penstock.broker.cli.common.ClientCommand;
 import dev.penstock.broker.cli.common.ParentCommand;
-import dev.penstock.broker.cli.groups.GroupsCommand;
 import dev.penstock.client.FilterTest;
 import dev.penstock.client.GroupSpec;
 import org.jspecify.annotations.Nullable;
@@ -54,7 +53,7 @@ public final class FiltersCommand extends ParentCommand {
             filter = events.narrow(filter);
             filter = where == null ? filter : filter.matching(where);
             FilterTest result = session.client().testFilter(filter, last);
-            GroupsCommand.warn(session, result.warnings());
+            session.warn(result.warnings());
             if (session.isJson()) {
                 session.out().println(result);
                 return;

@@ -2,7 +2,6 @@ package dev.penstock.broker.cli.streams;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.penstock.broker.cli.common.ClientCommand;
-import dev.penstock.broker.cli.groups.GroupsCommand;
 import dev.penstock.client.GroupSpec;
 import dev.penstock.client.StreamTokens;
 import dev.penstock.client.Transform;
@@ -49,7 +48,7 @@ final class StreamTokenCommand extends ClientCommand implements Runnable {
                         where == null ? filter : filter.matching(where),
                         transform.over(Transform.none()),
                         life);
-        GroupsCommand.warn(session, issued.warnings());
+        session.warn(issued.warnings());
         String json = JsonNodeFactory.instance
                 .objectNode()
                 .put("token", issued.token())

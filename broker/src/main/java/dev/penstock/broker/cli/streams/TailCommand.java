@@ -4,7 +4,6 @@ import dev.penstock.broker.cli.common.ClientCommand;
 import dev.penstock.broker.cli.common.CommandFailed;
 import dev.penstock.broker.cli.common.ExitCode;
 import dev.penstock.broker.cli.common.StartPositionOption;
-import dev.penstock.broker.cli.groups.GroupsCommand;
 import dev.penstock.client.Event;
 import dev.penstock.client.EventPage;
 import dev.penstock.client.EventStream;
@@ -128,8 +127,7 @@ public final class TailCommand extends ClientCommand implements Runnable {
     private void warnOfFilter(PenstockClient client) {
         GroupSpec filter = events.narrow(GroupSpec.named("tail").on(stream));
         filter = where.isEmpty() ? filter : filter.matching(where);
-        GroupsCommand.warn(
-                session,
+        session.warn(
                 transform.isNone()
                         ? client.testFilter(filter, 1).warnings()
                         : client.transforms().test(transform, filter, null, 1).warnings());

@@ -3,7 +3,6 @@ package dev.penstock.broker.cli.streams;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.penstock.broker.cli.common.ClientCommand;
 import dev.penstock.broker.cli.common.ParentCommand;
-import dev.penstock.broker.cli.groups.GroupsCommand;
 import dev.penstock.client.Event;
 import dev.penstock.client.GroupInfo;
 import dev.penstock.client.GroupSpec;
@@ -77,7 +76,7 @@ public final class TransformsCommand extends ParentCommand {
             filter = where == null ? filter : filter.matching(where);
             Transforms.Tested tested =
                     session.client().transforms().test(transform.over(present), filter, offset, limit);
-            GroupsCommand.warn(session, tested.warnings());
+            session.warn(tested.warnings());
             if (session.isJson()) {
                 session.out().println(tested);
             } else {

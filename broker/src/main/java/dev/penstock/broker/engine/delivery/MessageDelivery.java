@@ -39,6 +39,8 @@ public final class MessageDelivery implements AutoCloseable {
     private final ReceiveService receives;
     private final ReceiveAttempts attempts;
     private final CommandSubmitter sourceLog;
+    private final RetryService retries;
+    private final LongSupplier nanoTime;
 
     /** Starts no thread: {@link #start()} does, or the caller runs each {@link #round()}. */
     public MessageDelivery(
@@ -66,6 +68,8 @@ public final class MessageDelivery implements AutoCloseable {
                 new DeliveryEngine(leader, state, batches, maxInFlightPerGroup, policies, nanoTime.getAsLong());
         this.receives = new ReceiveService(engine, submitter, leader, state, responder, nanoTime);
         this.sourceLog = policies.grantsWithAppends() ? new SourceLog(submitter, receives) : submitter;
+        this.retries = new RetryService(commands, state, new Readers(readers));
+        this.nanoTime = nanoTime;
         this.attempts = new ReceiveAttempts(commands, receives, responder, nanoTime);
     }
 
@@ -81,6 +85,15 @@ public final class MessageDelivery implements AutoCloseable {
     /** Returns the submitter that all sources must use, so that grants can share the entries of their batches. */
     public CommandSubmitter sourceLog() {
         return sourceLog;
+    }
+
+    /** Returns the clock of {@link ReceiveResult#plannedNanos}. */
+    public LongSupplier clock() {
+        return nanoTime;
+    }
+
+    public RetryService retries() {
+        return retries;
     }
 
     public PolicyCounts policyCounts() {

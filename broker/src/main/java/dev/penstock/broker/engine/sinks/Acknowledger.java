@@ -40,7 +40,7 @@ final class Acknowledger {
             List<String> next = List.copyOf(waiting);
             waiting.clear();
             acknowledging = true;
-            repeat(() -> parts.groups().ack(group, next), 0, () -> {
+            repeat(() -> parts.delivery().ack(group, next), 0, () -> {
                 acknowledging = false;
                 ack(List.of());
             });
@@ -50,16 +50,13 @@ final class Acknowledger {
     void nack(Effect.Nack nack) {
         String error = parts.state().hasFeatureLevel(CommandType.NACK_WITH_ERROR.level()) ? nack.error() : "";
         nacking++;
-        repeat(() -> parts.groups().nack(group, nack.receipts(), nack.delayMillis(), error), 0, () -> nacking--);
+        repeat(() -> parts.delivery().nack(group, nack.receipts(), nack.delayMillis(), error), 0, () -> nacking--);
     }
 
     void reject(Effect.Reject reject) {
         String error = reject.error().isEmpty() ? "the destination cannot accept the event" : reject.error();
         nacking++;
-        repeat(
-                () -> parts.groups().delivery().reject(group, reject.receipts(), DeadLetter.REJECTED, error),
-                0,
-                () -> nacking--);
+        repeat(() -> parts.delivery().reject(group, reject.receipts(), DeadLetter.REJECTED, error), 0, () -> nacking--);
     }
 
     private void repeat(Supplier<CompletableFuture<?>> command, int repeats, Runnable ended) {

@@ -1,9 +1,12 @@
 package dev.penstock.broker.engine.sinks;
 
 import dev.penstock.broker.base.ports.AppliedState;
-import dev.penstock.broker.features.groups.GroupService;
+import dev.penstock.broker.engine.delivery.MessageDelivery;
+import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.ForeignText;
+import dev.penstock.storage.model.GroupState;
 import java.time.Clock;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
@@ -21,13 +24,19 @@ import org.slf4j.LoggerFactory;
  * @param threads makes the single thread of a sink that blocks, given the name of its group
  */
 public record SinkParts(
-        GroupService groups,
+        MessageDelivery delivery,
         AppliedState state,
         long disableAfterMillis,
         Clock wallClock,
         DoubleSupplier random,
         ScheduledExecutorService loop,
         Function<String, ExecutorService> threads) {
+
+    Optional<GroupState> group(String name) {
+        try (MachineView view = state.openView()) {
+            return view.group(name);
+        }
+    }
 
     /** Runs a task on the loop, which would drop an exception unseen. */
     void execute(String group, Runnable task) {

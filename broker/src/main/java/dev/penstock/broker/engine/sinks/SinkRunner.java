@@ -96,13 +96,13 @@ final class SinkRunner {
 
     private Dispatcher.Now now() {
         return new Dispatcher.Now(
-                parts.groups().clock().getAsLong() / 1_000_000,
+                parts.delivery().clock().getAsLong() / 1_000_000,
                 parts.wallClock().millis());
     }
 
     private void step() {
         boolean lostLeasesCount = !parts.state().hasFeatureLevel(CommandType.EXPIRE_OR_RELEASE.level());
-        for (Effect effect : dispatcher.step(now(), parts.groups().state(group), lostLeasesCount)) {
+        for (Effect effect : dispatcher.step(now(), parts.group(group), lostLeasesCount)) {
             SinkParts.run(group, () -> perform(effect));
         }
     }
@@ -117,7 +117,7 @@ final class SinkRunner {
         } else if (effect instanceof Effect.Reject reject) {
             acknowledger.reject(reject);
         } else if (effect instanceof Effect.Release release) {
-            parts.groups().releaseMessages(release.messages()).run();
+            parts.delivery().releaseMessages(release.messages()).run();
         } else if (effect instanceof Effect.Receive receive) {
             receive(receive);
         } else if (effect instanceof Effect.CancelReceives) {
@@ -143,7 +143,7 @@ final class SinkRunner {
     }
 
     private void receive(Effect.Receive receive) {
-        CompletableFuture<ReceiveResult> pending = parts.groups()
+        CompletableFuture<ReceiveResult> pending = parts.delivery()
                 .receive(new ReceiveRequest(
                                 group,
                                 receive.events(),
@@ -162,7 +162,7 @@ final class SinkRunner {
             }
             if (failure == null) {
                 SinkParts.run(
-                        group, () -> parts.groups().releaseMessages(result).run());
+                        group, () -> parts.delivery().releaseMessages(result).run());
             }
             boolean cancelled = pending.isCancelled();
             tell(() -> dispatcher.receiveFailed(receive, cancelled, now()));

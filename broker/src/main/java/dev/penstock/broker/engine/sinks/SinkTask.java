@@ -66,7 +66,7 @@ public final class SinkTask implements AutoCloseable {
         Runnable changed = () -> parts.loop().execute(this::follow);
         leader.onChange(changed);
         catalogs.forEach(catalog -> catalog.onChange(changed));
-        parts.groups().retries().onRetry(group -> parts.execute(group, () -> endPause(group)));
+        parts.delivery().retries().onRetry(group -> parts.execute(group, () -> endPause(group)));
         ScheduledFuture<?> unused =
                 parts.loop().scheduleWithFixedDelay(this::follow, 0, LOOK_MILLIS, TimeUnit.MILLISECONDS);
     }

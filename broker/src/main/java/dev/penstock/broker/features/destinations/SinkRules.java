@@ -2,16 +2,65 @@ package dev.penstock.broker.features.destinations;
 
 import dev.penstock.broker.base.alerts.AlertCode;
 import dev.penstock.broker.base.alerts.Finding;
+import dev.penstock.broker.base.alerts.GroupRule;
+import dev.penstock.broker.base.alerts.StateSurvey.Endpoint;
 import dev.penstock.broker.base.alerts.StateSurvey.Group;
 import dev.penstock.broker.base.alerts.StateSurvey.Sink;
 import dev.penstock.broker.base.alerts.Words;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
-/** Words the findings about sinks. {@code GroupRules} decides which of them apply. Pure. */
+/** The alert rules for webhooks and other sinks. Pure. */
 public final class SinkRules {
 
     private SinkRules() {}
 
-    public static Finding disabled(Group group) {
+    public static List<GroupRule> all() {
+        return List.of(
+                new GroupRule(
+                        AlertCode.WEBHOOK_DISABLED,
+                        group -> has(group, Endpoint::disabled),
+                        SinkRules::webhookDisabled),
+                new GroupRule(
+                        AlertCode.WEBHOOK_FAILING, group -> has(group, Endpoint::failure), SinkRules::webhookFailing),
+                ofSinks(AlertCode.SINK_DISABLED, sink -> !sink.disabled().isEmpty(), SinkRules::disabled),
+                ofSinks(AlertCode.SINK_FAILING, sink -> !sink.failure().isEmpty() && !sink.hangs(), SinkRules::failing),
+                ofSinks(AlertCode.SINK_HANGING, Sink::hangs, SinkRules::hanging),
+                ofSinks(AlertCode.SINK_GAP, sink -> sink.gapWallMillis().isPresent(), SinkRules::gap));
+    }
+
+    private static GroupRule ofSinks(AlertCode code, Predicate<Sink> applies, Function<Group, Finding> finding) {
+        return new GroupRule(code, group -> group.sink().filter(applies).isPresent(), finding);
+    }
+
+    private static boolean has(Group group, Function<Endpoint, String> text) {
+        return group.endpoint().map(text).filter(said -> !said.isEmpty()).isPresent();
+    }
+
+    private static Finding webhookDisabled(Group group) {
+        Endpoint endpoint = group.endpoint().orElseThrow();
+        return new Finding(
+                        AlertCode.WEBHOOK_DISABLED,
+                        group.subject(),
+                        "Webhook " + group.name() + " is disabled, because " + Words.ending(endpoint.disabled()),
+                        "Correct the endpoint until `penstock webhooks test " + group.name() + "` succeeds, then run"
+                                + " `penstock webhooks resume " + group.name() + "`.")
+                .since(endpoint.sinceWallMillis());
+    }
+
+    private static Finding webhookFailing(Group group) {
+        Endpoint endpoint = group.endpoint().orElseThrow();
+        return new Finding(
+                        AlertCode.WEBHOOK_FAILING,
+                        group.subject(),
+                        "Messages of webhook " + group.name() + " wait, because " + Words.ending(endpoint.failure()),
+                        "Find the cause with `penstock webhooks attempts " + group.name() + "` and correct it, then run"
+                                + " `penstock webhooks retry-now " + group.name() + "`.")
+                .since(endpoint.sinceWallMillis());
+    }
+
+    private static Finding disabled(Group group) {
         Sink sink = group.sink().orElseThrow();
         String name = group.name();
         return new Finding(
@@ -25,7 +74,7 @@ public final class SinkRules {
                 .since(sink.sinceWallMillis());
     }
 
-    public static Finding failing(Group group) {
+    private static Finding failing(Group group) {
         Sink sink = group.sink().orElseThrow();
         return new Finding(
                         AlertCode.SINK_FAILING,
@@ -37,7 +86,7 @@ public final class SinkRules {
                 .since(sink.sinceWallMillis());
     }
 
-    public static Finding hanging(Group group) {
+    private static Finding hanging(Group group) {
         return new Finding(
                 AlertCode.SINK_HANGING,
                 group.subject(),
@@ -47,7 +96,7 @@ public final class SinkRules {
                 "End the sink's connection at the destination, or restart the leader. Other consumers are not delayed.");
     }
 
-    public static Finding gap(Group group) {
+    private static Finding gap(Group group) {
         String name = group.name();
         return new Finding(
                         AlertCode.SINK_GAP,

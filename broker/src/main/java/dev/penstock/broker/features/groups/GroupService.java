@@ -16,6 +16,7 @@ import dev.penstock.broker.engine.delivery.ReceiptHandles;
 import dev.penstock.broker.engine.delivery.ReceiptResults;
 import dev.penstock.broker.engine.delivery.ReceiveRequest;
 import dev.penstock.broker.engine.delivery.ReceiveResult;
+import dev.penstock.broker.engine.delivery.RetryService;
 import dev.penstock.broker.engine.events.ResponseMemory;
 import dev.penstock.broker.engine.events.StartLookup;
 import dev.penstock.broker.engine.planning.BatchCache;
@@ -55,7 +56,6 @@ public final class GroupService implements AutoCloseable {
     public record Tags(long logIndex, SortedMap<String, String> tags) {}
 
     private final AppliedState state;
-    private final LongSupplier nanoTime;
     private final GroupCommandExecutor commands;
     private final GroupWriter writer;
     private final GroupSeeks seeks;
@@ -65,7 +65,6 @@ public final class GroupService implements AutoCloseable {
     private final GroupInspection inspection;
     private final EventTrace trace;
     private final DeadLetterService deadLetters;
-    private final RetryService retries;
     private final DiscardService discards;
 
     public GroupService(
@@ -105,7 +104,6 @@ public final class GroupService implements AutoCloseable {
             GroupLimits limits,
             LongSupplier nanoTime) {
         this.state = state;
-        this.nanoTime = nanoTime;
         this.commands = new GroupCommandExecutor(submitter, leader, state);
         this.delivery = new MessageDelivery(
                 submitter,
@@ -129,16 +127,15 @@ public final class GroupService implements AutoCloseable {
                 state,
                 new Readers(task -> readers.execute(() -> memory.turn().run(() -> {}, task))),
                 nanoTime);
-        this.retries = new RetryService(commands, state, new Readers(readers));
         StartLookup lookup = new StartLookup(batches);
-        this.writer = new GroupWriter(commands, leader, state, lookup, limits, retries);
+        this.writer = new GroupWriter(commands, leader, state, lookup, limits, delivery.retries());
         this.seeks = new GroupSeeks(commands, state, lookup);
         this.discards = new DiscardService(commands, state, new Readers(readers));
     }
 
     /** The clock of {@link ReceiveResult#plannedNanos}. */
     public LongSupplier clock() {
-        return nanoTime;
+        return delivery.clock();
     }
 
     public MessageDelivery delivery() {
@@ -278,7 +275,7 @@ public final class GroupService implements AutoCloseable {
     }
 
     public RetryService retries() {
-        return retries;
+        return delivery.retries();
     }
 
     public DiscardService discards() {

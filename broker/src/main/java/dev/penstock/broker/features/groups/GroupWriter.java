@@ -7,6 +7,7 @@ import dev.penstock.broker.base.ports.GroupCommandExecutor;
 import dev.penstock.broker.base.ports.LeaderView;
 import dev.penstock.broker.base.ports.Refused;
 import dev.penstock.broker.base.ports.Streams;
+import dev.penstock.broker.engine.delivery.RetryService;
 import dev.penstock.broker.engine.events.StartLookup;
 import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.engine.settings.PatternLevel;

@@ -5,13 +5,16 @@ import dev.penstock.broker.base.alerts.ClusterView;
 import dev.penstock.broker.base.alerts.Finding;
 import dev.penstock.broker.base.alerts.StateSurvey;
 import dev.penstock.broker.features.backups.BackupRules;
+import dev.penstock.broker.features.deadletters.DeadLetterRules;
+import dev.penstock.broker.features.destinations.SinkRules;
 import dev.penstock.broker.features.groups.GroupRules;
 import dev.penstock.broker.features.members.MemberRules;
 import dev.penstock.broker.features.sources.SourceRules;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
-/** The one place that decides what is wrong with a cluster. Pure. */
+/** Evaluates the alert rules of all features. Pure. */
 public final class AlertRules {
 
     private AlertRules() {}
@@ -22,7 +25,10 @@ public final class AlertRules {
         findings.addAll(MemberRules.evaluate(view));
         findings.addAll(NodeRules.evaluate(view));
         findings.addAll(SourceRules.evaluate(view, state));
-        findings.addAll(GroupRules.evaluate(view, state));
+        Stream.of(GroupRules.all(view), DeadLetterRules.all(), SinkRules.all())
+                .flatMap(List::stream)
+                .flatMap(rule -> rule.evaluate(view, state.groups()))
+                .forEach(findings::add);
         state.backups()
                 .filter(any -> !state.paused())
                 .ifPresent(backups -> findings.addAll(BackupRules.evaluate(view, backups)));

@@ -34,10 +34,6 @@ public final class NodeRules {
     /** More than one a second. */
     private static final long MANY_DENIED = HttpReport.WINDOW_SECONDS;
 
-    public static final String FREE_SPACE =
-            "Enlarge the disk, or run `penstock streams retention STREAM --disk-share 70`, which"
-                    + " deletes the events that every group has acknowledged. With `--bytes SIZE` it deletes unacknowledged ones too.";
-
     private NodeRules() {}
 
     static List<Finding> evaluate(ClusterView view) {
@@ -63,7 +59,7 @@ public final class NodeRules {
                     AlertCode.DISK_FULL,
                     Subject.node(id),
                     "The disk of node " + id + " is too full to take new events as the leader" + numbers + ".",
-                    FREE_SPACE));
+                    Words.FREE_SPACE));
         }
         return node.disk().flatMap(disk -> filling(id, disk).or(() -> low(id, disk)));
     }
@@ -84,7 +80,7 @@ public final class NodeRules {
                         Subject.node(id),
                         "At its present rate the disk of node " + id + " is full in " + Words.duration(millis) + ": "
                                 + free(disk) + ".",
-                        FREE_SPACE))
+                        Words.FREE_SPACE))
                 .findFirst();
     }
 
@@ -96,7 +92,7 @@ public final class NodeRules {
                         AlertCode.DISK_LOW,
                         Subject.node(id),
                         "The disk of node " + id + " is nearly full: " + free(disk) + ".",
-                        FREE_SPACE))
+                        Words.FREE_SPACE))
                 : Optional.empty();
     }
 

@@ -9,7 +9,6 @@ import dev.penstock.broker.base.alerts.Words;
 import dev.penstock.broker.base.status.SourceMeasures;
 import dev.penstock.broker.base.status.SourceProgress;
 import dev.penstock.broker.base.status.SourceReport;
-import dev.penstock.broker.features.health.NodeRules;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -133,7 +132,7 @@ public final class SourceRules {
 
     private static String retry(String name, SourceProgress progress) {
         return switch (progress.code()) {
-            case "disk_full" -> NodeRules.FREE_SPACE + " The source then continues by itself.";
+            case "disk_full" -> Words.FREE_SPACE + " The source then continues by itself.";
             case "slot_watched" ->
                 "Wait, or run `penstock sources take-slot " + name + " --yes` if the old cluster is gone for good.";
             case "backup_foreign", "backup_unchecked" ->

@@ -1,5 +1,6 @@
 package dev.penstock.broker.raft.disk;
 
+import dev.penstock.broker.base.config.IdentitySettings;
 import dev.penstock.broker.raft.disk.StartRefused.Reason;
 import dev.penstock.storage.command.CommandCodec;
 import java.io.IOException;
@@ -68,11 +69,6 @@ public final class DataDirectory implements AutoCloseable {
         this.lockKey = lockKey(root);
     }
 
-    /** True if the directory has the identity of a node; changes nothing. */
-    public static boolean isBelongingToANode(Path root) {
-        return Files.exists(root.resolve("identity"));
-    }
-
     /** True if a restore into the directory has begun, or has ended and waits for the first start; changes nothing. */
     public static boolean hasRestoredState(Path root) {
         return Files.exists(root.resolve(RESTORED_STATE));
@@ -80,7 +76,7 @@ public final class DataDirectory implements AutoCloseable {
 
     /** True if a restore would replace something; changes nothing. */
     public static boolean hasData(Path root) {
-        return Stream.of("identity", "raft", "machine", RESTORED)
+        return Stream.of(IdentitySettings.FILE, "raft", "machine", RESTORED)
                 .map(root::resolve)
                 .anyMatch(Files::exists);
     }
@@ -185,7 +181,7 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     public Optional<NodeIdentity> identity() throws StartRefused {
-        return read("identity", p -> {
+        return read(IdentitySettings.FILE, p -> {
             Map<String, UUID> founders = new TreeMap<>();
             for (String key : p.stringPropertyNames()) {
                 if (key.startsWith("founder.")) {
@@ -202,7 +198,7 @@ public final class DataDirectory implements AutoCloseable {
      * the directory joined later or was restored, or the first release formed the cluster.
      */
     public int formedAtLevel() throws StartRefused {
-        return read("identity", p -> Integer.parseInt(p.getProperty("level", "1")))
+        return read(IdentitySettings.FILE, p -> Integer.parseInt(p.getProperty("level", "1")))
                 .orElse(1);
     }
 
@@ -220,7 +216,7 @@ public final class DataDirectory implements AutoCloseable {
                         .append('=')
                         .append(uuid)
                         .append('\n'));
-        write("identity", text.toString());
+        write(IdentitySettings.FILE, text.toString());
         files.delete(root.resolve("forming"));
     }
 
@@ -377,7 +373,7 @@ public final class DataDirectory implements AutoCloseable {
 
     /** Gives an identity that version 0.1.0 wrote its checksum, because nothing else writes that file again. */
     public void protectIdentity() throws IOException {
-        Path file = root.resolve("identity");
+        Path file = root.resolve(IdentitySettings.FILE);
         if (Files.exists(file) && !ChecksumLine.isIn(Files.readString(file))) {
             replace(file, Files.readString(file));
         }

@@ -52,7 +52,8 @@ public class SteppedSinks {
     /** Returns a task that is not started yet. */
     public final SinkTask newTask(
             SinkCatalog catalog, DoubleSupplier random, int maxBatches, Function<String, ExecutorService> threads) {
-        SinkParts parts = new SinkParts(groups.service(), log, Long.MAX_VALUE, wallClock, random, loop, threads);
+        SinkParts parts =
+                new SinkParts(groups.service().delivery(), log, Long.MAX_VALUE, wallClock, random, loop, threads);
         return new SinkTask(parts, log, List.of(catalog), memory, maxBatches);
     }
 

@@ -1,6 +1,6 @@
 package dev.penstock.broker.features.groups.api;
 
-import dev.penstock.broker.features.groups.RetryService.Retried;
+import dev.penstock.broker.engine.delivery.RetryService.Retried;
 import dev.penstock.broker.http.JsonMembers;
 import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.route.Exchange;

@@ -53,7 +53,7 @@ public final class ServedWebhooks implements AutoCloseable, EndpointClient, Webh
         service = service("a master key of 32 characters or more");
         sinks = new WebhookSinks(service, this, this, Clock.systemUTC());
         SinkParts parts = new SinkParts(
-                groups,
+                groups.delivery(),
                 log,
                 disableAfterMillis,
                 Clock.systemUTC(),

@@ -1,4 +1,4 @@
-package dev.penstock.broker.features.groups;
+package dev.penstock.broker.engine.delivery;
 
 import dev.penstock.broker.base.ports.AppliedState;
 import dev.penstock.broker.base.ports.CommandExecutor;
