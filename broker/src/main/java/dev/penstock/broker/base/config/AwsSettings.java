@@ -7,45 +7,45 @@ import java.util.Optional;
 
 /** Where the node gets its credentials for AWS. {@link AwsChecks} ensures that the provider has the keys that it needs. */
 public record AwsSettings(
-        @Setting(key = "credentials", doc = "The provider of credentials. No other one is tried.")
+        @ConfigKey(key = "credentials", doc = "The provider of credentials. No other one is tried.")
         Provider provider,
 
-        @Setting(
+        @ConfigKey(
                 key = "region",
                 doc = "The region of STS, and of servers whose names have none. `AWS_REGION` can give it.",
                 pattern = "[a-z0-9-]{1,63}",
                 patternInWords = "a region such as eu-west-1")
         String region,
 
-        @Setting(
+        @ConfigKey(
                 key = "access_key_id",
                 doc = "For `static`: the key.",
                 pattern = "[!-~]+",
                 patternInWords = "the id of a key, without spaces")
         Optional<String> accessKeyId,
 
-        @Setting(key = "secret_access_key", doc = "For `static`: the secret of that key.", inlineSecret = true)
+        @ConfigKey(key = "secret_access_key", doc = "For `static`: the secret of that key.", inlineSecret = true)
         Optional<Secret> secretAccessKey,
 
-        @Setting(key = "session_token", doc = "For `static`, if the key is temporary.", inlineSecret = true)
+        @ConfigKey(key = "session_token", doc = "For `static`, if the key is temporary.", inlineSecret = true)
         Optional<Secret> sessionToken,
 
-        @Setting(
+        @ConfigKey(
                 key = "role_arn",
                 doc = "For `web_identity`: the role to assume.",
                 pattern = "arn:[!-~]+",
                 patternInWords = "an ARN such as arn:aws:iam::123456789012:role/penstock")
         Optional<String> roleArn,
 
-        @Setting(
+        @ConfigKey(
                 key = "token_file",
                 doc = "For `web_identity` and `container`: the token, read again for each renewal.")
         Optional<Path> tokenFile,
 
-        @Setting(key = "token", doc = "For `container`: the token, if there is no `token_file`.")
+        @ConfigKey(key = "token", doc = "For `container`: the token, if there is no `token_file`.")
         Optional<Secret> token,
 
-        @Setting(
+        @ConfigKey(
                 key = "endpoint",
                 doc =
                         "The URL at which the provider is asked, in place of the [usual one](../production/aws.md#credentials).",
@@ -53,18 +53,18 @@ public record AwsSettings(
                 patternInWords = "a URL with http or https")
         Optional<String> endpoint,
 
-        @Setting(
+        @ConfigKey(
                 key = "proxy",
                 doc = "URL of an HTTP proxy for STS and buckets. It may have a user and a password.",
                 inlineSecret = true)
         Optional<Secret> proxy,
 
-        @Setting(
+        @ConfigKey(
                 key = "ca_file",
                 doc = "Further authorities for the provider and for buckets, PEM, besides those of Java.")
         Optional<Path> authoritiesFile,
 
-        @Setting(
+        @ConfigKey(
                 key = "rds_logins",
                 doc = "Sources and Postgres sinks [log in with IAM](../production/aws.md#rds-and-aurora) as these.",
                 pattern = "[^:/]+@(\\*\\.)?[A-Za-z0-9_.-]+(:[0-9]{1,5})?",

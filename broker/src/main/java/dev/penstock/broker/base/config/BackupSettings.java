@@ -4,14 +4,14 @@ import java.util.Optional;
 
 /** The schedule of backups. */
 public record BackupSettings(
-        @Setting(
+        @ConfigKey(
                 key = "target",
                 doc = "A directory that all nodes share, or a bucket.",
                 pattern = "/.*|" + S3Settings.TARGET,
                 patternInWords = "an absolute path, or s3://bucket/prefix")
         String target,
 
-        @Setting(
+        @ConfigKey(
                 key = "interval",
                 doc = "Time from one backup to the next.",
                 fallback = "1h",
@@ -19,7 +19,7 @@ public record BackupSettings(
                 atMost = "30d")
         long intervalMillis,
 
-        @Setting(
+        @ConfigKey(
                 key = "keep",
                 doc = "How many of this cluster's backups stay in the target. Early backups do not count.",
                 fallback = "24",
@@ -27,7 +27,7 @@ public record BackupSettings(
                 atMost = "1000")
         int keep,
 
-        @Setting(
+        @ConfigKey(
                 key = "rate",
                 doc = "How much a backup reads per second at most.",
                 fallback = BackupSettings.DEFAULT_RATE,
@@ -35,13 +35,13 @@ public record BackupSettings(
                 atMost = "64GiB")
         long rateBytes,
 
-        @Setting(
+        @ConfigKey(
                 key = "no_gap",
                 doc = "Postgres [keeps the changes](../production/backup.md#lose-no-change) that no backup has yet.",
                 fallback = "false")
         boolean noGap,
 
-        @Setting(
+        @ConfigKey(
                 key = "max_wal",
                 doc = "About how much WAL a slot may retain because of `no_gap`.",
                 fallback = "2GiB",
@@ -49,7 +49,7 @@ public record BackupSettings(
                 atMost = "16TiB")
         long maxWalBytes,
 
-        @Setting(
+        @ConfigKey(
                 key = "max_hold",
                 doc = "How long a slot may stand still because of `no_gap`.",
                 fallback = "12h",
@@ -57,7 +57,7 @@ public record BackupSettings(
                 atMost = "60d")
         long maxHoldMillis,
 
-        @Setting(key = "s3", doc = "How to reach the bucket.")
+        @ConfigKey(key = "s3", doc = "How to reach the bucket.")
         Optional<S3Settings> s3) {
 
     /** On two busy cores this takes less than a fifth from delivery; docs/production/backup.md has the figures. */

@@ -9,25 +9,28 @@ import java.util.Optional;
  * @param masterKey encrypts stored secrets
  */
 public record ClusterSettings(
-        @Setting(
+        @ConfigKey(
                 key = "id",
                 doc = "A node refuses the data directory of another cluster.",
                 pattern = "[A-Za-z0-9][A-Za-z0-9-]{0,62}",
                 patternInWords = "1 to 63 letters, digits or hyphens",
-                change = Setting.Change.NEVER)
+                change = ConfigKey.Change.NEVER)
         String id,
 
-        @Setting(key = "secret", doc = "Authenticates nodes and receipts. At least 32 characters.", inlineSecret = true)
+        @ConfigKey(
+                key = "secret",
+                doc = "Authenticates nodes and receipts. At least 32 characters.",
+                inlineSecret = true)
         Secret secret,
 
-        @Setting(
+        @ConfigKey(
                 key = "master_key",
                 doc =
                         "[Encrypts stored secrets](../production/security.md#master-key). At least 32 characters. Without it there are only the keys of this file.",
                 inlineSecret = true)
         Optional<Secret> masterKey,
 
-        @Setting(
+        @ConfigKey(
                 key = "finalize_upgrade_after",
                 doc =
                         "Time without a restart of a node after which an [upgrade](../production/upgrade.md#upgrade-the-cluster) is finished. The default spans a weekend; `3650d` leaves it to you.",
@@ -36,7 +39,7 @@ public record ClusterSettings(
                 atMost = "3650d")
         long finalizeUpgradeMillis,
 
-        @Setting(
+        @ConfigKey(
                 key = "disk_share",
                 doc =
                         "The [disk share](../production/retention.md#the-disk-share) that new streams get, in percent; with 0 they keep"

@@ -21,7 +21,7 @@ final class Forms {
      * @param name name of the component, which ends with its unit
      * @param baseDirectory directory for relative paths
      */
-    static Form of(Class<?> type, String name, Setting setting, Path baseDirectory) {
+    static Form of(Class<?> type, String name, ConfigKey setting, Path baseDirectory) {
         if (type == long.class || type == int.class) {
             return numeric(type, name, setting);
         }
@@ -46,7 +46,7 @@ final class Forms {
         throw new IllegalStateException("expected a type that the configuration knows, but got " + type + " " + name);
     }
 
-    private static Form numeric(Class<?> type, String name, Setting setting) {
+    private static Form numeric(Class<?> type, String name, ConfigKey setting) {
         if (name.endsWith("Millis")) {
             return bounded(type, setting, "duration", "a duration", "30s, 5m or PT1H", Forms::durationMillis);
         }
@@ -57,7 +57,7 @@ final class Forms {
     }
 
     private static Form bounded(
-            Class<?> type, Setting setting, String name, String what, String example, ToLongFunction<String> parse) {
+            Class<?> type, ConfigKey setting, String name, String what, String example, ToLongFunction<String> parse) {
         long least = setting.atLeast().isEmpty() ? 0 : parse.applyAsLong(setting.atLeast());
         long unboundedMost = type == int.class ? Integer.MAX_VALUE : Long.MAX_VALUE;
         long most = setting.atMost().isEmpty() ? unboundedMost : parse.applyAsLong(setting.atMost());
@@ -78,7 +78,7 @@ final class Forms {
         return new Form(name, what + range + ", such as " + example, checked);
     }
 
-    private static Form text(Setting setting) {
+    private static Form text(ConfigKey setting) {
         if (setting.pattern().isEmpty()) {
             return new Form("text", "a text", text -> text);
         }

@@ -10,27 +10,27 @@ import java.nio.file.Path;
  * @param secretsDir absolute; need not exist
  */
 public record IdentitySettings(
-        @Setting(
+        @ConfigKey(
                 key = "id",
                 doc = "Its id in `peers`.",
                 pattern = IdentitySettings.ID,
                 patternInWords = "a lower-case letter, then up to 30 lower-case letters, digits or hyphens",
-                change = Setting.Change.NEVER)
+                change = ConfigKey.Change.NEVER)
         String id,
 
-        @Setting(key = "data_dir", doc = "Raft log and database of this node only.")
+        @ConfigKey(key = "data_dir", doc = "Raft log and database of this node only.")
         Path dataDir,
 
-        @Setting(
+        @ConfigKey(
                 key = "secrets_dir",
                 doc =
                         "Password files for sources that are added while the cluster runs, the same on all nodes. Keep nothing"
                                 + " else there: any of them may be sent to a database.",
                 fallback = "secrets",
-                change = Setting.Change.RESTART)
+                change = ConfigKey.Change.RESTART)
         Path secretsDir,
 
-        @Setting(
+        @ConfigKey(
                 key = "join",
                 doc = "With an empty data directory the node forms no cluster, but waits to be added to one.",
                 fallback = "false")

@@ -22,7 +22,7 @@ final class KnownKeys {
 
     private void gather(Class<? extends Record> type, String prefix) {
         for (RecordComponent component : type.getRecordComponents()) {
-            Setting setting = settingOf(component);
+            ConfigKey setting = settingOf(component);
             String key = prefix + setting.key();
             all.add(key);
             Class<?> inner = valueClass(component);
@@ -58,10 +58,11 @@ final class KnownKeys {
         return key.substring(key.lastIndexOf('.') + 1);
     }
 
-    static Setting settingOf(RecordComponent component) {
-        Setting setting = component.getAnnotation(Setting.class);
+    static ConfigKey settingOf(RecordComponent component) {
+        ConfigKey setting = component.getAnnotation(ConfigKey.class);
         if (setting == null) {
-            throw new IllegalStateException("expected @Setting on " + component.getDeclaringRecord() + "." + component);
+            throw new IllegalStateException(
+                    "expected @ConfigKey on " + component.getDeclaringRecord() + "." + component);
         }
         return setting;
     }
@@ -75,6 +76,6 @@ final class KnownKeys {
     }
 
     static boolean isSection(Class<?> type) {
-        return type.isRecord() && type.getRecordComponents()[0].isAnnotationPresent(Setting.class);
+        return type.isRecord() && type.getRecordComponents()[0].isAnnotationPresent(ConfigKey.class);
     }
 }

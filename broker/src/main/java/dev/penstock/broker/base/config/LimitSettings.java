@@ -2,10 +2,10 @@ package dev.penstock.broker.base.config;
 
 /** Limits for clients. */
 public record LimitSettings(
-        @Setting(key = "connections", doc = "HTTP connections.", fallback = "2000", atLeast = "10", atMost = "100000")
+        @ConfigKey(key = "connections", doc = "HTTP connections.", fallback = "2000", atLeast = "10", atMost = "100000")
         int connections,
 
-        @Setting(
+        @ConfigKey(
                 key = "connections_per_address",
                 doc =
                         "The same from one address. Raise it if clients share an address, as behind NAT or a proxy that is not in `http.trusted_proxies`.",
@@ -14,13 +14,18 @@ public record LimitSettings(
                 atMost = "100000")
         int connectionsPerAddress,
 
-        @Setting(key = "headers", doc = "Headers of a request.", fallback = "16KiB", atLeast = "4KiB", atMost = "1MiB")
+        @ConfigKey(
+                key = "headers",
+                doc = "Headers of a request.",
+                fallback = "16KiB",
+                atLeast = "4KiB",
+                atMost = "1MiB")
         int headerBytes,
 
-        @Setting(key = "body", doc = "Body of a request.", fallback = "2MiB", atLeast = "64KiB", atMost = "64MiB")
+        @ConfigKey(key = "body", doc = "Body of a request.", fallback = "2MiB", atLeast = "64KiB", atMost = "64MiB")
         int bodyBytes,
 
-        @Setting(
+        @ConfigKey(
                 key = "batch_body",
                 doc = "Body of an SQS batch, a receive, a list of receipts or a resource file.",
                 fallback = "8MiB",
@@ -28,7 +33,7 @@ public record LimitSettings(
                 atMost = "64MiB")
         int batchBodyBytes,
 
-        @Setting(
+        @ConfigKey(
                 key = "header_time",
                 doc = "Time to receive the headers.",
                 fallback = "5s",
@@ -36,7 +41,7 @@ public record LimitSettings(
                 atMost = "5m")
         long headerMillis,
 
-        @Setting(
+        @ConfigKey(
                 key = "body_time",
                 doc = "Time to receive the body.",
                 fallback = "15s",
@@ -44,10 +49,10 @@ public record LimitSettings(
                 atMost = "10m")
         long bodyMillis,
 
-        @Setting(key = "idle_time", doc = "Time without a request.", fallback = "60s", atLeast = "1s", atMost = "1h")
+        @ConfigKey(key = "idle_time", doc = "Time without a request.", fallback = "60s", atLeast = "1s", atMost = "1h")
         long idleMillis,
 
-        @Setting(
+        @ConfigKey(
                 key = "write_stall",
                 doc = "Time in which a client reads nothing of its response.",
                 fallback = "30s",
@@ -55,7 +60,7 @@ public record LimitSettings(
                 atMost = "1h")
         long writeStallMillis,
 
-        @Setting(
+        @ConfigKey(
                 key = "in_flight_per_group",
                 doc = "Leased messages of a group.",
                 fallback = "120000",
@@ -63,7 +68,7 @@ public record LimitSettings(
                 atMost = "120000")
         int inFlightPerGroup,
 
-        @Setting(
+        @ConfigKey(
                 key = "purge_interval",
                 doc = "Time between two PurgeQueue of a queue. AWS has 60s.",
                 fallback = "0s",
@@ -71,7 +76,7 @@ public record LimitSettings(
                 atMost = "1h")
         long purgeIntervalMillis,
 
-        @Setting(
+        @ConfigKey(
                 key = "groups",
                 doc = "Consumer groups of the cluster, with queues and webhooks. Existing ones keep working above it.",
                 fallback = "10000",
@@ -79,7 +84,7 @@ public record LimitSettings(
                 atMost = "1000000")
         int groups,
 
-        @Setting(
+        @ConfigKey(
                 key = "webhooks",
                 doc =
                         "Webhooks of the cluster. It can have as many sinks beside them. Existing ones keep working above it.",
@@ -88,7 +93,7 @@ public record LimitSettings(
                 atMost = "100000")
         int webhooks,
 
-        @Setting(
+        @ConfigKey(
                 key = "webhook_connections",
                 doc = "Requests in flight of all webhooks and sinks together, each on a connection of its own.",
                 fallback = "2000",

@@ -9,19 +9,19 @@ import java.util.Optional;
  * @param file empty = no file
  */
 public record LogSettings(
-        @Setting(key = "level", doc = "Lowest level of Penstock's own messages.", fallback = "info")
+        @ConfigKey(key = "level", doc = "Lowest level of Penstock's own messages.", fallback = "info")
         Level level,
 
-        @Setting(
+        @ConfigKey(
                 key = "format",
                 doc = "With `json` each entry is [one line of JSON](../production/monitoring.md#logs).",
                 fallback = "text")
         Format format,
 
-        @Setting(key = "file", doc = "Writes the log to this file too.")
+        @ConfigKey(key = "file", doc = "Writes the log to this file too.")
         Optional<Path> file,
 
-        @Setting(
+        @ConfigKey(
                 key = "file_size",
                 doc = "Size at which a new log file begins.",
                 fallback = "32MiB",
@@ -29,7 +29,7 @@ public record LogSettings(
                 atMost = "4GiB")
         long fileBytes,
 
-        @Setting(
+        @ConfigKey(
                 key = "files_kept",
                 doc = "Number of older log files to keep.",
                 fallback = "8",

@@ -6,5 +6,5 @@ package dev.penstock.broker.base.config;
  * @param isPublic true if no key is needed
  */
 public record MetricsSettings(
-        @Setting(key = "public", doc = "Without a key; otherwise it needs the scope `monitor`.", fallback = "false")
+        @ConfigKey(key = "public", doc = "Without a key; otherwise it needs the scope `monitor`.", fallback = "false")
         boolean isPublic) {}

@@ -12,72 +12,73 @@ import java.util.stream.Stream;
  * @param insecure true if other machines may connect without TLS
  */
 public record NodeConfig(
-        @Setting(key = "cluster", doc = "The same on all nodes.")
+        @ConfigKey(key = "cluster", doc = "The same on all nodes.")
         ClusterSettings cluster,
 
-        @Setting(key = "node", doc = "The node and its directories.")
+        @ConfigKey(key = "node", doc = "The node and its directories.")
         IdentitySettings node,
 
-        @Setting(key = "http", doc = "The port for clients.")
+        @ConfigKey(key = "http", doc = "The port for clients.")
         HttpSettings http,
 
-        @Setting(key = "raft", doc = "The port for the other nodes.")
+        @ConfigKey(key = "raft", doc = "The port for the other nodes.")
         RaftSettings raft,
 
-        @Setting(
+        @ConfigKey(
                 key = "peers",
                 doc = "All nodes, including this one: an odd number to form a cluster. Optional for a single node.")
         List<PeerSettings> peers,
 
-        @Setting(
+        @ConfigKey(
                 key = "source",
                 doc = "The Postgres database to read; without it the node only serves its log. The same on all nodes.")
         Optional<SourceSettings> source,
 
-        @Setting(key = "keys", doc = "Keys of the HTTP API, at least one. The same on all nodes.")
+        @ConfigKey(key = "keys", doc = "Keys of the HTTP API, at least one. The same on all nodes.")
         List<KeySettings> keys,
 
-        @Setting(key = "metrics", doc = "Access to `/metrics`.")
+        @ConfigKey(key = "metrics", doc = "Access to `/metrics`.")
         MetricsSettings metrics,
 
-        @Setting(key = "limits", doc = "[Limits](http-api.md#limits) for clients.")
+        @ConfigKey(key = "limits", doc = "[Limits](http-api.md#limits) for clients.")
         LimitSettings limits,
 
-        @Setting(key = "delivery", doc = "Optimisations of delivery. The same on all nodes.")
+        @ConfigKey(key = "delivery", doc = "Optimisations of delivery. The same on all nodes.")
         DeliverySettings delivery,
 
-        @Setting(key = "sqs", doc = "Names of queues in SQS. The same on all nodes.")
+        @ConfigKey(key = "sqs", doc = "Names of queues in SQS. The same on all nodes.")
         SqsSettings sqs,
 
-        @Setting(key = "webhooks", doc = "How [webhooks](../recipes/webhooks.md) are sent. The same on all nodes.")
+        @ConfigKey(key = "webhooks", doc = "How [webhooks](../recipes/webhooks.md) are sent. The same on all nodes.")
         WebhookSettings webhooks,
 
-        @Setting(key = "storage", doc = "Memory and disk.") StorageSettings storage,
+        @ConfigKey(key = "storage", doc = "Memory and disk.")
+        StorageSettings storage,
 
-        @Setting(
+        @ConfigKey(
                 key = "backup",
                 doc = "Scheduled [backups](../production/backup.md); without it there are none. The same on all nodes.")
         Optional<BackupSettings> backup,
 
-        @Setting(
+        @ConfigKey(
                 key = "aws",
                 doc = "The node's [credentials for AWS](../production/aws.md); without it the node looks for none.")
         Optional<AwsSettings> aws,
 
-        @Setting(key = "timeouts", doc = "How long a node waits.")
+        @ConfigKey(key = "timeouts", doc = "How long a node waits.")
         TimeoutSettings timeouts,
 
-        @Setting(key = "log", doc = "The program's log, which always goes to standard error.")
+        @ConfigKey(key = "log", doc = "The program's log, which always goes to standard error.")
         LogSettings log,
 
-        @Setting(
+        @ConfigKey(
                 key = "allow_loopback",
                 doc =
                         "Lets webhooks and sinks connect to the node's own machine. `penstock init` sets it if all nodes are on localhost.",
                 fallback = "false")
         boolean allowsLoopback,
 
-        @Setting(key = "insecure", doc = "Sets `http.insecure` and `raft.insecure`.", fallback = "false")
+        @ConfigKey(key = "insecure", doc = "Sets `http.insecure` and `raft.insecure`.", fallback = "false")
         boolean insecure) {
 
     public NodeConfig {

@@ -2,13 +2,13 @@ package dev.penstock.broker.base.config;
 
 /** Addresses of a node for the others. */
 public record PeerSettings(
-        @Setting(
+        @ConfigKey(
                 key = "id",
                 doc = "Its `node.id`.",
                 pattern = IdentitySettings.ID,
                 patternInWords = "a lower-case letter, then up to 30 lower-case letters, digits or hyphens")
         String id,
 
-        @Setting(key = "http", doc = "Its HTTP port.") Address http,
+        @ConfigKey(key = "http", doc = "Its HTTP port.") Address http,
 
-        @Setting(key = "raft", doc = "Its Raft port.") Address raft) {}
+        @ConfigKey(key = "raft", doc = "Its Raft port.") Address raft) {}

@@ -9,19 +9,19 @@ import java.util.Optional;
  * @param tls empty = whoever reaches the port can act as a node
  */
 public record RaftSettings(
-        @Setting(
+        @ConfigKey(
                 key = "bind",
                 doc = "An address that other machines can reach needs `raft.tls` or `raft.insecure`.",
                 fallback = "127.0.0.1:7900")
         Address bind,
 
-        @Setting(key = "advertise", doc = "Address for the other nodes. Default: that in `peers`, else `raft.bind`.")
+        @ConfigKey(key = "advertise", doc = "Address for the other nodes. Default: that in `peers`, else `raft.bind`.")
         Optional<Address> advertise,
 
-        @Setting(key = "tls", doc = "[Mutual TLS](../production/security.md#raft-port) between the nodes.")
+        @ConfigKey(key = "tls", doc = "[Mutual TLS](../production/security.md#raft-port) between the nodes.")
         Optional<RaftTlsSettings> tls,
 
-        @Setting(
+        @ConfigKey(
                 key = "insecure",
                 doc = "Lets other machines connect without TLS, and then read and change all data.",
                 fallback = "false")

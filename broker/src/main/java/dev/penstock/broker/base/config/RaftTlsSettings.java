@@ -5,26 +5,26 @@ import java.nio.file.Path;
 
 /** Certificates with which nodes authenticate each other on the Raft port. */
 public record RaftTlsSettings(
-        @Setting(
+        @ConfigKey(
                 key = "certificate_file",
                 doc = "Certificate, PEM, with `node.id` as a DNS name.",
-                change = Setting.Change.RECONNECT)
+                change = ConfigKey.Change.RECONNECT)
         Path certificateFile,
 
-        @Setting(
+        @ConfigKey(
                 key = "key_file",
                 doc = "Its private key, PEM (PKCS #8), not encrypted.",
-                change = Setting.Change.RECONNECT)
+                change = ConfigKey.Change.RECONNECT)
         Path keyFile,
 
-        @Setting(
+        @ConfigKey(
                 key = "ca_file",
                 doc = "Authorities of the nodes' certificates, PEM: one, or two while it is replaced. They must issue"
                         + " nothing else.",
-                change = Setting.Change.RECONNECT)
+                change = ConfigKey.Change.RECONNECT)
         Path authoritiesFile,
 
-        @Setting(
+        @ConfigKey(
                 key = "mode",
                 doc = "`allow` and `prefer` are steps to [add"
                         + " certificates](../production/security.md#add-certificates-to-a-running-cluster).",

@@ -45,7 +45,7 @@ final class RecordBinder {
         Object[] values = new Object[components.length];
         boolean complete = true;
         for (int i = 0; i < components.length; i++) {
-            Setting setting = KnownKeys.settingOf(components[i]);
+            ConfigKey setting = KnownKeys.settingOf(components[i]);
             String key = path.isEmpty() ? setting.key() : path + "." + setting.key();
             @Nullable Entry entry = mapping.entries().get(setting.key());
             if (entry != null) {
@@ -78,7 +78,7 @@ final class RecordBinder {
     }
 
     private @Nullable Object component(
-            RecordComponent component, Setting setting, @Nullable Entry entry, String key, Place section) {
+            RecordComponent component, ConfigKey setting, @Nullable Entry entry, String key, Place section) {
         Class<?> type = KnownKeys.valueClass(component);
         @Nullable YamlNode node = entry == null ? null : entry.value();
         if (component.getType() == List.class) {
@@ -99,7 +99,7 @@ final class RecordBinder {
         if (node != null) {
             return single(component, type, setting, node, key);
         }
-        if (setting.fallback().equals(Setting.REQUIRED)) {
+        if (setting.fallback().equals(ConfigKey.REQUIRED)) {
             problems.add(section, key, "required, but missing; expected " + expected(component, type, setting));
             return null;
         }
@@ -107,7 +107,7 @@ final class RecordBinder {
     }
 
     private @Nullable Object list(
-            RecordComponent component, Class<?> type, Setting setting, @Nullable YamlNode node, String key) {
+            RecordComponent component, Class<?> type, ConfigKey setting, @Nullable YamlNode node, String key) {
         if (node == null || node instanceof Empty) {
             return List.of();
         }
@@ -134,7 +134,7 @@ final class RecordBinder {
     }
 
     private @Nullable Object single(
-            RecordComponent component, Class<?> type, Setting setting, YamlNode node, String key) {
+            RecordComponent component, Class<?> type, ConfigKey setting, YamlNode node, String key) {
         if (type == Secret.class) {
             return secrets.bind(setting, node, key);
         }
@@ -146,7 +146,7 @@ final class RecordBinder {
             return null;
         }
         if (!(node instanceof Scalar scalar)) {
-            String remedy = node instanceof Empty && !setting.fallback().equals(Setting.REQUIRED)
+            String remedy = node instanceof Empty && !setting.fallback().equals(ConfigKey.REQUIRED)
                     ? "; remove the key to take the default " + setting.fallback()
                     : "";
             problems.add(
@@ -164,7 +164,7 @@ final class RecordBinder {
     }
 
     private String mismatch(
-            RecordComponent component, Class<?> type, Setting setting, String text, IllegalArgumentException e) {
+            RecordComponent component, Class<?> type, ConfigKey setting, String text, IllegalArgumentException e) {
         String expected = "expected " + expected(component, type, setting);
         if (type == DatabaseUrl.class) {
             // The text may hold a password.
@@ -173,14 +173,14 @@ final class RecordBinder {
         return expected + ", but got " + ConfigProblems.seen(text);
     }
 
-    private String expected(RecordComponent component, Class<?> type, Setting setting) {
+    private String expected(RecordComponent component, Class<?> type, ConfigKey setting) {
         if (type == Secret.class) {
             return SecretBinder.expected(setting);
         }
         return form(component, type, setting).expected();
     }
 
-    private Form form(RecordComponent component, Class<?> type, Setting setting) {
+    private Form form(RecordComponent component, Class<?> type, ConfigKey setting) {
         return Forms.of(type, component.getName(), setting, baseDirectory);
     }
 

@@ -5,41 +5,41 @@ import java.util.Optional;
 
 /** The server of a bucket, and its key if it has one of its own. */
 public record S3Settings(
-        @Setting(
+        @ConfigKey(
                 key = "endpoint",
                 doc = "The server, without the bucket.",
                 pattern = S3Settings.ENDPOINT,
                 patternInWords = "a URL without a path, such as https://s3.example:9000")
         String endpoint,
 
-        @Setting(
+        @ConfigKey(
                 key = "region",
                 doc =
                         "By default the region in the name of an endpoint of AWS, else `aws.region` if the bucket has no key, else `"
                                 + S3Settings.DEFAULT_REGION + "`.")
         Optional<String> region,
 
-        @Setting(
+        @ConfigKey(
                 key = "access_key_id",
                 doc = "A key for this bucket alone. Without it the credentials come from `aws`.")
         Optional<String> accessKeyId,
 
-        @Setting(key = "secret_access_key", doc = "The secret of that key.", inlineSecret = true)
+        @ConfigKey(key = "secret_access_key", doc = "The secret of that key.", inlineSecret = true)
         Optional<Secret> secretAccessKey,
 
-        @Setting(key = "session_token", doc = "If that key is temporary.", inlineSecret = true)
+        @ConfigKey(key = "session_token", doc = "If that key is temporary.", inlineSecret = true)
         Optional<Secret> sessionToken,
 
-        @Setting(
+        @ConfigKey(
                 key = "virtual_host",
                 doc = "Requests have the bucket in the host name instead of the path.",
                 fallback = "false")
         boolean virtualHost,
 
-        @Setting(key = "proxy", doc = "URL of an HTTP proxy, or `none`. By default `aws.proxy`.", inlineSecret = true)
+        @ConfigKey(key = "proxy", doc = "URL of an HTTP proxy, or `none`. By default `aws.proxy`.", inlineSecret = true)
         Optional<Secret> proxy,
 
-        @Setting(key = "ca_file", doc = "Further authorities for the server, PEM, besides those of Java.")
+        @ConfigKey(key = "ca_file", doc = "Further authorities for the server, PEM, besides those of Java.")
         Optional<Path> authoritiesFile) {
 
     public static final String SCHEME = "s3://";

@@ -30,14 +30,14 @@ final class SecretBinder {
         return sawInline;
     }
 
-    static String expected(Setting setting) {
+    static String expected(ConfigKey setting) {
         return setting.inlineSecret()
                 ? "{env: NAME}, {file: PATH} or {value: TEXT}"
                 : "{env: NAME} or {file: PATH}, because this secret must not be in the file";
     }
 
     @Nullable
-    Secret bind(Setting setting, YamlNode node, String key) {
+    Secret bind(ConfigKey setting, YamlNode node, String key) {
         if (node instanceof Scalar scalar) {
             if (scalar.place().line() == 0) {
                 String variable = scalar.place().origin();

@@ -10,26 +10,26 @@ import java.util.Optional;
  * @param tables tables for a publication that Penstock creates
  */
 public record SourceSettings(
-        @Setting(
+        @ConfigKey(
                 key = "name",
                 doc = "Name of the source and its stream.",
                 fallback = "main",
                 pattern = "[A-Za-z0-9_-]{1,75}",
                 patternInWords = "1 to 75 letters, digits, hyphens or underscores",
-                change = Setting.Change.NEVER)
+                change = ConfigKey.Change.NEVER)
         String name,
 
-        @Setting(
+        @ConfigKey(
                 key = "url",
                 doc = "`postgresql://user@host:port/database`, without the password; several hosts as `a,b:5433`."
                         + " Parameters: sslmode, sslrootcert, sslcert, sslkey, sslNegotiation, channelBinding, gssEncMode,"
                         + " connectTimeout, targetServerType. See [TLS](../get-started/postgres.md#tls).")
         DatabaseUrl url,
 
-        @Setting(key = "password", doc = "If Postgres wants one.", change = Setting.Change.RECONNECT)
+        @ConfigKey(key = "password", doc = "If Postgres wants one.", change = ConfigKey.Change.RECONNECT)
         Optional<Secret> password,
 
-        @Setting(
+        @ConfigKey(
                 key = "slot",
                 doc =
                         "Replication slot, created or [adopted](../get-started/postgres.md#adopt-a-slot) at the first start. Each cluster needs"
@@ -37,58 +37,58 @@ public record SourceSettings(
                 fallback = SourceSettings.DEFAULT_SLOT,
                 pattern = SourceSettings.SLOT,
                 patternInWords = SourceSettings.SLOT_IN_WORDS,
-                change = Setting.Change.NEVER)
+                change = ConfigKey.Change.NEVER)
         String slot,
 
-        @Setting(
+        @ConfigKey(
                 key = "publication",
                 doc = "Created from `source.tables` if it does not exist at the first start.",
                 fallback = "penstock",
                 pattern = SourceSettings.PUBLICATION,
                 patternInWords = SourceSettings.PUBLICATION_IN_WORDS,
-                change = Setting.Change.NEVER)
+                change = ConfigKey.Change.NEVER)
         String publication,
 
-        @Setting(
+        @ConfigKey(
                 key = "tables",
                 doc = "Tables for a publication that Penstock creates. Change an existing one in SQL.",
                 pattern = SourceSettings.TABLE,
                 patternInWords = SourceSettings.TABLE_IN_WORDS)
         List<String> tables,
 
-        @Setting(
+        @ConfigKey(
                 key = "numeric",
                 doc =
                         "`string` keeps all digits for any reader; `number` is a JSON number with the same. For new events.",
                 fallback = "string",
                 pattern = SourceSettings.NUMERIC,
                 patternInWords = SourceSettings.NUMERIC_IN_WORDS,
-                change = Setting.Change.RESTART)
+                change = ConfigKey.Change.RESTART)
         String numeric,
 
-        @Setting(
+        @ConfigKey(
                 key = "bigint",
                 doc = "`text` writes strings, `safe` only [beyond 2^53](events.md#64-bit-numbers). For new events.",
                 fallback = SourceSettings.BIGINT_USUALLY,
                 pattern = SourceSettings.BIGINT,
                 patternInWords = SourceSettings.BIGINT_IN_WORDS,
-                change = Setting.Change.RESTART)
+                change = ConfigKey.Change.RESTART)
         String bigint,
 
-        @Setting(
+        @ConfigKey(
                 key = "wal_sender_timeout",
                 doc = "How soon Postgres frees the slot after the leader disappears.",
                 fallback = "15s",
                 atLeast = "2s",
                 atMost = "5m",
-                change = Setting.Change.RESTART)
+                change = ConfigKey.Change.RESTART)
         long walSenderTimeoutMillis,
 
-        @Setting(
+        @ConfigKey(
                 key = "adopt_slot",
                 doc = "Whether a new source takes over an unused slot that exists. By default it does, unless the slot"
                         + " is `penstock`, which may belong to another cluster.",
-                change = Setting.Change.RESTART)
+                change = ConfigKey.Change.RESTART)
         Optional<Boolean> adoptSlot) {
 
     public static final String DEFAULT_SLOT = "penstock";

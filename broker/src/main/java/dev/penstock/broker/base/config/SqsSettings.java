@@ -2,7 +2,7 @@ package dev.penstock.broker.base.config;
 
 /** Region and account in the ARNs and URLs of queues. */
 public record SqsSettings(
-        @Setting(
+        @ConfigKey(
                 key = "region",
                 doc = "Region in ARNs. Requests may name any region and account.",
                 fallback = "us-east-1",
@@ -10,7 +10,7 @@ public record SqsSettings(
                 patternInWords = "the name of a region such as eu-west-1")
         String region,
 
-        @Setting(
+        @ConfigKey(
                 key = "account",
                 doc = "Account in ARNs and URLs.",
                 fallback = "000000000000",

@@ -2,7 +2,7 @@ package dev.penstock.broker.base.config;
 
 /** Limits for memory and disk of the store. */
 public record StorageSettings(
-        @Setting(
+        @ConfigKey(
                 key = "block_cache",
                 doc =
                         "Memory for blocks read from disk, a quarter of it for events. Raise it for millions of leases, or if many groups read old events.",
@@ -11,7 +11,7 @@ public record StorageSettings(
                 atMost = "64GiB")
         long blockCacheBytes,
 
-        @Setting(
+        @ConfigKey(
                 key = "write_buffers",
                 doc = "Memory for events that are not in table files yet. Limits what a restart replays.",
                 fallback = "40MiB",
@@ -19,7 +19,7 @@ public record StorageSettings(
                 atMost = "4GiB")
         long writeBufferBytes,
 
-        @Setting(
+        @ConfigKey(
                 key = "snapshot_bytes",
                 doc = "New log after which a snapshot is taken.",
                 fallback = "256MiB",
@@ -27,7 +27,7 @@ public record StorageSettings(
                 atMost = "64GiB")
         long snapshotBytes,
 
-        @Setting(
+        @ConfigKey(
                 key = "snapshot_interval",
                 doc = "Time after which a snapshot is taken if anything changed.",
                 fallback = "5m",
@@ -35,7 +35,7 @@ public record StorageSettings(
                 atMost = "24h")
         long snapshotIntervalMillis,
 
-        @Setting(
+        @ConfigKey(
                 key = "preserve_log_bytes",
                 doc =
                         "Raft log kept behind the newest snapshot, for nodes that were away briefly; at most 200,000 entries. Each start reads it.",
@@ -44,7 +44,7 @@ public record StorageSettings(
                 atMost = "64GiB")
         long preserveLogBytes,
 
-        @Setting(
+        @ConfigKey(
                 key = "min_free",
                 doc = "With less free space a leader hands over to a node that has more; without one it stores no new"
                         + " events. If less than a quarter is free (at most 256 MiB), a node waits for space before it starts."

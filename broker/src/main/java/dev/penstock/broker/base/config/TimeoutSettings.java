@@ -2,7 +2,7 @@ package dev.penstock.broker.base.config;
 
 /** Time-outs of the node. */
 public record TimeoutSettings(
-        @Setting(
+        @ConfigKey(
                 key = "election_min",
                 doc =
                         "A follower that hears nothing from the leader for a random time from this to `election_max` starts an election. The same on all nodes.",
@@ -11,7 +11,7 @@ public record TimeoutSettings(
                 atMost = "30s")
         long electionMinMillis,
 
-        @Setting(
+        @ConfigKey(
                 key = "election_max",
                 doc = "Also: a leader that reaches no majority for this long steps down.",
                 fallback = "1200ms",
@@ -19,7 +19,7 @@ public record TimeoutSettings(
                 atMost = "60s")
         long electionMaxMillis,
 
-        @Setting(
+        @ConfigKey(
                 key = "step_down_wait",
                 doc = "How long a leader that lost its majority leaves the candidacy to others.",
                 fallback = "2s",
@@ -27,7 +27,7 @@ public record TimeoutSettings(
                 atMost = "60s")
         long stepDownWaitMillis,
 
-        @Setting(
+        @ConfigKey(
                 key = "leader_wait",
                 doc = "How long a request without a `wait` of its own waits for a leader.",
                 fallback = "5s",
@@ -35,7 +35,7 @@ public record TimeoutSettings(
                 atMost = "60s")
         long leaderWaitMillis,
 
-        @Setting(
+        @ConfigKey(
                 key = "shutdown",
                 doc = "Time for an orderly stop, with the handover of leadership.",
                 fallback = "10s",

@@ -4,14 +4,14 @@ import java.nio.file.Path;
 
 /** Certificate and private key of the HTTP port. */
 public record TlsSettings(
-        @Setting(
+        @ConfigKey(
                 key = "certificate_file",
                 doc = "Certificate with its intermediates, PEM.",
-                change = Setting.Change.RECONNECT)
+                change = ConfigKey.Change.RECONNECT)
         Path certificateFile,
 
-        @Setting(
+        @ConfigKey(
                 key = "key_file",
                 doc = "Its private key, PEM (PKCS #8), not encrypted.",
-                change = Setting.Change.RECONNECT)
+                change = ConfigKey.Change.RECONNECT)
         Path keyFile) {}

@@ -6,17 +6,17 @@ import java.util.Optional;
 
 /** Settings for requests to the endpoints of webhooks. */
 public record WebhookSettings(
-        @Setting(
+        @ConfigKey(
                 key = "allowed_networks",
                 doc =
                         "Private networks to which webhooks and sinks may connect, such as `10.1.2.0/24`. Without it these, and the"
                                 + " node itself, are refused.")
         List<String> allowedNetworks,
 
-        @Setting(key = "ca_file", doc = "Further authorities for endpoints, PEM, besides those of Java.")
+        @ConfigKey(key = "ca_file", doc = "Further authorities for endpoints, PEM, besides those of Java.")
         Optional<Path> authoritiesFile,
 
-        @Setting(
+        @ConfigKey(
                 key = "proxy",
                 doc =
                         "[Proxy](../recipes/webhooks.md#proxy) for the webhooks that name none, such as `http://proxy:3128`. The URL may"
@@ -24,7 +24,7 @@ public record WebhookSettings(
                 inlineSecret = true)
         Optional<Secret> proxy,
 
-        @Setting(
+        @ConfigKey(
                 key = "disable_after",
                 doc = "Disables a webhook or sink whose destination has failed for this long without a success.",
                 fallback = "5d",

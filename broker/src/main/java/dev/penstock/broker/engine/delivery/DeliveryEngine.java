@@ -46,7 +46,7 @@ final class DeliveryEngine {
     private final BatchCache batches;
     private final int maxInFlight;
     private final Supplier<PrefetchPolicy> prefetchPolicy;
-    private final WaitingGroups groups;
+    private final GroupsByPhase groups;
     private final Prefetcher prefetcher;
     private final AppendGrants appendGrants;
 
@@ -68,7 +68,7 @@ final class DeliveryEngine {
         this.batches = batches;
         this.maxInFlight = maxInFlight;
         this.prefetchPolicy = policies.prefetch() ? PrefetchDemand::new : () -> PrefetchPolicy.NEVER;
-        this.groups = new WaitingGroups(batches, nowNanos);
+        this.groups = new GroupsByPhase(batches, nowNanos);
         this.prefetcher = new Prefetcher(state, batches, effects::add, nowNanos);
         this.appendGrants = new AppendGrants(batches, maxInFlight);
     }

@@ -1,7 +1,7 @@
 package dev.penstock.broker.engine.delivery;
 
 /**
- * What a {@link WaitingGroup} waits for. Only {@link WaitingGroups#moveTo} changes a phase. A group is planned only while
+ * What a {@link WaitingGroup} waits for. Only {@link GroupsByPhase#moveTo} changes a phase. A group is planned only while
  * none of its own commands is in flight, so a plan needs nothing but the applied state.
  */
 enum Phase {

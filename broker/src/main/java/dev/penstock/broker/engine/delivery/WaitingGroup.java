@@ -51,7 +51,7 @@ final class WaitingGroup {
         return phase;
     }
 
-    /** Only {@link WaitingGroups#moveTo} calls this. */
+    /** Only {@link GroupsByPhase#moveTo} calls this. */
     void enter(Phase next) {
         phase = next;
     }

@@ -124,7 +124,7 @@ public final class StateSurveyor {
                 view.streams().stream().collect(Collectors.toMap(StreamState::id, StreamState::name));
         Map<Integer, Webhook> webhooks =
                 view.webhooks().stream().collect(Collectors.toMap(WebhookState::groupId, WebhookState::webhook));
-        Set<Integer> waiting = WaitingGroups.of(view, all, wallClock.millis() - StateSurvey.WAITING_MILLIS);
+        Set<Integer> waiting = StalledGroups.of(view, all, wallClock.millis() - StateSurvey.WAITING_MILLIS);
         Map<Integer, Long> failures = recentFilterFailures(all, now);
         return all.stream()
                 .map(group -> {

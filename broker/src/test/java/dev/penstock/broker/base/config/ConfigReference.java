@@ -77,7 +77,7 @@ final class ConfigReference {
         if (!KnownKeys.isSection(type)) {
             return;
         }
-        Setting setting = KnownKeys.settingOf(component);
+        ConfigKey setting = KnownKeys.settingOf(component);
         page.append("\n## `")
                 .append(setting.key())
                 .append("`\n\n")
@@ -93,7 +93,7 @@ final class ConfigReference {
 
     private void rows(Class<? extends Record> type, String prefix) {
         for (RecordComponent component : type.getRecordComponents()) {
-            Setting setting = KnownKeys.settingOf(component);
+            ConfigKey setting = KnownKeys.settingOf(component);
             Class<?> value = KnownKeys.valueClass(component);
             boolean section = KnownKeys.isSection(value);
             // A section of the top level has a heading and a table of its own.
@@ -119,7 +119,7 @@ final class ConfigReference {
     }
 
     /** The default, then what else is allowed. */
-    private static String values(RecordComponent component, Setting setting) {
+    private static String values(RecordComponent component, ConfigKey setting) {
         Class<?> type = KnownKeys.valueClass(component);
         if (component.getType() == List.class) {
             return "list: " + form(component, setting);
@@ -127,7 +127,7 @@ final class ConfigReference {
         if (component.getType() == Optional.class) {
             return form(component, setting) + ", optional";
         }
-        if (setting.fallback().equals(Setting.REQUIRED)) {
+        if (setting.fallback().equals(ConfigKey.REQUIRED)) {
             return form(component, setting) + ", **required**";
         }
         String fallback = "`" + setting.fallback() + "`";
@@ -140,7 +140,7 @@ final class ConfigReference {
                         : setting.atLeast() + " to " + setting.atMost());
     }
 
-    private static String form(RecordComponent component, Setting setting) {
+    private static String form(RecordComponent component, ConfigKey setting) {
         Class<?> type = KnownKeys.valueClass(component);
         if (KnownKeys.isSection(type)) {
             return "section";

@@ -19,7 +19,7 @@ class ReleasedConfigurationTest {
 
     private static void gather(Class<? extends Record> type, String section, String prefix, List<String> lines) {
         for (RecordComponent component : type.getRecordComponents()) {
-            Setting setting = KnownKeys.settingOf(component);
+            ConfigKey setting = KnownKeys.settingOf(component);
             Class<?> value = KnownKeys.valueClass(component);
             String key = prefix + setting.key();
             lines.add(key);
@@ -27,7 +27,7 @@ class ReleasedConfigurationTest {
                 gather(value.asSubclass(Record.class), key, key + ".", lines);
             } else if (component.getType() != Optional.class
                     && component.getType() != List.class
-                    && setting.fallback().equals(Setting.REQUIRED)) {
+                    && setting.fallback().equals(ConfigKey.REQUIRED)) {
                 lines.add("needs " + section + ": " + key);
             }
         }

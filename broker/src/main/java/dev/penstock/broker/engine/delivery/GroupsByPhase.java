@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * The groups that have requests or had some a moment ago, indexed by what they wait for. The work of a turn follows the
  * groups for which something has happened, so idle groups cost nothing. Only the engine's thread uses it.
  */
-final class WaitingGroups {
+final class GroupsByPhase {
 
     /** The read positions of groups that have caught up are stored this often, for the next leader. */
     private static final long POSITIONS_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -52,7 +52,7 @@ final class WaitingGroups {
     private final Map<WaitingGroup, Timer> timerOf = new HashMap<>();
     private long positionsNanos;
 
-    WaitingGroups(BatchCache batches, long nowNanos) {
+    GroupsByPhase(BatchCache batches, long nowNanos) {
         this.caughtUp = new CaughtUpGroups(batches);
         this.positionsNanos = nowNanos + POSITIONS_NANOS;
     }

@@ -10,11 +10,11 @@ import java.util.Set;
 import java.util.function.LongPredicate;
 
 /** Finds the groups that have not got past an old event. It reads a few batches, however many groups there are. Stateless. */
-final class WaitingGroups {
+final class StalledGroups {
 
     private record Place(int groupId, long offset) {}
 
-    private WaitingGroups() {}
+    private StalledGroups() {}
 
     /** Ids of the groups whose oldest unacknowledged event was stored before that time. Paused groups wait on purpose. */
     static Set<Integer> of(MachineView view, List<GroupState> groups, long beforeWallMillis) {

@@ -11,7 +11,7 @@ import java.lang.annotation.Target;
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.RECORD_COMPONENT)
-@interface Setting {
+@interface ConfigKey {
 
     /** Marks a value without a default. */
     String REQUIRED = "<required>";
