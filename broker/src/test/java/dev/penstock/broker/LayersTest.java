@@ -11,6 +11,8 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import dev.penstock.storage.model.EventBatch;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -22,15 +24,45 @@ class LayersTest {
             .withImportOption(location -> !location.contains("-tests.jar"))
             .importPackages("dev.penstock");
 
+    private static final String BROKER = "dev.penstock.broker.";
+
+    /** Each part may use only those before it. */
+    private static final List<String> PARTS =
+            List.of("base", "expressions", "raft", "engine", "http", "features", "protocols", "node", "cli");
+
+    /** Each feature may use only those before it. */
+    private static final List<String> FEATURES = List.of(
+            "keys",
+            "sources",
+            "streams",
+            "tables",
+            "history",
+            "deadletters",
+            "groups",
+            "destinations",
+            "backups",
+            "members",
+            "health",
+            "resources",
+            "console");
+
     /** Each class with its nested classes is a slice. */
     private static final SliceAssignment SERVICE_CLASSES = new SliceAssignment() {
 
-        private static final Set<String> PACKAGES =
-                Set.of("ports", "events", "deliver", "inspect", "groups", "send", "sinks", "webhooks");
+        private static final Set<String> PACKAGES = Set.of(
+                "base.ports",
+                "engine.events",
+                "engine.delivery",
+                "engine.sinks",
+                "features.groups",
+                "features.groups.inspect",
+                "features.deadletters",
+                "features.destinations.webhook",
+                "protocols.sqs.send");
 
         @Override
         public SliceIdentifier getIdentifierOf(JavaClass type) {
-            return PACKAGES.contains(type.getPackageName().replace("dev.penstock.broker.", ""))
+            return PACKAGES.contains(type.getPackageName().replace(BROKER, ""))
                     ? SliceIdentifier.of(type.getName().replaceFirst("\\$.*", ""))
                     : SliceIdentifier.ignore();
         }
@@ -40,6 +72,53 @@ class LayersTest {
             return "classes of the services";
         }
     };
+
+    @Test
+    void shouldLetEachPartUseOnlyThoseBeforeIt() {
+        inOrder(BROKER, PARTS);
+    }
+
+    @Test
+    void shouldLetEachFeatureUseOnlyThoseBeforeIt() {
+        inOrder(BROKER + "features.", FEATURES);
+    }
+
+    /** Everything else reaches the log through the ports of base, which the simulators implement too. */
+    @Test
+    void shouldShowRaftOnlyToTheMembersAndTheWiring() {
+        confine(BROKER + "raft..", inBroker("raft..", "features.members..", "node..", "cli.."));
+    }
+
+    @Test
+    void shouldKeepTheDecisionsAwayFromTheNetworkAndTheStore() {
+        noClasses()
+                .that()
+                .resideInAnyPackage(inBroker(
+                        "base.alerts",
+                        "base.ports",
+                        "base.status",
+                        "expressions..",
+                        "engine..",
+                        "features.groups",
+                        "features.groups.inspect"))
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage(
+                        BROKER + "http..",
+                        BROKER + "base.config",
+                        BROKER + "base.httpclient",
+                        "dev.penstock.replicator..",
+                        "dev.penstock.storage.kv..",
+                        "dev.penstock.storage.table..")
+                .check(CLASSES);
+        noClasses()
+                .that()
+                .resideInAPackage(BROKER + "engine.sinks")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("java.net..")
+                .check(CLASSES);
+    }
 
     @Test
     void shouldHaveNoCyclesBetweenPackages() {
@@ -68,56 +147,6 @@ class LayersTest {
                 .check(CLASSES);
     }
 
-    @Test
-    void shouldKeepTheDecisionsBelowTheShell() {
-        noClasses()
-                .that()
-                .resideInAnyPackage(
-                        "dev.penstock.broker.plan..",
-                        "dev.penstock.broker.resources..",
-                        "dev.penstock.broker.settings..",
-                        "dev.penstock.broker.transform..",
-                        "dev.penstock.broker.alerts..",
-                        "dev.penstock.broker.status..",
-                        "dev.penstock.broker.ports..",
-                        "dev.penstock.broker.events..",
-                        "dev.penstock.broker.deliver..",
-                        "dev.penstock.broker.inspect..",
-                        "dev.penstock.broker.groups..",
-                        "dev.penstock.broker.send..",
-                        "dev.penstock.broker.sinks..",
-                        "dev.penstock.broker.webhooks..")
-                .and()
-                // A sink reads a connection string with the pure parser that the sources have in config.
-                .doNotHaveSimpleName("PostgresUrl")
-                .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage(
-                        "dev.penstock.broker.http..",
-                        "dev.penstock.broker.raft..",
-                        "dev.penstock.broker.leader..",
-                        "dev.penstock.broker.boot..",
-                        "dev.penstock.broker.cluster..",
-                        "dev.penstock.broker.cli..",
-                        "dev.penstock.broker.config..",
-                        "dev.penstock.broker.metrics..",
-                        "dev.penstock.replicator..",
-                        "dev.penstock.storage.kv..",
-                        "dev.penstock.storage.table..")
-                .check(CLASSES);
-    }
-
-    @Test
-    void shouldKeepTheRunnerOfSinksAwayFromWebhooksAndTheNetwork() {
-        noClasses()
-                .that()
-                .resideInAPackage("dev.penstock.broker.sinks")
-                .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage("dev.penstock.broker.webhooks..", "java.net..")
-                .check(CLASSES);
-    }
-
     /** Filters and order keys read values too, but only to decide about an event. */
     @Test
     void shouldLetValuesOfEventsLeaveTheLogOnlyThroughTheRenderer() {
@@ -125,58 +154,63 @@ class LayersTest {
                 .that()
                 .resideInAPackage("dev.penstock.broker..")
                 .and()
-                .haveNameNotMatching(".*\\.(plan\\..*|inspect\\.Mismatch|events\\.EventRenderer)")
+                .haveNameNotMatching(".*\\.(expressions\\..*|planning\\..*|inspect\\.Mismatch|events\\.EventRenderer)")
                 .should()
                 .callMethod(EventBatch.class, "bodies")
                 .check(CLASSES);
     }
 
     @Test
-    void shouldKeepNeighboursOnAFloorApart() {
-        String[] neighbours = {"http", "leader", "raft", "metrics"};
-        for (String one : neighbours) {
-            for (String other : neighbours) {
-                if (!one.equals(other)) {
-                    noClasses()
-                            .that()
-                            .resideInAPackage("dev.penstock.broker." + one + "..")
-                            .should()
-                            .dependOnClassesThat()
-                            .resideInAPackage("dev.penstock.broker." + other + "..")
-                            .allowEmptyShould(true)
-                            .check(CLASSES);
-                }
-            }
-        }
-    }
-
-    @Test
     void shouldKeepEachLibraryInItsOwnPackage() {
         confine("org.rocksdb..", "dev.penstock.storage.kv.rocks..");
         confine("org.apache.ratis..", "dev.penstock.broker.raft..", "org.apache.ratis..");
-        confine("io.netty..", "dev.penstock.broker.http..");
-        confine(
-                "com.fasterxml.jackson..",
-                "dev.penstock.broker.plan.filter..",
-                "dev.penstock.broker.resources..",
-                "dev.penstock.broker.settings..",
-                "dev.penstock.broker.sinks.*",
-                "dev.penstock.broker.transform..",
-                "dev.penstock.broker.webhooks..",
-                "dev.penstock.broker.http..",
-                "dev.penstock.broker.config..",
-                "dev.penstock.broker.cli..",
-                "dev.penstock.sinks..",
-                "dev.penstock.client..");
+        confine("io.netty..", inBroker("base.net", "base.httpclient", "http..", "protocols.pulse"));
+        noClasses()
+                .that()
+                .resideInAnyPackage(
+                        "dev.penstock.storage..",
+                        "dev.penstock.replicator..",
+                        BROKER + "raft..",
+                        BROKER + "engine.delivery",
+                        BROKER + "engine.planning",
+                        BROKER + "engine.events")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("com.fasterxml.jackson..")
+                .check(CLASSES);
         confine("org.postgresql..", "dev.penstock.replicator.postgres..", "dev.penstock.sinks.postgres..");
         confine("org.apache.kafka..", "dev.penstock.sinks.kafka..");
-        confine("io.micrometer..", "dev.penstock.broker.metrics..");
-        confine("org.commonmark..", "dev.penstock.broker.http.console..");
-        confine("software.amazon..", "dev.penstock.broker.http.aws..");
+        confine("io.micrometer..", "dev.penstock.broker.node.metrics..");
+        confine("org.commonmark..", "dev.penstock.broker.features.console..");
+        confine("software.amazon..", inBroker("base.aws", "features.backups"));
         confine("picocli..", "dev.penstock.broker.cli..");
-        confine("org.bouncycastle..", "dev.penstock.broker.tls..");
+        confine("org.bouncycastle..", "dev.penstock.broker.base.tls..");
         confine("net.jpountz..", "dev.penstock.storage.codec..");
         confine("com.github.luben..", "dev.penstock.storage.codec..");
+    }
+
+    private static void inOrder(String parent, List<String> children) {
+        String[] packages =
+                children.stream().map(child -> parent + child + "..").toArray(String[]::new);
+        classes()
+                .that()
+                .resideInAPackage(parent + "*..")
+                .should()
+                .resideInAnyPackage(packages)
+                .check(CLASSES);
+        for (int i = 1; i < packages.length; i++) {
+            noClasses()
+                    .that()
+                    .resideInAnyPackage(Arrays.copyOf(packages, i))
+                    .should()
+                    .dependOnClassesThat()
+                    .resideInAPackage(packages[i])
+                    .check(CLASSES);
+        }
+    }
+
+    private static String[] inBroker(String... packages) {
+        return Arrays.stream(packages).map(name -> BROKER + name).toArray(String[]::new);
     }
 
     private static void confine(String library, String... homes) {
