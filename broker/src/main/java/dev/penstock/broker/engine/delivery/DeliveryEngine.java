@@ -99,6 +99,8 @@ final class DeliveryEngine {
             groups.all().forEach(group -> refuse(group, aborted.refused()));
         } else if (event instanceof DeliveryEvent.LeadershipChanged) {
             groups.all().forEach(leader.leadership().leads() ? groups::wake : this::refuseAsFollower);
+        } else {
+            throw new IllegalArgumentException("the delivery engine has no step for " + event.getClass());
         }
         List<DeliveryEffect> due = List.copyOf(effects);
         effects.clear();

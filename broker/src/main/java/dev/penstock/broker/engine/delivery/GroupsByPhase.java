@@ -86,8 +86,12 @@ final class GroupsByPhase {
     /** Changes the phase, and keeps the queues in step with it. {@link #catchUp} enters {@link Phase#CAUGHT_UP}. */
     void moveTo(WaitingGroup group, Phase next) {
         touched.add(group);
-        if (group.phase() == next) {
+        if (group.phase() == next && !next.isInFlight()) {
             return;
+        }
+        if (!group.phase().mayBecome(next)) {
+            throw new IllegalStateException(
+                    "group '" + group.name + "' cannot go from the phase " + group.phase() + " to " + next);
         }
         switch (group.phase()) {
             case READY -> ready.remove(group);
@@ -106,7 +110,11 @@ final class GroupsByPhase {
 
     /** Has the group planned because it may have messages. One with commands in flight is planned after their outcome. */
     void wake(WaitingGroup group) {
-        moveTo(group, group.phase().isInFlight() ? group.phase() : group.awakePhase());
+        if (group.phase().isInFlight()) {
+            touched.add(group);
+        } else {
+            moveTo(group, group.awakePhase());
+        }
     }
 
     /** Wakes the group, and has it forget what it knew from plans that were not applied. */

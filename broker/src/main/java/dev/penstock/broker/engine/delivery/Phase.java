@@ -22,6 +22,18 @@ enum Phase {
     /** A receive found no messages, and the release of those that were prefetched for others is in flight. */
     RELEASING;
 
+    /** The table of transitions. A plan begins in {@link #IDLE}, so every outcome of a plan follows that phase. */
+    boolean mayBecome(Phase next) {
+        return switch (this) {
+            case IDLE -> true;
+            case CAUGHT_UP -> next == IDLE || next == READY || next == GRANTING || next == RELEASING;
+            case LINGERING -> next == IDLE || next == READY;
+            case READY, SEARCHING -> next == IDLE;
+            case GRANTING, ADVANCING, RELEASING ->
+                next == IDLE || next == READY || next == LINGERING || next == SEARCHING;
+        };
+    }
+
     /** Whether only the outcome of the group's commands ends this phase. */
     boolean isInFlight() {
         return this == GRANTING || this == ADVANCING || this == RELEASING;

@@ -218,6 +218,8 @@ final class ReceiveService implements AutoCloseable {
             boolean unused = gather.gathers() ? gathering.add(gather.group()) : gathering.remove(gather.group());
         } else if (effect instanceof DeliveryEffect.Complete complete) {
             complete.future().complete(null);
+        } else {
+            throw new IllegalArgumentException("nothing performs the effect " + effect.getClass());
         }
     }
 
