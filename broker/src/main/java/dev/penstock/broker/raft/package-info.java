@@ -1,4 +1,4 @@
-/** The Raft adapter: the only package that knows Ratis. Implements the log's side of {@code broker.ports}. */
+/** The adapter for Ratis, which no other part sees. It implements the ports of the log in {@code base.ports}. */
 @NullMarked
 package dev.penstock.broker.raft;
 

@@ -1,4 +1,4 @@
-/** The catalogue of alerts, and the pure rules that find them in what the nodes report. */
+/** The catalogue of alerts, and the facts that their rules read. Each feature has its own rules. */
 @NullMarked
 package dev.penstock.broker.base.alerts;
 

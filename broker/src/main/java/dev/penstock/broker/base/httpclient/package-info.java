@@ -1,4 +1,4 @@
-/** The client that sends the requests of webhooks. */
+/** The HTTP client for webhooks, search engines and AWS. It connects only to addresses that {@code AddressRule} allows. */
 @NullMarked
 package dev.penstock.broker.base.httpclient;
 

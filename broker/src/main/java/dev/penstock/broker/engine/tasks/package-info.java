@@ -1,7 +1,4 @@
-/**
- * Leader tasks: read the slots, end leases and delays, make and redrive dead letters, trim streams. Only a ready leader
- * runs them.
- */
+/** Schedules the tasks that only a ready leader runs, and ends the leases and delays that are due. */
 @NullMarked
 package dev.penstock.broker.engine.tasks;
 

@@ -1,4 +1,4 @@
-/** Groups: create, change, seek, describe, delete; their dead letters, and the retention of streams. */
+/** Creates, changes, seeks, describes and deletes consumer groups. */
 @NullMarked
 package dev.penstock.broker.features.groups;
 

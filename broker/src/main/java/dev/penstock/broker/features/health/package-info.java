@@ -1,4 +1,15 @@
-/** Collects what the nodes report, and turns the findings of all features into alerts. */
+/**
+ * Collects what the nodes report, and turns the findings of all features into alerts.
+ *
+ * <p>Once a second each node asks the others for their {@code NodeStatus}, and {@code AlertRules} turns the answers and
+ * a survey of the groups into findings. {@code AlertHistory} raises a finding as an alert when it has lasted for the
+ * delay of its {@code AlertCode}. The leader's alerts travel with every status, so all nodes show the same list, also
+ * one that reaches the leader only through another node. A node without such a list shows its own.
+ *
+ * <p>Whatever can wait for the disk is read through {@code BoundedRead}, which returns the last value after half a
+ * second. So a node whose disk has stalled still reports, and says so. A new alert needs a code, a rule, a decision in
+ * {@code SafeSummary}, a case in the test's {@code Scenes} and a section of the runbook.
+ */
 @NullMarked
 package dev.penstock.broker.features.health;
 

@@ -1,4 +1,4 @@
-/** The nodes as a cluster: what they tell each other beside Raft, and what follows from it, such as a handover or an upgrade. */
+/** What the nodes tell each other beside Raft, and what follows from it, such as a repair or a change of the leader. */
 @NullMarked
 package dev.penstock.broker.node.cluster;
 

@@ -1,4 +1,11 @@
-/** Rates and an hour of their history, which the leader samples and the other nodes copy. Nothing of it is in the log. */
+/**
+ * Counts rates, and keeps an hour of their history.
+ *
+ * <p>{@code Activities} counts each group's messages in the leader's memory. Every five seconds, on the thread
+ * {@code penstock-history}, {@code Sampler} turns these counts, those of {@code TableEvents} and the summary of
+ * {@code GroupCatalog} into a {@code Sample} of the {@code History}. The other nodes fetch it ({@code HistoryCopy}).
+ * Nothing of this is in the Raft log.
+ */
 @NullMarked
 package dev.penstock.broker.features.groups.stats;
 
