@@ -157,7 +157,8 @@ final class SabotagedRules {
                     event.unchanged(),
                     event.key(),
                     event.unparsed(),
-                    new SendOptions(event.sendOptions().delaySeconds(), 0, 0)));
+                    new SendOptions(event.sendOptions().delaySeconds(), 0, 0),
+                    event.context()));
         }
         if (batch.header().endsTransaction()) {
             builder.endTransaction(batch.header().endLsn());

@@ -169,7 +169,7 @@ public final class BatchCodec {
         ByteReader in = new ByteReader("batch index", bytes, frame.headerEnd(), frame.indexEnd());
         EventBatch.Columns columns = BatchIndexCodec.read(in, header);
         in.finish();
-        int seen = columns.bodyStart(header.eventCount());
+        int seen = columns.unpackedBytes();
         if (seen != frame.unpackedBytes()) {
             throw in.failure(
                     "expected bodies of " + frame.unpackedBytes() + " bytes, but the entries add up to " + seen);

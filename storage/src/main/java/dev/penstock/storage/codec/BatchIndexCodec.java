@@ -1,6 +1,7 @@
 package dev.penstock.storage.codec;
 
 import dev.penstock.storage.model.BatchHeader;
+import dev.penstock.storage.model.ContextColumn;
 import dev.penstock.storage.model.EventBatch;
 import dev.penstock.storage.model.EventBatch.Columns;
 import dev.penstock.storage.model.MessageColumns;
@@ -25,22 +26,27 @@ final class BatchIndexCodec {
     /** Second byte: sixteen bytes of deduplication digest follow the length of the body. */
     private static final int DEDUPLICATION = 0x01;
 
-    /** Second byte: a delay ends the entry. */
+    /** Second byte: a delay follows. */
     private static final int DELAY = 0x02;
 
     /** Second byte: the body has a fifth fragment. Earlier versions refuse it by this bit. */
     private static final int UNPARSED = 0x04;
 
+    /** Second byte: the event has another context than the one before. */
+    private static final int CONTEXT = 0x40;
+
     private BatchIndexCodec() {}
 
     static void write(ByteWriter out, EventBatch batch) {
         Columns c = batch.columns();
+        ContextIndexCodec contexts = new ContextIndexCodec();
         for (int i = 0; i < batch.size(); i++) {
             boolean same = i > 0 && sameTransaction(c, i);
             SendOptions options = c.messages().of(i);
             int more = (options.hasDeduplication() ? DEDUPLICATION : 0)
                     | (options.hasDelay() ? DELAY : 0)
-                    | (batch.hasUnparsed(i) ? UNPARSED : 0);
+                    | (batch.hasUnparsed(i) ? UNPARSED : 0)
+                    | (contexts.changesAt(c.contexts(), i) ? CONTEXT : 0);
             int flags = c.actions()[i]
                     | (same ? SAME_TRANSACTION : 0)
                     | (c.keyHash(i) != 0 ? KEY : 0)
@@ -68,6 +74,7 @@ final class BatchIndexCodec {
             if (options.hasDelay()) {
                 out.varint(options.delaySeconds());
             }
+            contexts.write(out, c.contexts(), i);
         }
     }
 
@@ -108,24 +115,28 @@ final class BatchIndexCodec {
                 new long[count],
                 new boolean[count],
                 new int[count + 1],
-                MessageColumns.NONE);
+                MessageColumns.NONE,
+                ContextColumn.NONE);
+        ContextIndexCodec contexts = new ContextIndexCodec();
         MessageColumns.Builder messages = new MessageColumns.Builder();
         for (int i = 0; i < count; i++) {
-            messages.add(i, readEntry(in, header, c, i));
+            messages.add(i, readEntry(in, header, c, i, contexts));
+            contexts.assignTo(i);
         }
         check(in, header, c);
-        return c.with(messages.build());
+        return c.with(messages.build(), contexts.column());
     }
 
-    private static SendOptions readEntry(ByteReader in, BatchHeader header, Columns c, int i) {
+    private static SendOptions readEntry(
+            ByteReader in, BatchHeader header, Columns c, int i, ContextIndexCodec contexts) {
         int flags = in.u8();
         int action = flags & ACTION_MASK;
         if (action == 0) {
             throw in.failure("expected an action 1 to 7, but got 0");
         }
         int more = (flags & MORE) != 0 ? in.u8() : 0;
-        if ((more & ~(DEDUPLICATION | DELAY | UNPARSED)) != 0) {
-            throw new UnknownFormatException("index entry flag set", more, "bits 0 to 2");
+        if ((more & ~(DEDUPLICATION | DELAY | UNPARSED | CONTEXT)) != 0) {
+            throw new UnknownFormatException("index entry flag set", more, "bits 0 to 2 and 6");
         }
         c.actions()[i] = (byte) action;
         readTransaction(in, header, c, i, (flags & SAME_TRANSACTION) != 0);
@@ -145,6 +156,9 @@ final class BatchIndexCodec {
             throw in.failure("expected a deduplication fact other than 0");
         }
         int delay = (more & DELAY) != 0 ? in.bounded("a delay", Integer.MAX_VALUE) : SendOptions.NO_DELAY;
+        if ((more & CONTEXT) != 0) {
+            contexts.readChange(in);
+        }
         return new SendOptions(delay, high, low);
     }
 

@@ -14,6 +14,7 @@ package dev.penstock.storage.model;
  * @param unparsed names of columns whose value could not be read as its type and is text; further members of the
  *     event's metadata may follow the array
  * @param sendOptions index fields of a message to a queue
+ * @param context the stored form of a {@link TransactionContext}; empty if there is none
  */
 public record ChangeEvent(
         SourcePosition position,
@@ -29,7 +30,8 @@ public record ChangeEvent(
         byte[] unchanged,
         byte[] key,
         byte[] unparsed,
-        SendOptions sendOptions) {
+        SendOptions sendOptions,
+        byte[] context) {
 
     public static final byte[] ABSENT = new byte[0];
 
@@ -48,7 +50,27 @@ public record ChangeEvent(
                 unchanged,
                 key,
                 unparsed,
-                sendOptions);
+                sendOptions,
+                context);
+    }
+
+    public ChangeEvent withContext(byte[] newContext) {
+        return new ChangeEvent(
+                position,
+                action,
+                subject,
+                commitMicros,
+                xid,
+                keyHash,
+                oldKeyHash,
+                barrier,
+                record,
+                changes,
+                unchanged,
+                key,
+                unparsed,
+                sendOptions,
+                newContext);
     }
 
     /** Bytes of the rendered fragments; the size limit of an event applies to them. */
@@ -148,7 +170,8 @@ public record ChangeEvent(
                     unchanged,
                     key,
                     unparsed,
-                    sendOptions);
+                    sendOptions,
+                    ABSENT);
         }
     }
 }

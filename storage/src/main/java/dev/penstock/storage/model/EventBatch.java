@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A body is four fragments (record, changes, unchanged, key), each preceded by its length as a 32-bit big-endian
  * integer; length 0 means the fragment's default (see {@link ChangeEvent}). The fifth fragment, unparsed, is optional.
+ * The {@linkplain ContextColumn contexts} follow the last body.
  */
 public final class EventBatch {
 
@@ -74,7 +75,15 @@ public final class EventBatch {
                 fragments[2],
                 fragments[3],
                 fragments[4],
-                columns.messages().of(i));
+                columns.messages().of(i),
+                context(i));
+    }
+
+    /** Returns the stored form of the event's {@link TransactionContext}, which is empty if it has none. */
+    public byte[] context(int i) {
+        int start = columns.contextStart(i);
+        int length = columns.contexts().length(i);
+        return length == 0 ? ChangeEvent.ABSENT : Arrays.copyOfRange(bodies, start, start + length);
     }
 
     public boolean hasUnparsed(int i) {
@@ -109,9 +118,14 @@ public final class EventBatch {
             long[] oldKeyHashes,
             boolean[] barriers,
             int[] bodyStarts,
-            MessageColumns messages) {
+            MessageColumns messages,
+            ContextColumn contexts) {
 
         public Columns with(MessageColumns messages) {
+            return with(messages, contexts);
+        }
+
+        public Columns with(MessageColumns messages, ContextColumn contexts) {
             return new Columns(
                     epochs,
                     commitLsns,
@@ -124,7 +138,8 @@ public final class EventBatch {
                     oldKeyHashes,
                     barriers,
                     bodyStarts,
-                    messages);
+                    messages,
+                    contexts);
         }
 
         public SourcePosition position(int i) {
@@ -166,6 +181,20 @@ public final class EventBatch {
         public int bodyLength(int i) {
             return bodyStarts[i + 1] - bodyStarts[i];
         }
+
+        /** Returns the length of all that a reader gets of the event's values: its body and its context. */
+        public int valueBytes(int i) {
+            return bodyLength(i) + contexts.length(i);
+        }
+
+        public int contextStart(int i) {
+            return bodyStarts[actions.length] + contexts.start(i);
+        }
+
+        /** Returns the uncompressed length of all bodies and contexts. */
+        public int unpackedBytes() {
+            return bodyStarts[actions.length] + contexts.bytes();
+        }
     }
 
     /** Collects events of one source in their order. Not thread-safe; one use. */
@@ -193,6 +222,7 @@ public final class EventBatch {
         private boolean[] barriers = new boolean[64];
         private int[] bodyStarts = new int[65];
         private final MessageColumns.Builder messages = new MessageColumns.Builder();
+        private final BatchContexts contexts = new BatchContexts();
         private byte[] bodies = new byte[16 * 1024];
         private SourcePosition last;
         private Lsn endLsn = Lsn.ZERO;
@@ -212,9 +242,9 @@ public final class EventBatch {
             return count;
         }
 
-        /** Size of the bodies so far, uncompressed. */
+        /** Size of the bodies and contexts so far, uncompressed. */
         public int bodyBytes() {
-            return bodyStarts[count];
+            return bodyStarts[count] + contexts.bytes();
         }
 
         public SourcePosition last() {
@@ -241,6 +271,7 @@ public final class EventBatch {
             oldKeyHashes[count] = event.oldKeyHash();
             barriers[count] = event.barrier();
             messages.add(count, event.sendOptions());
+            contexts.add(count, event.context());
             int at = bodyStarts[count];
             long end = at + (FRAGMENTS + 1L) * Integer.BYTES + event.renderedBytes();
             if (end > Integer.MAX_VALUE - 64) {
@@ -294,7 +325,8 @@ public final class EventBatch {
                     Arrays.copyOf(oldKeyHashes, count),
                     Arrays.copyOf(barriers, count),
                     Arrays.copyOf(bodyStarts, count + 1),
-                    messages.build());
+                    messages.build(),
+                    contexts.column());
             BatchHeader header = new BatchHeader(
                     source,
                     database,
@@ -307,7 +339,7 @@ public final class EventBatch {
                     maxCommitMicros,
                     subjects,
                     groupId);
-            return new EventBatch(header, columns, Arrays.copyOf(bodies, bodyStarts[count]));
+            return new EventBatch(header, columns, contexts.after(bodies, bodyStarts[count]));
         }
 
         @SuppressWarnings("ReferenceEquality") // an equal one is found in the map

@@ -8,6 +8,7 @@ import dev.penstock.broker.expressions.transforms.ColumnRewriter;
 import dev.penstock.broker.expressions.transforms.EventBody;
 import dev.penstock.broker.expressions.transforms.Transform;
 import dev.penstock.broker.expressions.transforms.TransformFailed;
+import dev.penstock.storage.model.ContextColumn;
 import dev.penstock.storage.model.EventBatch;
 import dev.penstock.storage.model.EventSubject;
 import dev.penstock.storage.model.MessageColumns;
@@ -58,6 +59,7 @@ final class GrantedValues {
                 new long[1],
                 new boolean[] {all.barrier(i)},
                 new int[] {body.from(), body.to()},
-                MessageColumns.NONE);
+                MessageColumns.NONE,
+                ContextColumn.NONE);
     }
 }

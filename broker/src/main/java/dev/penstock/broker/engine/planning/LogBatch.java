@@ -105,7 +105,7 @@ public final class LogBatch {
     }
 
     int bodyBytes() {
-        return columns.bodyStart(size());
+        return columns.unpackedBytes();
     }
 
     /** Heap bytes to reckon with once the bodies are decoded: encoded form, bodies, about 60 bytes of index an event, verdicts. */
