@@ -1,23 +1,23 @@
 package dev.penstock.sinks;
 
-import dev.penstock.sinks.json.Json;
-import dev.penstock.sinks.json.RawJson;
+import dev.penstock.storage.json.JsonDocument;
+import dev.penstock.storage.json.JsonSlice;
 import java.util.Map;
 
 /** The members of an event's JSON. They refer to its bytes, so they take little memory however large the values are. */
 public final class EventParts {
 
     private final SinkEvent event;
-    private final Map<String, RawJson> members;
+    private final Map<String, JsonSlice> members;
 
     public EventParts(SinkEvent event) {
         this.event = event;
-        this.members = new RawJson(event.json()).members();
+        this.members = JsonSlice.of(event.json()).members();
     }
 
-    /** Returns a member such as {@code record}, or {@link RawJson#ABSENT}. */
-    public RawJson get(String name) {
-        return members.getOrDefault(name, RawJson.ABSENT);
+    /** Returns a member such as {@code record}, or {@link JsonSlice#ABSENT}. */
+    public JsonSlice get(String name) {
+        return members.getOrDefault(name, JsonSlice.ABSENT);
     }
 
     public boolean hasOldValues() {
@@ -28,21 +28,24 @@ public final class EventParts {
     public byte[] oldKey() {
         return event.key().length == 0
                 ? event.key()
-                : withOldValues(new RawJson(event.key())).bytes();
+                : withOldValues(JsonSlice.of(event.key())).bytes();
     }
 
     /** Returns a copy of the event with the key and the row from before an update. */
     public SinkEvent oldEvent() {
         byte[] key = oldKey();
-        Json metadata = key.length == 0 ? get("metadata") : get("metadata").with("key", new RawJson(key));
+        JsonDocument metadata = JsonDocument.of(get("metadata"));
+        if (key.length > 0) {
+            metadata = metadata.with("key", JsonDocument.of(key));
+        }
         return copy(key, Map.of("record", withOldValues(get("record")), "metadata", metadata));
     }
 
     /** Returns a copy of the event with this key, in whose JSON these members are replaced. */
-    public SinkEvent copy(byte[] key, Map<String, Json> replaced) {
+    public SinkEvent copy(byte[] key, Map<String, JsonDocument> replaced) {
         byte[] json = replaced.isEmpty()
                 ? event.json()
-                : new RawJson(event.json()).with(replaced).bytes();
+                : JsonDocument.of(event.json()).with(replaced).bytes();
         return new SinkEvent(
                 event.offset(),
                 event.id(),
@@ -55,7 +58,8 @@ public final class EventParts {
                 json);
     }
 
-    private Json withOldValues(RawJson row) {
-        return row.with(get("changes").members(row.members().keySet()));
+    private JsonDocument withOldValues(JsonSlice row) {
+        return JsonDocument.of(row)
+                .with(JsonDocument.of(get("changes")).members(row.members().keySet()));
     }
 }

@@ -5,6 +5,7 @@ import static dev.penstock.broker.expressions.ValueType.NUMBER;
 import static dev.penstock.broker.expressions.ValueType.TEXT;
 import static dev.penstock.broker.expressions.ValueType.TIME;
 
+import dev.penstock.storage.json.JsonSlice;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.Instant;

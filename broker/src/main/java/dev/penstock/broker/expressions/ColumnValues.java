@@ -1,5 +1,6 @@
 package dev.penstock.broker.expressions;
 
+import dev.penstock.storage.json.TextBuilder;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,5 +1,7 @@
 package dev.penstock.broker.expressions;
 
+import dev.penstock.storage.json.JsonOutput;
+import dev.penstock.storage.json.TextBuilder;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;

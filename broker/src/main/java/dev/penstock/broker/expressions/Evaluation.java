@@ -1,13 +1,13 @@
 package dev.penstock.broker.expressions;
 
+import dev.penstock.storage.json.JsonSlice;
+import dev.penstock.storage.json.MalformedJsonException;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** One expression on one event: reads fragments when first asked, counts the work. One use, one thread. */
 final class Evaluation {
-
-    static final String UNREADABLE = "the stored event could not be read";
 
     /** No result is larger than the largest event. */
     static final int MAX_OUTPUT_BYTES = 16 << 20;
@@ -88,9 +88,9 @@ final class Evaluation {
         bytesRead += json.length();
         try {
             FragmentReader.read(json, tree, slots);
-        } catch (ExpressionFailed notJson) {
+        } catch (MalformedJsonException notJson) {
             for (int slot : tree.slots()) {
-                slots[slot] = new Value.Failed(UNREADABLE);
+                slots[slot] = new Value.Failed(ExpressionFailed.UNREADABLE);
             }
         }
     }
@@ -102,7 +102,7 @@ final class Evaluation {
             JsonSlice json = event.fragment(Fragment.UNCHANGED);
             try {
                 names = json.texts();
-            } catch (ExpressionFailed notJson) {
+            } catch (MalformedJsonException notJson) {
                 names = List.of();
             }
             unchanged = names;

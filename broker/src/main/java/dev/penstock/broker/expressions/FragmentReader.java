@@ -1,5 +1,8 @@
 package dev.penstock.broker.expressions;
 
+import dev.penstock.storage.json.JsonCursor;
+import dev.penstock.storage.json.JsonSlice;
+import dev.penstock.storage.json.MalformedJsonException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -115,7 +118,7 @@ final class FragmentReader {
             case '"' -> new Value.Text(json.text());
             case '{' -> Value.Structure.OBJECT;
             case '[' -> Value.Structure.ARRAY;
-            default -> throw JsonScan.unreadable();
+            default -> throw new MalformedJsonException();
         };
     }
 

@@ -1,5 +1,8 @@
 package dev.penstock.broker.expressions;
 
+import dev.penstock.storage.json.JsonOutput;
+import dev.penstock.storage.json.JsonSlice;
+import dev.penstock.storage.json.MalformedJsonException;
 import java.util.regex.Pattern;
 
 /** Writes values as JSON or as text. The methods throw {@link ExpressionFailed} without a place. Stateless. */
@@ -33,13 +36,13 @@ final class Output {
         // JSON has no NaN or Infinity, so they are strings, as in events.
         if (value instanceof Value.Numeric number && number.numeral().isFinite()) {
             boolean isJson = JSON_NUMBER.matcher(number.text()).matches();
-            return JsonOutput.unquoted(
+            return JsonSlice.of(
                     isJson
                             ? number.text()
                             : Decimals.of(number, evaluation.steps()).toPlainString());
         }
         return value instanceof Value.Bool
-                ? JsonOutput.unquoted(text(value))
+                ? JsonSlice.of(text(value))
                 : JsonOutput.quoted(text(value), evaluation::requireRoom);
     }
 
@@ -51,7 +54,7 @@ final class Output {
         }
         try {
             return text(value);
-        } catch (ExpressionFailed cause) {
+        } catch (ExpressionFailed | MalformedJsonException cause) {
             throw new ExpressionFailed(part.place() + ": " + cause.getMessage());
         }
     }

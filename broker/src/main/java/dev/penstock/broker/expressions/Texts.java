@@ -1,5 +1,6 @@
 package dev.penstock.broker.expressions;
 
+import dev.penstock.storage.json.TextBuilder;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.function.IntUnaryOperator;

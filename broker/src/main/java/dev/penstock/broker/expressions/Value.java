@@ -1,5 +1,6 @@
 package dev.penstock.broker.expressions;
 
+import dev.penstock.storage.json.JsonSlice;
 import java.time.Instant;
 import java.util.List;
 

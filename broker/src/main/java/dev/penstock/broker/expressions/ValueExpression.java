@@ -3,6 +3,7 @@ package dev.penstock.broker.expressions;
 import dev.penstock.broker.base.text.DidYouMean;
 import dev.penstock.broker.expressions.Computed.Operand;
 import dev.penstock.broker.expressions.Parser.Part;
+import dev.penstock.storage.json.JsonSlice;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashSet;

@@ -12,9 +12,11 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.penstock.broker.expressions.JsonSlice;
+import dev.penstock.storage.json.JsonOutput;
+import dev.penstock.storage.json.JsonSlice;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.SequenceInputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -87,6 +89,15 @@ public final class Json {
         out.writeRawUTF8String(bytes, 0, bytes.length);
     }
 
+    /** Writes a member whose value is JSON already, so that its numbers keep every digit. */
+    public static void writeRaw(JsonGenerator out, String name, JsonSlice value) throws IOException {
+        out.writeFieldName(name);
+        // The generator takes raw values only as text, so the bytes go past it.
+        out.writeRawValue("");
+        out.flush();
+        ((OutputStream) out.getOutputTarget()).write(value.bytes(), value.from(), value.length());
+    }
+
     /** The text as a JSON string. */
     public static String text(String value) {
         return new String(bytes(out -> out.writeString(value)), StandardCharsets.UTF_8);
@@ -134,6 +145,13 @@ public final class Json {
         Map<String, byte[]> members = new LinkedHashMap<>();
         JsonSlice.of(json).forEachMember((name, value) -> members.put(name, value.copy()));
         return members;
+    }
+
+    /** Returns the object with these members, which are JSON already. */
+    public static byte[] objectOf(Map<String, byte[]> members) {
+        JsonOutput object = JsonOutput.object();
+        members.forEach((name, value) -> object.put(name, JsonSlice.of(value)));
+        return object.finish().bytes();
     }
 
     /** A value that this node made itself as text: a string's characters, of all else its JSON. */

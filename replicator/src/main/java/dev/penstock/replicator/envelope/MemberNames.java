@@ -1,5 +1,6 @@
 package dev.penstock.replicator.envelope;
 
+import dev.penstock.storage.json.JsonString;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

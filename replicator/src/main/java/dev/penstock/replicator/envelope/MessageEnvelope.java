@@ -1,6 +1,9 @@
 package dev.penstock.replicator.envelope;
 
-import dev.penstock.replicator.render.Utf8;
+import dev.penstock.storage.json.JsonString;
+import dev.penstock.storage.json.MalformedJsonException;
+import dev.penstock.storage.json.StrictJsonReader;
+import dev.penstock.storage.json.Utf8;
 import dev.penstock.storage.model.SendOptions;
 import java.util.List;
 import java.util.Locale;
@@ -33,6 +36,7 @@ public record MessageEnvelope(
 
     private static final String NO_BODY = "expected the member body, a string";
     private static final int MAX_ID_CHARACTERS = 128;
+    private static final int MAX_DEPTH = 32;
     private static final List<String> MEMBERS = List.of("uuid", "attributes", "delay", "group", "dedup", "body");
     private static final List<String> ATTRIBUTE_MEMBERS = List.of("DataType", "StringValue", "BinaryValue");
 
@@ -41,7 +45,16 @@ public record MessageEnvelope(
         if (!Utf8.isValid(bytes, start, end)) {
             throw new MalformedEnvelopeException("expected text in UTF-8");
         }
-        JsonScanner json = new JsonScanner(bytes, start, end);
+        try {
+            return read(new StrictJsonReader(bytes, start, end));
+        } catch (MalformedJsonException e) {
+            throw e.isUnpairedSurrogate()
+                    ? new MalformedEnvelopeException(String.valueOf(e.getMessage()))
+                    : MalformedEnvelopeException.notJson();
+        }
+    }
+
+    private static MessageEnvelope read(StrictJsonReader json) throws MalformedEnvelopeException {
         Optional<String> uuid = Optional.empty();
         SortedMap<String, MessageAttribute> attributes = new TreeMap<>();
         OptionalInt delay = OptionalInt.empty();
@@ -71,14 +84,14 @@ public record MessageEnvelope(
         return new MessageEnvelope(uuid, attributes, delay, group, dedup, body);
     }
 
-    private static JsonString body(JsonScanner json) throws MalformedEnvelopeException {
+    private static JsonString body(StrictJsonReader json) throws MalformedEnvelopeException {
         if (json.peek() != '"') {
             throw new MalformedEnvelopeException(NO_BODY);
         }
         return json.string();
     }
 
-    private static String uuid(JsonScanner json) throws MalformedEnvelopeException {
+    private static String uuid(StrictJsonReader json) throws MalformedEnvelopeException {
         String text = json.peek() == '"' ? json.string().text() : "";
         if (!isUuid(text)) {
             throw new MalformedEnvelopeException("expected uuid to be a UUID");
@@ -97,7 +110,7 @@ public record MessageEnvelope(
         return valid;
     }
 
-    private static int delay(JsonScanner json) throws MalformedEnvelopeException {
+    private static int delay(StrictJsonReader json) throws MalformedEnvelopeException {
         String text = json.number();
         int seconds = text.isEmpty() || (text.length() > 1 && text.charAt(0) == '0') ? -1 : 0;
         for (int i = 0; i < text.length() && seconds >= 0; i++) {
@@ -112,7 +125,7 @@ public record MessageEnvelope(
         return seconds;
     }
 
-    private static String id(String name, JsonScanner json) throws MalformedEnvelopeException {
+    private static String id(String name, StrictJsonReader json) throws MalformedEnvelopeException {
         String text = json.peek() == '"' ? json.string().text() : "";
         if (!isId(text)) {
             throw new MalformedEnvelopeException(
@@ -131,7 +144,8 @@ public record MessageEnvelope(
         return !text.isEmpty() && text.length() <= MAX_ID_CHARACTERS;
     }
 
-    private static SortedMap<String, MessageAttribute> attributes(JsonScanner json) throws MalformedEnvelopeException {
+    private static SortedMap<String, MessageAttribute> attributes(StrictJsonReader json)
+            throws MalformedEnvelopeException {
         if (json.peek() != '{') {
             throw new MalformedEnvelopeException("expected attributes to be an object");
         }
@@ -156,9 +170,9 @@ public record MessageEnvelope(
     }
 
     /** Empty if it has no type, or not the value of its type. Other members are skipped, as in SendMessage. */
-    private static Optional<MessageAttribute> attribute(JsonScanner json) throws MalformedEnvelopeException {
+    private static Optional<MessageAttribute> attribute(StrictJsonReader json) throws MalformedEnvelopeException {
         if (json.peek() != '{') {
-            json.skipValue(2);
+            skipValue(json, 2);
             return Optional.empty();
         }
         JsonString type = null;
@@ -168,7 +182,7 @@ public record MessageEnvelope(
         for (boolean more = json.begin('{', '}'); more; more = json.next('}')) {
             String name = names.next(json.name());
             if (json.peek() != '"') {
-                json.skipValue(3);
+                skipValue(json, 3);
                 continue;
             }
             JsonString value = json.string();
@@ -187,5 +201,28 @@ public record MessageEnvelope(
             return base64 == null ? Optional.empty() : MessageAttribute.ofBase64(dataType, base64.utf8());
         }
         return text == null ? Optional.empty() : Optional.of(new MessageAttribute(dataType, text.utf8()));
+    }
+
+    /** Skips a value that lies in this many objects and arrays. It obeys the same rules as the values that are read. */
+    private static void skipValue(StrictJsonReader json, int depth) throws MalformedEnvelopeException {
+        if (depth > MAX_DEPTH) {
+            throw MalformedEnvelopeException.notJson();
+        }
+        switch (json.peek()) {
+            case '{' -> {
+                MemberNames names = new MemberNames(List.of());
+                for (boolean more = json.begin('{', '}'); more; more = json.next('}')) {
+                    names.next(json.name());
+                    skipValue(json, depth + 1);
+                }
+            }
+            case '[' -> {
+                for (boolean more = json.begin('[', ']'); more; more = json.next(']')) {
+                    skipValue(json, depth + 1);
+                }
+            }
+            case '"' -> json.string();
+            default -> json.skipScalar();
+        }
     }
 }

@@ -1,5 +1,9 @@
 package dev.penstock.replicator.envelope;
 
+import dev.penstock.storage.json.JsonString;
+import dev.penstock.storage.json.JsonSyntax;
+import dev.penstock.storage.json.MalformedJsonException;
+import dev.penstock.storage.json.StrictJsonReader;
 import java.util.Optional;
 
 /**
@@ -12,20 +16,20 @@ public record RenderedMessage(String prefix, JsonString content, Optional<String
     /** @param event JSON that this program has rendered; nothing behind its record is read */
     public static RenderedMessage of(byte[] event) {
         try {
-            JsonScanner json = new JsonScanner(event, 0, event.length);
+            StrictJsonReader json = new StrictJsonReader(event, 0, event.length);
             for (boolean more = json.begin('{', '}'); more; more = json.next('}')) {
                 if (json.name().is("record")) {
                     return ofRecord(json);
                 }
-                json.skipValue(1);
+                JsonSyntax.skipValue(json);
             }
-        } catch (MalformedEnvelopeException e) {
+        } catch (MalformedJsonException e) {
             throw new IllegalStateException("expected the event of a message", e);
         }
         throw new IllegalStateException("expected the event of a message to have a record");
     }
 
-    private static RenderedMessage ofRecord(JsonScanner json) throws MalformedEnvelopeException {
+    private static RenderedMessage ofRecord(StrictJsonReader json) {
         String prefix = "";
         JsonString content = JsonString.EMPTY;
         Optional<String> encoding = Optional.empty();
@@ -38,7 +42,7 @@ public record RenderedMessage(String prefix, JsonString content, Optional<String
             } else if (name.is("encoding")) {
                 encoding = Optional.of(json.string().text());
             } else {
-                json.skipValue(2);
+                JsonSyntax.skipValue(json);
             }
         }
         return new RenderedMessage(prefix, content, encoding);

@@ -1,9 +1,9 @@
 package dev.penstock.replicator.flow;
 
 import dev.penstock.replicator.feed.SourceFault;
-import dev.penstock.replicator.render.EventTooLargeException;
-import dev.penstock.replicator.render.JsonBytes;
 import dev.penstock.replicator.render.MessageRenderer;
+import dev.penstock.storage.json.EventTooLargeException;
+import dev.penstock.storage.json.JsonBytes;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.EventBatch;

@@ -9,7 +9,7 @@ import dev.penstock.replicator.feed.SourceSession;
 import dev.penstock.replicator.log.BatchAssembler;
 import dev.penstock.replicator.log.PendingAppends;
 import dev.penstock.replicator.log.ReplicatedLog;
-import dev.penstock.replicator.render.JsonBytes;
+import dev.penstock.storage.json.JsonBytes;
 import dev.penstock.storage.model.BatchHeader;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourceState;

@@ -1,5 +1,7 @@
 package dev.penstock.replicator.render;
 
+import dev.penstock.storage.json.EventTooLargeException;
+import dev.penstock.storage.json.JsonBytes;
 import java.util.Arrays;
 
 /**

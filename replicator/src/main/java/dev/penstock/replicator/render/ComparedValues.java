@@ -1,6 +1,8 @@
 package dev.penstock.replicator.render;
 
 import dev.penstock.replicator.pgoutput.TypeDefinition;
+import dev.penstock.storage.json.EventTooLargeException;
+import dev.penstock.storage.json.JsonBytes;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 

@@ -1,6 +1,9 @@
 package dev.penstock.replicator.render;
 
 import dev.penstock.replicator.pgoutput.PgOutputMessage;
+import dev.penstock.storage.json.EventTooLargeException;
+import dev.penstock.storage.json.JsonBytes;
+import dev.penstock.storage.json.Utf8;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;

@@ -3,6 +3,8 @@ package dev.penstock.replicator.render;
 import dev.penstock.replicator.pgoutput.Relation;
 import dev.penstock.replicator.pgoutput.Tuple;
 import dev.penstock.replicator.pgoutput.TypeDefinition;
+import dev.penstock.storage.json.EventTooLargeException;
+import dev.penstock.storage.json.JsonBytes;
 import dev.penstock.storage.model.KeyHash;
 import java.util.Arrays;
 import java.util.Map;

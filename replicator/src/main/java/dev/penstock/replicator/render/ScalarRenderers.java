@@ -1,5 +1,8 @@
 package dev.penstock.replicator.render;
 
+import dev.penstock.storage.json.EventTooLargeException;
+import dev.penstock.storage.json.JsonBytes;
+import dev.penstock.storage.json.JsonSyntax;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
@@ -33,7 +36,7 @@ final class ScalarRenderers {
     static void integer(byte[] text, int from, int to, JsonBytes out) throws EventTooLargeException {
         int at = from < to && text[from] == '-' ? from + 1 : from;
         boolean plain = at < to && (text[at] != '0' || to - at == 1); // JSON knows no leading zeros
-        if (plain && JsonText.digitsEnd(text, at, to) == to) {
+        if (plain && JsonSyntax.digitsEnd(text, at, to) == to) {
             out.raw(text, from, to);
         } else {
             ValueRenderer.asText(text, from, to, out);
@@ -55,7 +58,7 @@ final class ScalarRenderers {
 
     /** Renders the shortest exact number as given; NaN and the infinities, which JSON lacks, as strings. */
     static void floating(byte[] text, int from, int to, JsonBytes out) throws EventTooLargeException {
-        if (from < to && JsonText.numberEnd(text, from, to) == to) {
+        if (from < to && JsonSyntax.numberEnd(text, from, to) == to) {
             out.raw(text, from, to);
         } else {
             out.string(text, from, to);
@@ -67,7 +70,7 @@ final class ScalarRenderers {
      * nothing for a parser, and lets a copy in another database tell it from SQL's NULL.
      */
     static void json(byte[] text, int from, int to, JsonBytes out) throws EventTooLargeException {
-        if (JsonText.isValue(text, from, to)) {
+        if (JsonSyntax.isValue(text, from, to)) {
             int first = from;
             while (text[first] <= ' ') {
                 first++;
@@ -110,7 +113,7 @@ final class ScalarRenderers {
         int end = to - from > 3 && text[to - 1] == 'C' && text[to - 2] == 'B' && text[to - 3] == ' ' ? to - 3 : to;
         if (end - from > 10
                 && (text[end - 3] == '+' || text[end - 3] == '-')
-                && JsonText.digitsEnd(text, end - 2, end) == end) {
+                && JsonSyntax.digitsEnd(text, end - 2, end) == end) {
             for (int i = from; i < end - 3; i++) {
                 byte b = text[i];
                 if (!(b >= '0' && b <= '9') && b != '-' && b != ':' && b != '.' && b != ' ') {

@@ -5,6 +5,8 @@ import dev.penstock.replicator.pgoutput.PgOutputMessage;
 import dev.penstock.replicator.pgoutput.Relation;
 import dev.penstock.replicator.pgoutput.Tuple;
 import dev.penstock.replicator.pgoutput.TypeDefinition;
+import dev.penstock.storage.json.EventTooLargeException;
+import dev.penstock.storage.json.JsonBytes;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.EventSubject;

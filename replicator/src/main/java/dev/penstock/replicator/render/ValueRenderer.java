@@ -1,5 +1,8 @@
 package dev.penstock.replicator.render;
 
+import dev.penstock.storage.json.EventTooLargeException;
+import dev.penstock.storage.json.JsonBytes;
+
 /** Writes a value of one type from Postgres' text as one JSON value. Stateless. */
 interface ValueRenderer {
 

@@ -8,7 +8,7 @@ import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.feed.SourceSession.ServerFacts;
 import dev.penstock.replicator.feed.SourceSession.SlotFacts;
 import dev.penstock.replicator.feed.SourceSession.TimelineSwitch;
-import dev.penstock.replicator.render.JsonBytes;
+import dev.penstock.storage.json.JsonBytes;
 import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.EventBatch;
 import dev.penstock.storage.model.Lsn;

@@ -3,6 +3,7 @@ package dev.penstock.replicator.render;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.replicator.pgoutput.TypeDefinition;
+import dev.penstock.storage.json.JsonBytes;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;

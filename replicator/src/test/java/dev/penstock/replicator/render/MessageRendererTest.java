@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.management.ThreadMXBean;
 import dev.penstock.replicator.pgoutput.PgOutputMessage;
+import dev.penstock.storage.json.EventTooLargeException;
+import dev.penstock.storage.json.JsonBytes;
 import dev.penstock.storage.model.Lsn;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;

@@ -10,6 +10,8 @@ import dev.penstock.replicator.pgoutput.PgOutputDecoder;
 import dev.penstock.replicator.pgoutput.PgOutputMessage;
 import dev.penstock.replicator.pgoutput.Relation;
 import dev.penstock.replicator.pgoutput.TypeDefinition;
+import dev.penstock.storage.json.EventTooLargeException;
+import dev.penstock.storage.json.JsonBytes;
 import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.KeyHash;
 import dev.penstock.storage.model.Lsn;

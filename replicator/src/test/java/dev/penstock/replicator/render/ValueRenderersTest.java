@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.penstock.replicator.pgoutput.TypeDefinition;
 import dev.penstock.replicator.pgoutput.TypeDefinition.Attribute;
+import dev.penstock.storage.json.EventTooLargeException;
+import dev.penstock.storage.json.JsonBytes;
+import dev.penstock.storage.json.JsonSyntax;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -295,7 +298,7 @@ class ValueRenderersTest {
             int type = types[random.nextInt(types.length)];
             String json = render(type, text, Map.of());
             byte[] bytes = json.getBytes(StandardCharsets.UTF_8);
-            assertThat(JsonText.isValue(bytes, 0, bytes.length))
+            assertThat(JsonSyntax.isValue(bytes, 0, bytes.length))
                     .as("seed " + seed + ", type " + type + ": " + json)
                     .isTrue();
         }

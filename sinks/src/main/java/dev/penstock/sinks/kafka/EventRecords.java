@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.penstock.sinks.EventParts;
 import dev.penstock.sinks.InvalidEventException;
 import dev.penstock.sinks.SinkEvent;
-import dev.penstock.sinks.json.RawJson;
 import dev.penstock.sinks.kafka.RecordRules.Envelope;
+import dev.penstock.storage.json.JsonDocument;
 import dev.penstock.storage.model.Action;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -61,17 +61,17 @@ final class EventRecords {
         List<ProducerRecord<byte[], byte[]>> records = new ArrayList<>();
         ProducerRecord<byte[], byte[]> main;
         if (rules.envelope() == Envelope.DEBEZIUM) {
-            RawJson update = new RawJson(event.body());
-            byte[] delete = update.with("after", RawJson.of("null"))
-                    .with("op", RawJson.string("d"))
+            JsonDocument update = JsonDocument.of(event.body());
+            byte[] delete = update.with("after", JsonDocument.of("null"))
+                    .with("op", JsonDocument.string("d"))
                     .bytes();
             records.add(record(event, old, delete));
             records.get(0).headers().add("penstock-part", utf8("delete")).add("__debezium.newkey", target.key);
             main = record(
                     event,
                     target,
-                    update.with("before", RawJson.of("null"))
-                            .with("op", RawJson.string("c"))
+                    update.with("before", JsonDocument.of("null"))
+                            .with("op", JsonDocument.string("c"))
                             .bytes());
             main.headers().add("__debezium.oldkey", old.key);
         } else {
@@ -126,7 +126,9 @@ final class EventRecords {
             return utf8(rules.key().get().apply(event));
         }
         if (event.action() == Action.MESSAGE) {
-            byte[] prefix = new EventParts(event).get("record").member("prefix").bytes();
+            byte[] prefix = JsonDocument.of(new EventParts(event).get("record"))
+                    .member("prefix")
+                    .bytes();
             return prefix.length == 0 ? null : utf8("{\"prefix\":" + new String(prefix, UTF_8) + "}");
         }
         return event.key().length == 0 ? null : event.key();

@@ -2,9 +2,8 @@ package dev.penstock.sinks.postgres;
 
 import dev.penstock.sinks.EventParts;
 import dev.penstock.sinks.SinkEvent;
-import dev.penstock.sinks.json.RawJson;
+import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.model.TableName;
-import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -51,7 +50,7 @@ final class AuditRows {
     private AuditRows() {}
 
     static Change of(SinkEvent event, TableName target, Tables tables) throws SQLException, NotWritten {
-        Map<String, RawJson> members = new RawJson(event.json()).members();
+        Map<String, JsonSlice> members = JsonSlice.of(event.json()).members();
         Map<String, @Nullable Value> row = new LinkedHashMap<>();
         row.put("event_id", Value.of(event.id()));
         row.put("event_offset", Value.of(Long.toString(event.offset())));
@@ -61,7 +60,7 @@ final class AuditRows {
         row.put("key", event.key().length == 0 ? null : Value.of(event.key()));
         row.put("committed_at", Value.of(commitTime(event)));
         for (String name : List.of("record", "changes", "unchanged", "metadata")) {
-            RawJson value = members.get(name);
+            JsonSlice value = members.get(name);
             row.put(name, value == null || value.isNull() ? null : new Value(value::writeJson));
         }
         TargetTable table = tables.with(target, row.keySet(), () -> TABLE);
@@ -82,9 +81,9 @@ final class AuditRows {
     }
 
     private static String place(SinkEvent event) {
-        RawJson metadata = new EventParts(event).get("metadata");
+        JsonSlice metadata = new EventParts(event).get("metadata");
         return Stream.of("stream", "commit_lsn", "commit_ordinal")
-                .map(name -> new String(metadata.member(name).bytes(), StandardCharsets.UTF_8))
+                .map(name -> metadata.member(name).written())
                 .collect(Collectors.joining());
     }
 

@@ -3,9 +3,9 @@ package dev.penstock.sinks.postgres;
 import dev.penstock.sinks.EventParts;
 import dev.penstock.sinks.InvalidEventException;
 import dev.penstock.sinks.SinkEvent;
-import dev.penstock.sinks.json.RawJson;
 import dev.penstock.sinks.postgres.Change.Kind;
 import dev.penstock.sinks.postgres.PostgresSettings.Option;
+import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.TableName;
 import java.sql.SQLException;
@@ -30,27 +30,27 @@ final class CopyChanges {
 
     /** The members of an event that has a row. */
     private record Parts(
-            Map<String, RawJson> record,
-            Map<String, RawJson> changes,
+            Map<String, JsonSlice> record,
+            Map<String, JsonSlice> changes,
             List<String> unchanged,
             List<String> unparsed,
             List<String> omitted) {
 
         static Parts of(SinkEvent event) {
             EventParts parts = new EventParts(event);
-            RawJson whole = parts.get("metadata");
+            JsonSlice whole = parts.get("metadata");
             // Only its lists of columns are needed, which few events have.
-            Map<String, RawJson> metadata = whole.contains("[") ? whole.members() : Map.of();
+            Map<String, JsonSlice> metadata = whole.contains("[") ? whole.members() : Map.of();
             return new Parts(
                     parts.get("record").members(),
                     parts.get("changes").members(),
-                    parts.get("unchanged").names(),
+                    parts.get("unchanged").texts(),
                     names(metadata, "unparsed"),
                     names(metadata, "changes_omitted"));
         }
 
-        private static List<String> names(Map<String, RawJson> object, String member) {
-            return object.getOrDefault(member, RawJson.ABSENT).names();
+        private static List<String> names(Map<String, JsonSlice> object, String member) {
+            return object.getOrDefault(member, JsonSlice.ABSENT).texts();
         }
 
         Set<String> columns() {
@@ -66,7 +66,7 @@ final class CopyChanges {
         Map<String, @Nullable Value> values(TargetTable table, Collection<String> columns, boolean old) {
             Map<String, @Nullable Value> values = new LinkedHashMap<>();
             for (String name : columns) {
-                RawJson value = old && changes.containsKey(name) ? changes.get(name) : record.get(name);
+                JsonSlice value = old && changes.containsKey(name) ? changes.get(name) : record.get(name);
                 ValueForm form = unparsed.contains(name)
                         ? ValueForm.Scalar.PLAIN
                         : table.column(name).form();
@@ -108,7 +108,7 @@ final class CopyChanges {
 
     private Change ofRow(SinkEvent event, TableName from) throws SQLException, NotWritten {
         Parts parts = Parts.of(event);
-        Set<String> eventKey = new RawJson(event.key()).members().keySet();
+        Set<String> eventKey = JsonSlice.of(event.key()).members().keySet();
         if (eventKey.isEmpty() && !keyless.contains(from)) {
             refuseHiddenKey(from, source.table(from));
             keyless.add(from);

@@ -2,7 +2,7 @@ package dev.penstock.sinks.postgres;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.penstock.sinks.json.Output;
+import dev.penstock.storage.json.SizedOutput;
 import java.util.function.Consumer;
 
 /** A value in Postgres' text. It refers to the JSON of its event, and is written only into the message that carries it. */
@@ -14,7 +14,7 @@ final class Value {
     /** Throws {@link dev.penstock.sinks.InvalidEventException} if the writer does. */
     Value(Consumer<ValueText> writer) {
         this.writer = writer;
-        this.length = Output.lengthOf(out -> writer.accept(new ValueText(out)));
+        this.length = SizedOutput.lengthOf(out -> writer.accept(new ValueText(out)));
     }
 
     static Value of(byte[] utf8) {
@@ -31,7 +31,7 @@ final class Value {
     }
 
     void writeTo(byte[] bytes, int index) {
-        writer.accept(new ValueText(new Output(bytes, index)));
+        writer.accept(new ValueText(new SizedOutput(bytes, index)));
     }
 
     byte[] bytes() {

@@ -1,7 +1,7 @@
 package dev.penstock.sinks.postgres;
 
 import dev.penstock.sinks.InvalidEventException;
-import dev.penstock.sinks.json.RawJson;
+import dev.penstock.storage.json.JsonSlice;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -11,15 +11,15 @@ import org.jspecify.annotations.Nullable;
 sealed interface ValueForm {
 
     /** Returns null for SQL's NULL. */
-    default @Nullable Value of(RawJson value) {
+    default @Nullable Value of(JsonSlice value) {
         return isNull(value) ? null : new Value(out -> write(value, out));
     }
 
-    default boolean isNull(RawJson value) {
+    default boolean isNull(JsonSlice value) {
         return value.isNull();
     }
 
-    void write(RawJson value, ValueText out);
+    void write(JsonSlice value, ValueText out);
 
     /** Returns a text that is equal for two values of a key that Postgres takes to be equal. */
     default String comparable(String text) {
@@ -30,12 +30,12 @@ sealed interface ValueForm {
         PLAIN,
         JSON {
             @Override
-            public boolean isNull(RawJson value) {
+            public boolean isNull(JsonSlice value) {
                 return value.isNull() && !value.isJsonNull();
             }
 
             @Override
-            public void write(RawJson value, ValueText out) {
+            public void write(JsonSlice value, ValueText out) {
                 value.writeJson(out);
             }
         },
@@ -54,7 +54,7 @@ sealed interface ValueForm {
         },
         HSTORE {
             @Override
-            public void write(RawJson value, ValueText out) {
+            public void write(JsonSlice value, ValueText out) {
                 if (!value.isObject()) {
                     value.writeText(out);
                     return;
@@ -71,7 +71,7 @@ sealed interface ValueForm {
         /** The types int2vector and oidvector. */
         VECTOR {
             @Override
-            public void write(RawJson value, ValueText out) {
+            public void write(JsonSlice value, ValueText out) {
                 Runnable space = out.separator(" ");
                 value.forEachElement(one -> {
                     space.run();
@@ -81,7 +81,7 @@ sealed interface ValueForm {
         };
 
         @Override
-        public void write(RawJson value, ValueText out) {
+        public void write(JsonSlice value, ValueText out) {
             value.writeText(out);
         }
     }
@@ -95,7 +95,7 @@ sealed interface ValueForm {
         private static final int MAX_DIMENSIONS = 6;
 
         @Override
-        public void write(RawJson value, ValueText out) {
+        public void write(JsonSlice value, ValueText out) {
             if (value.isArray()) {
                 write(value, out, 1);
             } else {
@@ -103,7 +103,7 @@ sealed interface ValueForm {
             }
         }
 
-        private void write(RawJson array, ValueText out, int dimension) {
+        private void write(JsonSlice array, ValueText out, int dimension) {
             if (dimension > MAX_DIMENSIONS) {
                 throw new InvalidEventException(
                         "an array has more than the " + MAX_DIMENSIONS + " dimensions that Postgres allows");
@@ -125,12 +125,12 @@ sealed interface ValueForm {
     /** @param attributes in their order */
     record Composite(String type, Map<String, ValueForm> attributes) implements ValueForm {
         @Override
-        public void write(RawJson value, ValueText out) {
+        public void write(JsonSlice value, ValueText out) {
             if (!value.isObject()) {
                 value.writeText(out);
                 return;
             }
-            Map<String, RawJson> members = new HashMap<>();
+            Map<String, JsonSlice> members = new HashMap<>();
             value.forEachPair((name, one) -> {
                 if (!attributes.containsKey(name.name())) {
                     throw new InvalidEventException("a value has an attribute that the type " + type + " lacks");
@@ -142,7 +142,7 @@ sealed interface ValueForm {
             for (Map.Entry<String, ValueForm> attribute : attributes.entrySet()) {
                 out.write(separator);
                 separator = ",";
-                RawJson one = members.get(attribute.getKey());
+                JsonSlice one = members.get(attribute.getKey());
                 if (one != null) {
                     out.element(attribute.getValue(), one, "");
                 }

@@ -1,18 +1,18 @@
 package dev.penstock.sinks.postgres;
 
-import dev.penstock.sinks.json.Output;
-import dev.penstock.sinks.json.RawJson;
+import dev.penstock.storage.json.JsonSlice;
+import dev.penstock.storage.json.SizedOutput;
 
 /** Writes one value in Postgres' text, with the escapes that the quotes around its parts need. For one thread. */
-final class ValueText implements RawJson.Ranges {
+final class ValueText implements JsonSlice.Ranges {
 
-    private final Output out;
+    private final SizedOutput out;
     private final long start;
 
     /** Each level of quotes doubles the backslashes of the levels within it. */
     private long backslashes;
 
-    ValueText(Output out) {
+    ValueText(SizedOutput out) {
         this.out = out;
         this.start = out.position();
     }
@@ -51,7 +51,7 @@ final class ValueText implements RawJson.Ranges {
     }
 
     /** Writes an element of an array, a composite or an hstore. Quotes around digits could double an array. */
-    void element(ValueForm form, RawJson value, String ifNull) {
+    void element(ValueForm form, JsonSlice value, String ifNull) {
         if (form.isNull(value)) {
             write(ifNull);
         } else if (value.isDigits()) {

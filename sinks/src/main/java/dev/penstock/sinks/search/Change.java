@@ -1,7 +1,6 @@
 package dev.penstock.sinks.search;
 
-import dev.penstock.sinks.json.Json;
-import dev.penstock.sinks.json.RawJson;
+import dev.penstock.storage.json.JsonDocument;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -28,7 +27,7 @@ sealed interface Change {
      * @param missing the paths of unchanged large values, which the event does not have
      * @param source the document that has those values; it differs from the address if the key has changed
      */
-    record Write(long offset, Address address, Json document, List<List<String>> missing, Address source)
+    record Write(long offset, Address address, JsonDocument document, List<List<String>> missing, Address source)
             implements Change {
 
         boolean isWhole() {
@@ -51,12 +50,12 @@ sealed interface Change {
         }
 
         /** Takes the missing values from an earlier state of the document. What a whole one lacks does not exist. */
-        Write over(Json earlier, boolean earlierIsWhole) {
+        Write over(JsonDocument earlier, boolean earlierIsWhole) {
             if (isWhole()) {
                 return this;
             }
             List<List<String>> notFound = new ArrayList<>();
-            Json merged = Documents.filled(document, earlier, missing, 0, notFound);
+            JsonDocument merged = Documents.filled(document, earlier, missing, 0, notFound);
             return new Write(offset, address, merged, earlierIsWhole ? List.of() : notFound, source);
         }
     }
@@ -73,7 +72,7 @@ sealed interface Change {
             if (next instanceof Write write && net instanceof Write earlier) {
                 net = write.over(earlier.document(), earlier.isWhole());
             } else if (next instanceof Write write) {
-                net = write.over(RawJson.ABSENT, true);
+                net = write.over(JsonDocument.ABSENT, true);
             } else {
                 net = next;
             }

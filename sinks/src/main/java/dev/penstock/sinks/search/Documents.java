@@ -9,9 +9,10 @@ import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.penstock.sinks.json.Json;
-import dev.penstock.sinks.json.Output;
-import dev.penstock.sinks.json.RawJson;
+import dev.penstock.storage.json.JsonDocument;
+import dev.penstock.storage.json.JsonSlice;
+import dev.penstock.storage.json.JsonSyntax;
+import dev.penstock.storage.json.SizedOutput;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -75,13 +76,13 @@ final class Documents {
     }
 
     /** Returns the lines that are not empty. It stops after one more than expected. */
-    static List<RawJson> lines(byte[] lines, int expected) {
-        List<RawJson> values = new ArrayList<>();
+    static List<JsonSlice> lines(byte[] lines, int expected) {
+        List<JsonSlice> values = new ArrayList<>();
         int start = 0;
         for (int i = 0; i <= lines.length && values.size() <= expected; i++) {
             if (i == lines.length || lines[i] == '\n') {
                 if (i > start) {
-                    values.add(new RawJson(lines, start, i));
+                    values.add(new JsonSlice(lines, start, i - start).trimmed());
                 }
                 start = i + 1;
             }
@@ -98,13 +99,13 @@ final class Documents {
     }
 
     /** Returns whether a part of a response is a whole object. */
-    static boolean isObject(RawJson value) {
-        return value.isObject() && value.depth() < Integer.MAX_VALUE;
+    static boolean isObject(JsonSlice value) {
+        return value.isObject() && JsonSyntax.isValue(value.bytes(), value.from(), value.from() + value.length());
     }
 
     /** Reads a value that may be an id or a version, and returns the missing node for a larger one. */
-    static JsonNode parseShort(Json value) {
-        return Output.lengthOf(value::writeTo) <= MAX_ID_BYTES ? parse(value.bytes()) : MissingNode.getInstance();
+    static JsonNode parseShort(JsonDocument value) {
+        return SizedOutput.lengthOf(value::writeTo) <= MAX_ID_BYTES ? parse(value.bytes()) : MissingNode.getInstance();
     }
 
     /**
@@ -113,32 +114,37 @@ final class Documents {
      * @param level how many names of each path lead to the two documents
      * @param notFound gets the other paths
      */
-    static Json filled(Json document, Json earlier, List<List<String>> paths, int level, List<List<String>> notFound) {
+    static JsonDocument filled(
+            JsonDocument document,
+            JsonDocument earlier,
+            List<List<String>> paths,
+            int level,
+            List<List<String>> notFound) {
         Map<String, List<List<String>>> byName = new LinkedHashMap<>();
         paths.forEach(path -> byName.computeIfAbsent(path.get(level), name -> new ArrayList<>())
                 .add(path));
-        Map<String, Json> own = document.members(byName.keySet());
-        Map<String, Json> found = earlier.members(byName.keySet());
-        Map<String, Json> edits = new LinkedHashMap<>();
+        Map<String, JsonDocument> own = document.members(byName.keySet());
+        Map<String, JsonDocument> found = earlier.members(byName.keySet());
+        Map<String, JsonDocument> edits = new LinkedHashMap<>();
         byName.forEach((name, below) -> {
-            Json value = found.get(name);
+            JsonDocument value = found.get(name);
             if (value == null) {
                 notFound.addAll(below);
             } else if (below.stream().anyMatch(path -> path.size() == level + 1)) {
                 edits.put(name, value);
             } else {
-                edits.put(name, filled(own.getOrDefault(name, RawJson.ABSENT), value, below, level + 1, notFound));
+                edits.put(name, filled(own.getOrDefault(name, JsonDocument.ABSENT), value, below, level + 1, notFound));
             }
         });
-        edits.values().removeIf(RawJson.ABSENT::equals);
+        edits.values().removeIf(JsonDocument.ABSENT::equals);
         return edits.isEmpty() ? document : document.with(edits);
     }
 
     /** Puts the id into a field. If the field has another value, that value moves to {@link #DISPLACED_ID}. */
-    static Json withId(Json document, String field, String id) {
-        Json own = document.member(field);
-        Json named = document.with(field, RawJson.string(id));
-        if (own.equals(RawJson.ABSENT)) {
+    static JsonDocument withId(JsonDocument document, String field, String id) {
+        JsonDocument own = document.member(field);
+        JsonDocument named = document.with(field, JsonDocument.string(id));
+        if (own.equals(JsonDocument.ABSENT)) {
             return named;
         }
         JsonNode value = parseShort(own);

@@ -5,10 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.sinks.Outcome;
-import dev.penstock.sinks.json.Json;
-import dev.penstock.sinks.json.JsonList;
-import dev.penstock.sinks.json.RawJson;
 import dev.penstock.sinks.search.SearchHttp.Response;
+import dev.penstock.storage.json.JsonDocument;
+import dev.penstock.storage.json.JsonSlice;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
@@ -96,12 +95,12 @@ final class Elasticsearch implements SearchServer {
         byte[] request = Documents.bytes(
                 Map.of("docs", addresses.stream().map(Elasticsearch::target).toList()));
         Response response = successful(api.call("POST", "/_mget", "application/json", request, maxBytes));
-        RawJson body = new RawJson(response.body());
-        List<RawJson> docs = new ArrayList<>();
-        if (Documents.isObject(body) && body.member("docs") instanceof RawJson all) {
-            all.forEachElement(doc -> {
+        JsonSlice body = JsonSlice.of(response.body()).trimmed();
+        List<JsonDocument> docs = new ArrayList<>();
+        if (Documents.isObject(body)) {
+            body.member("docs").forEachElement(doc -> {
                 if (docs.size() < addresses.size()) {
-                    docs.add(doc);
+                    docs.add(JsonDocument.of(doc));
                 }
             });
         }
@@ -110,9 +109,9 @@ final class Elasticsearch implements SearchServer {
         }
         Map<Address, Stored> stored = new HashMap<>();
         for (int i = 0; i < addresses.size(); i++) {
-            Json source = docs.get(i).member("_source");
+            JsonDocument source = docs.get(i).member("_source");
             JsonNode doc = Documents.parse(
-                    docs.get(i).with("_source", RawJson.of("null")).bytes());
+                    docs.get(i).with("_source", JsonDocument.of("null")).bytes());
             if (source.isObject()) {
                 stored.put(
                         addresses.get(i),
@@ -162,7 +161,7 @@ final class Elasticsearch implements SearchServer {
     }
 
     private List<Outcome> bulk(List<Change> changes) {
-        List<Json> lines = new ArrayList<>();
+        List<JsonDocument> lines = new ArrayList<>();
         for (Change change : changes) {
             // An equal version is written again, so that a replay repairs a document.
             // A write that lacks large values must not replace one that had them.
@@ -170,7 +169,7 @@ final class Elasticsearch implements SearchServer {
             ObjectNode action = target(change.address())
                     .put("version", change.offset())
                     .put("version_type", lacksValues ? "external" : "external_gte");
-            lines.add(new RawJson(
+            lines.add(JsonDocument.of(
                     Documents.bytes(Map.of(change instanceof Change.Write ? "index" : "delete", action))));
             if (change instanceof Change.Write write) {
                 lines.add(write.document());

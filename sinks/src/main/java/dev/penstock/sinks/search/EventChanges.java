@@ -6,8 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.penstock.sinks.EventParts;
 import dev.penstock.sinks.InvalidEventException;
 import dev.penstock.sinks.SinkEvent;
-import dev.penstock.sinks.json.Json;
-import dev.penstock.sinks.json.RawJson;
+import dev.penstock.storage.json.JsonDocument;
+import dev.penstock.storage.json.JsonSlice;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,11 +40,13 @@ record EventChanges(SearchSettings.Mapping mapping, Names names) {
     private List<Change> written(SinkEvent event, EventParts parts) {
         Address address = address(event);
         Address former = parts.hasOldValues() ? formerAddress(parts, address) : address;
-        RawJson document = withinDepth(mapping.body().isPresent() ? new RawJson(event.body()) : parts.get("record"));
+        JsonSlice document = withinDepth(
+                mapping.body().isPresent() ? JsonSlice.of(event.body()).trimmed() : parts.get("record"));
         if (!document.isObject()) {
             throw new InvalidEventException("expected the body to be a JSON object, because it becomes a document");
         }
-        Change write = new Change.Write(event.offset(), address, document, missing(event, parts), former);
+        Change write =
+                new Change.Write(event.offset(), address, JsonDocument.of(document), missing(event, parts), former);
         return former.equals(address) ? List.of(write) : List.of(write, new Change.Delete(event.offset(), former));
     }
 
@@ -88,7 +90,7 @@ record EventChanges(SearchSettings.Mapping mapping, Names names) {
     }
 
     private List<List<String>> missing(SinkEvent event, EventParts parts) {
-        List<String> columns = parts.get("unchanged").names();
+        List<String> columns = parts.get("unchanged").texts();
         if (columns.isEmpty() || mapping.body().isEmpty()) {
             return columns.stream().map(List::of).toList();
         }
@@ -98,24 +100,25 @@ record EventChanges(SearchSettings.Mapping mapping, Names names) {
     /** Builds the body once more with marks for the unchanged values, to learn where the document has them. */
     private static List<List<String>> missingInBody(
             SinkEvent event, EventParts parts, List<String> columns, Function<SinkEvent, byte[]> body) {
-        Map<String, Json> marks = new LinkedHashMap<>();
-        columns.forEach(column -> marks.put(column, RawJson.string(MARK)));
+        Map<String, JsonDocument> marks = new LinkedHashMap<>();
+        columns.forEach(column -> marks.put(column, JsonDocument.string(MARK)));
         SinkEvent marked = parts.copy(
-                event.key(), Map.of("record", parts.get("record").with(marks), "unchanged", RawJson.of("[]")));
+                event.key(),
+                Map.of("record", JsonDocument.of(parts.get("record")).with(marks), "unchanged", JsonDocument.of("[]")));
         List<List<String>> paths = new ArrayList<>();
-        findMarks(withinDepth(new RawJson(body.apply(marked))), List.of(), paths);
+        findMarks(withinDepth(JsonSlice.of(body.apply(marked))), List.of(), paths);
         return paths;
     }
 
     /** A member that is computed from a mark cannot be made without the value, and cannot be kept either. */
-    private static void findMarks(RawJson value, List<String> path, List<List<String>> found) {
+    private static void findMarks(JsonSlice value, List<String> path, List<List<String>> found) {
         if (!value.contains("u0000unchanged")) {
             return;
         }
         if (value.isObject()) {
             value.forEachPair((name, member) -> findMarks(
                     member, Stream.concat(path.stream(), Stream.of(name.name())).toList(), found));
-        } else if (MARK.equals(Documents.parseShort(value).textValue())
+        } else if (MARK.equals(Documents.parseShort(JsonDocument.of(value)).textValue())
                 && !path.isEmpty()
                 && found.size() < MAX_MARKS) {
             found.add(path);
@@ -125,7 +128,7 @@ record EventChanges(SearchSettings.Mapping mapping, Names names) {
         }
     }
 
-    private static RawJson withinDepth(RawJson value) {
+    private static JsonSlice withinDepth(JsonSlice value) {
         if (value.depth() > Documents.MAX_DEPTH) {
             throw new InvalidEventException(
                     "the event has JSON that is nested deeper than " + Documents.MAX_DEPTH + " levels");

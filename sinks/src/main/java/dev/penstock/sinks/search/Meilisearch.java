@@ -2,10 +2,9 @@ package dev.penstock.sinks.search;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.penstock.sinks.Outcome;
-import dev.penstock.sinks.json.Json;
-import dev.penstock.sinks.json.JsonList;
-import dev.penstock.sinks.json.RawJson;
 import dev.penstock.sinks.search.SearchHttp.Response;
+import dev.penstock.storage.json.JsonDocument;
+import dev.penstock.storage.json.JsonSlice;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -86,11 +85,11 @@ final class Meilisearch implements SearchServer {
                 throw new RequestFailed(STATUSES.readsTooMuch(maxBytes));
             }
             if (!isNotFound(response)) {
-                RawJson document = new RawJson(successful(response).body());
+                JsonSlice document = JsonSlice.of(successful(response).body()).trimmed();
                 if (!Documents.isObject(document)) {
                     throw new RequestFailed(STATUSES.unreadable());
                 }
-                stored.put(address, new Stored(document, OptionalLong.empty()));
+                stored.put(address, new Stored(JsonDocument.of(document), OptionalLong.empty()));
             }
         }
         return stored;
@@ -130,7 +129,7 @@ final class Meilisearch implements SearchServer {
     }
 
     /** A whole number that is the id stays a number, because Meilisearch takes both forms. */
-    private static Json document(Change.Write write, String field) {
+    private static JsonDocument document(Change.Write write, String field) {
         JsonNode own = Documents.parseShort(write.document().member(field));
         String id = write.address().id();
         boolean isId =

@@ -1,7 +1,7 @@
 package dev.penstock.sinks.search;
 
 import dev.penstock.sinks.Outcome;
-import dev.penstock.sinks.json.Json;
+import dev.penstock.storage.json.JsonDocument;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -10,7 +10,7 @@ import java.util.OptionalLong;
 interface SearchServer {
 
     /** @param offset of the event that wrote the document, if the server stores versions */
-    record Stored(Json document, OptionalLong offset) {}
+    record Stored(JsonDocument document, OptionalLong offset) {}
 
     /** Tests that the server is of this kind and accepts the credentials. It changes nothing. */
     void check();

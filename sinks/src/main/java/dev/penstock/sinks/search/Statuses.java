@@ -1,7 +1,7 @@
 package dev.penstock.sinks.search;
 
 import dev.penstock.sinks.Outcome;
-import dev.penstock.sinks.json.Json;
+import dev.penstock.storage.json.JsonDocument;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
@@ -52,7 +52,7 @@ record Statuses(String server, String credentials, String sizeLimit) {
     }
 
     /** Returns the first member of the document that the message quotes, because later quotes are values. */
-    private static String fieldIn(String message, Json document) {
+    private static String fieldIn(String message, JsonDocument document) {
         String head = message.substring(0, Math.min(message.length(), SEARCHED_CHARACTERS));
         TreeMap<Integer, String> quoted = new TreeMap<>();
         document.forEachMember((name, value) -> {

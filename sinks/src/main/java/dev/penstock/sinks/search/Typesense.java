@@ -2,9 +2,9 @@ package dev.penstock.sinks.search;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.penstock.sinks.Outcome;
-import dev.penstock.sinks.json.JsonList;
-import dev.penstock.sinks.json.RawJson;
 import dev.penstock.sinks.search.SearchHttp.Response;
+import dev.penstock.storage.json.JsonDocument;
+import dev.penstock.storage.json.JsonSlice;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -79,12 +79,13 @@ final class Typesense implements SearchServer {
             if (bytes > maxBytes) {
                 throw new RequestFailed(STATUSES.readsTooMuch(maxBytes));
             }
-            for (RawJson line : Documents.lines(response.body(), some.size())) {
-                JsonNode id = Documents.parseShort(line.member("id"));
-                if (!Documents.isObject(line) || id.isMissingNode()) {
+            for (JsonSlice line : Documents.lines(response.body(), some.size())) {
+                if (!Documents.isObject(line) || line.member("id").isNull()) {
                     throw new RequestFailed(STATUSES.unreadable());
                 }
-                stored.put(new Address(index, id.asText()), new Stored(line, OptionalLong.empty()));
+                stored.put(
+                        new Address(index, line.member("id").name()),
+                        new Stored(JsonDocument.of(line), OptionalLong.empty()));
             }
         }
         return stored;
@@ -122,12 +123,12 @@ final class Typesense implements SearchServer {
             create(index);
             response = api.upload("POST", path, "text/plain", lines);
         }
-        List<RawJson> results = Documents.lines(success(response).body(), changes.size());
+        List<JsonSlice> results = Documents.lines(success(response).body(), changes.size());
         if (results.size() != changes.size()) {
             throw new RequestFailed(STATUSES.unreadable());
         }
         return IntStream.range(0, changes.size())
-                .mapToObj(i -> outcome(Documents.parse(results.get(i).bytes()), changes.get(i)))
+                .mapToObj(i -> outcome(Documents.parse(results.get(i).copy()), changes.get(i)))
                 .toList();
     }
 

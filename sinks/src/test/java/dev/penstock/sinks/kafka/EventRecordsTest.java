@@ -48,7 +48,7 @@ class EventRecordsTest {
 
     private static Function<SinkEvent, String> column(String name) {
         return event -> {
-            String value = text(new EventParts(event).get("record").member(name).bytes());
+            String value = text(new EventParts(event).get("record").member(name).copy());
             if (value.equals("null")) {
                 throw new InvalidEventException("key: is null");
             }

@@ -2,7 +2,7 @@ package dev.penstock.sinks.postgres;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.penstock.sinks.json.RawJson;
+import dev.penstock.storage.json.JsonSlice;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -12,13 +12,13 @@ class ValueFormTest {
     void shouldRefuseDeepJsonForAnArray() {
         ValueForm array = new ValueForm.Array(ValueForm.Scalar.PLAIN, ",", false);
 
-        assertThatThrownBy(() -> array.of(RawJson.of("[".repeat(8_000) + "]".repeat(8_000))))
+        assertThatThrownBy(() -> array.of(JsonSlice.of("[".repeat(8_000) + "]".repeat(8_000))))
                 .hasMessageContaining("6 dimensions");
     }
 
     @Test
     void shouldRefuseAValueThatItsEscapesMakeTooLarge() {
-        RawJson value = RawJson.of("{\"a\":".repeat(40) + "\"x\"" + "}".repeat(40));
+        JsonSlice value = JsonSlice.of("{\"a\":".repeat(40) + "\"x\"" + "}".repeat(40));
 
         assertThatThrownBy(() -> nested(40).of(value)).hasMessageContaining("limit of 32 MiB");
     }

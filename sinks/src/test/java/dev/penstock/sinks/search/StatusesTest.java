@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.Outcome.Fault;
-import dev.penstock.sinks.json.RawJson;
 import dev.penstock.sinks.search.SearchSettings.Credentials;
+import dev.penstock.storage.json.JsonDocument;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,7 +17,7 @@ class StatusesTest {
 
     private static final Address ADDRESS = new Address("docs", "1");
     private static final Change WRITE =
-            new Change.Write(0, ADDRESS, RawJson.of("{\"note\":\"[note]\",\"age\":\"x\"}"), List.of(), ADDRESS);
+            new Change.Write(0, ADDRESS, JsonDocument.of("{\"note\":\"[note]\",\"age\":\"x\"}"), List.of(), ADDRESS);
 
     @ParameterizedTest
     @CsvSource({

@@ -5,8 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeType;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.penstock.sinks.json.JsonList;
-import dev.penstock.sinks.json.RawJson;
+import dev.penstock.storage.json.JsonDocument;
 import java.net.URLDecoder;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -81,7 +80,7 @@ public final class TypesenseStandIn implements SearchHttp {
         return switch (request.method() + " " + String.join("/", path)) {
             case "POST documents/import" ->
                 lines(Documents.lines(request.body(), Integer.MAX_VALUE).stream()
-                        .map(line -> Documents.parse(line.bytes()))
+                        .map(line -> Documents.parse(line.copy()))
                         .map(line -> store(collection, (ObjectNode) line, query.get("action")))
                         .toList());
             case "GET documents/export" ->
@@ -146,8 +145,10 @@ public final class TypesenseStandIn implements SearchHttp {
                 200,
                 "",
                 0,
-                JsonList.lines(
-                        values.stream().map(Documents::bytes).map(RawJson::new).toList()));
+                JsonList.lines(values.stream()
+                        .map(Documents::bytes)
+                        .map(JsonDocument::of)
+                        .toList()));
     }
 
     private static Response error(int status, String message) {

@@ -1,7 +1,7 @@
 package dev.penstock.broker.expressions.formats;
 
-import dev.penstock.broker.expressions.JsonOutput;
-import dev.penstock.broker.expressions.JsonSlice;
+import dev.penstock.storage.json.JsonOutput;
+import dev.penstock.storage.json.JsonSlice;
 import java.util.Map;
 
 /** The format {@code row}. Stateless. */

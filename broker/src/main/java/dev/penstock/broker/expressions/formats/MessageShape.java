@@ -2,8 +2,8 @@ package dev.penstock.broker.expressions.formats;
 
 import dev.penstock.broker.expressions.ExpressionFailed;
 import dev.penstock.broker.expressions.ExpressionRefused;
-import dev.penstock.broker.expressions.JsonSlice;
 import dev.penstock.broker.expressions.ValueExpression;
+import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.model.Action;
 import java.util.Collection;
 import java.util.Optional;

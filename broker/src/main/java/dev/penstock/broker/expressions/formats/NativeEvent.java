@@ -1,6 +1,6 @@
 package dev.penstock.broker.expressions.formats;
 
-import dev.penstock.broker.expressions.JsonSlice;
+import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.model.Action;
 import java.time.Instant;
 import java.util.Locale;

@@ -1,11 +1,12 @@
 package dev.penstock.broker.expressions.transforms;
 
 import dev.penstock.broker.expressions.ExpressionFailed;
-import dev.penstock.broker.expressions.JsonScan;
-import dev.penstock.broker.expressions.JsonSlice;
 import dev.penstock.broker.expressions.transforms.TableRules.Column;
 import dev.penstock.broker.expressions.transforms.TableRules.Value;
 import dev.penstock.storage.codec.ByteWriter;
+import dev.penstock.storage.json.JsonScan;
+import dev.penstock.storage.json.JsonSlice;
+import dev.penstock.storage.json.MalformedJsonException;
 import dev.penstock.storage.model.EventBatch;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -62,10 +63,10 @@ final class BodyRewriter {
             }
             byte[] bytes = out.take();
             return new EventBody(bytes, 0, bytes.length, hidesKey);
-        } catch (TransformFailed | ExpressionFailed failed) {
+        } catch (TransformFailed | MalformedJsonException failed) {
             out.take();
             names.take();
-            throw new TransformFailed(String.valueOf(failed.getMessage()));
+            throw failed instanceof TransformFailed ? failed : new TransformFailed(ExpressionFailed.UNREADABLE);
         }
     }
 
@@ -180,7 +181,7 @@ final class BodyRewriter {
         byte[] unparsed = names(to, true);
         if (at < to) {
             if (!Arrays.equals(OMITTED, 0, OMITTED.length, in, at, Math.min(to, at + OMITTED.length))) {
-                throw JsonScan.unreadable();
+                throw new MalformedJsonException();
             }
             at += OMITTED.length;
         }

@@ -4,6 +4,7 @@ import dev.penstock.broker.expressions.ExpressionFailed;
 import dev.penstock.broker.expressions.formats.Format;
 import dev.penstock.broker.expressions.formats.MessageContext;
 import dev.penstock.broker.expressions.formats.MessageShape;
+import dev.penstock.storage.json.MalformedJsonException;
 
 /**
  * What a reader gets of each event: first the rules for columns are applied, then the shape makes a message of the result.
@@ -52,7 +53,7 @@ public record Transform(ColumnRules columns, MessageShape shape, boolean allowsU
     public byte[] message(byte[] event, MessageContext context) {
         try {
             return shape.message(event, context);
-        } catch (ExpressionFailed failed) {
+        } catch (ExpressionFailed | MalformedJsonException failed) {
             throw new TransformFailed((hasBody() ? "body: " : "format: ") + failed.getMessage());
         }
     }

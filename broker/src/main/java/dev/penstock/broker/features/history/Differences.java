@@ -1,7 +1,7 @@
 package dev.penstock.broker.features.history;
 
-import dev.penstock.broker.expressions.JsonSlice;
 import dev.penstock.broker.http.Json;
+import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.ChangeEvent;
 import java.nio.charset.StandardCharsets;

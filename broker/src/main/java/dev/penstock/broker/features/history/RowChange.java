@@ -2,8 +2,8 @@ package dev.penstock.broker.features.history;
 
 import dev.penstock.broker.engine.events.EventRenderer;
 import dev.penstock.broker.engine.planning.LogBatch;
-import dev.penstock.broker.expressions.JsonSlice;
 import dev.penstock.broker.http.Json;
+import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.ChangeEvent;
 import java.util.Collections;

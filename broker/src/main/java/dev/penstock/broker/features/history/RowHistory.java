@@ -3,7 +3,7 @@ package dev.penstock.broker.features.history;
 import dev.penstock.broker.engine.events.ResponseMemory;
 import dev.penstock.broker.engine.events.StreamScan;
 import dev.penstock.broker.http.HttpFailure;
-import dev.penstock.broker.http.RawJson;
+import dev.penstock.broker.http.Json;
 import dev.penstock.storage.model.TableName;
 import java.util.ArrayList;
 import java.util.List;
@@ -114,7 +114,7 @@ public record RowHistory(
                     0,
                     new Version(
                             hit.json(),
-                            hit.change().previousKey().map(RawJson::object),
+                            hit.change().previousKey().map(Json::objectOf),
                             differences.next(hit.change(), hit.byIdentity())));
         }
         long earliest = scan.stream().earliest();

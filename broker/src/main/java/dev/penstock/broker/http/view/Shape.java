@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
 import dev.penstock.broker.http.Json;
+import dev.penstock.storage.json.ChunkedJsonCursor;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
@@ -84,7 +85,7 @@ record Shape(Map<String, Shape> safe, Set<String> unsafe, Predicate<String> exem
 
     /** Returns the safe part of a response's body. */
     byte[] filter(List<byte[]> json) {
-        JsonNode rest = read(new JsonCursor(json));
+        JsonNode rest = read(new ChunkedJsonCursor(json));
         return Json.bytes(out -> out.writeTree(rest));
     }
 
@@ -95,7 +96,7 @@ record Shape(Map<String, Shape> safe, Set<String> unsafe, Predicate<String> exem
         }
     }
 
-    private JsonNode read(JsonCursor in) {
+    private JsonNode read(ChunkedJsonCursor in) {
         if (in.take('{')) {
             return readMembers(in);
         }
@@ -109,7 +110,7 @@ record Shape(Map<String, Shape> safe, Set<String> unsafe, Predicate<String> exem
         return items;
     }
 
-    private ObjectNode readMembers(JsonCursor in) {
+    private ObjectNode readMembers(ChunkedJsonCursor in) {
         ObjectNode object = NODES.objectNode();
         boolean seesAll = false;
         while (!in.take('}')) {

@@ -2,10 +2,10 @@ package dev.penstock.broker.protocols.pulse;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import dev.penstock.broker.expressions.JsonSlice;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.Json;
 import dev.penstock.replicator.feed.CatalogTable.Collation;
+import dev.penstock.storage.json.JsonSlice;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -2,9 +2,9 @@ package dev.penstock.broker.protocols.pulse;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.penstock.broker.engine.events.RenderedEvent;
-import dev.penstock.broker.expressions.JsonSlice;
 import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.Pieces;
+import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.model.Action;
 import java.io.IOException;
 import java.util.HashMap;

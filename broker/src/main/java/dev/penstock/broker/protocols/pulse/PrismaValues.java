@@ -1,8 +1,8 @@
 package dev.penstock.broker.protocols.pulse;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.penstock.broker.expressions.JsonSlice;
 import dev.penstock.broker.http.Json;
+import dev.penstock.storage.json.JsonSlice;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.OffsetDateTime;

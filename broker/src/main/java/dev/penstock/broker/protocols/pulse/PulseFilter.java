@@ -2,8 +2,8 @@ package dev.penstock.broker.protocols.pulse;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import dev.penstock.broker.expressions.JsonSlice;
 import dev.penstock.broker.http.HttpFailure;
+import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.EventFilter;
 import java.util.EnumMap;

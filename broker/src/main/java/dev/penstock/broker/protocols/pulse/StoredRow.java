@@ -1,6 +1,6 @@
 package dev.penstock.broker.protocols.pulse;
 
-import dev.penstock.broker.expressions.JsonSlice;
+import dev.penstock.storage.json.JsonSlice;
 import java.util.Map;
 import java.util.function.Function;
 

@@ -3,9 +3,9 @@ package dev.penstock.broker.protocols.pulse;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.penstock.broker.expressions.JsonSlice;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.Json;
+import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.model.Action;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;

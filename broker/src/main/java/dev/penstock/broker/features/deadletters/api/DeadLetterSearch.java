@@ -1,9 +1,9 @@
 package dev.penstock.broker.features.deadletters.api;
 
 import dev.penstock.broker.engine.events.RenderedEvent;
-import dev.penstock.broker.expressions.JsonSlice;
 import dev.penstock.broker.features.deadletters.DeadLetterService.Listed;
 import dev.penstock.broker.http.HttpFailure;
+import dev.penstock.storage.json.JsonSlice;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 

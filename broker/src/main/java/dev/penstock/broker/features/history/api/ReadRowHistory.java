@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import dev.penstock.broker.engine.events.EventSearch;
 import dev.penstock.broker.engine.events.Offsets;
 import dev.penstock.broker.engine.events.StreamScan;
-import dev.penstock.broker.expressions.JsonSlice;
 import dev.penstock.broker.features.groups.api.GroupResponses;
 import dev.penstock.broker.features.history.Differences;
 import dev.penstock.broker.features.history.RowHistory;
@@ -13,13 +12,13 @@ import dev.penstock.broker.features.streams.api.ReadEvents;
 import dev.penstock.broker.features.streams.api.SearchEvents;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.Json;
-import dev.penstock.broker.http.RawJson;
 import dev.penstock.broker.http.Request;
 import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.route.Exchange;
 import dev.penstock.broker.http.route.GroupNames;
 import dev.penstock.broker.http.route.ReaderPool;
 import dev.penstock.broker.http.route.RouteHandler;
+import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.model.StreamState;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -84,9 +83,9 @@ public final class ReadRowHistory implements RouteHandler {
         out.writeArrayFieldStart("versions");
         for (RowHistory.Version version : history.versions()) {
             out.writeStartObject();
-            RawJson.write(out, "event", JsonSlice.of(preview.of(version.event())));
+            Json.writeRaw(out, "event", JsonSlice.of(preview.of(version.event())));
             if (version.previousKey().isPresent()) {
-                RawJson.write(
+                Json.writeRaw(
                         out, "previous_key", JsonSlice.of(version.previousKey().get()));
             }
             if (version.differences().isPresent()) {
@@ -124,9 +123,9 @@ public final class ReadRowHistory implements RouteHandler {
             out.writeStartObject();
             out.writeStringField("column", column.name());
             if (column.oldValue().isPresent()) {
-                RawJson.write(out, "old", shown.apply(column.oldValue().get()));
+                Json.writeRaw(out, "old", shown.apply(column.oldValue().get()));
             }
-            RawJson.write(out, "new", shown.apply(column.newValue()));
+            Json.writeRaw(out, "new", shown.apply(column.newValue()));
             if (column.newValue().length() > maxBytes
                     || column.oldValue().filter(old -> old.length() > maxBytes).isPresent()) {
                 out.writeBooleanField("cut", true);

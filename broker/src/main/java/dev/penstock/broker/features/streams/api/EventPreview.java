@@ -1,13 +1,12 @@
 package dev.penstock.broker.features.streams.api;
 
 import dev.penstock.broker.engine.events.RenderedEvent;
-import dev.penstock.broker.expressions.JsonOutput;
-import dev.penstock.broker.expressions.JsonSlice;
 import dev.penstock.broker.features.groups.api.GroupResponses;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.Json;
-import dev.penstock.broker.http.RawJson;
 import dev.penstock.broker.http.Request;
+import dev.penstock.storage.json.JsonOutput;
+import dev.penstock.storage.json.JsonSlice;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -114,6 +113,6 @@ public record EventPreview(int maxBytes) {
             char c = text.charAt(end);
             bytes += c < ' ' ? 6 : c < 0x80 ? 1 : Character.isSurrogate(c) ? 12 : 3;
         }
-        return JsonSlice.of(RawJson.string(text.substring(0, end) + "…"));
+        return JsonOutput.quoted(text.substring(0, end) + "…");
     }
 }

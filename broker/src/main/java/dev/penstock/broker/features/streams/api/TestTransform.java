@@ -14,20 +14,19 @@ import dev.penstock.broker.features.sources.FilterCheck;
 import dev.penstock.broker.features.sources.warnings.Warning;
 import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.JsonMembers;
-import dev.penstock.broker.http.RawJson;
 import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.route.Exchange;
 import dev.penstock.broker.http.route.GroupNames;
 import dev.penstock.broker.http.route.ReaderPool;
 import dev.penstock.broker.http.route.RouteHandler;
+import dev.penstock.storage.json.JsonOutput;
+import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.StartPosition;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -73,15 +72,15 @@ public record TestTransform(EventSearch search, FilterCheck check, ReaderPool re
     }
 
     private static byte[] result(RenderedEvent input, GroupEvent stored, EventRenderer renderer, EventPreview preview) {
-        Map<String, byte[]> members = new LinkedHashMap<>();
-        members.put("offset", RawJson.string(Offsets.format(input.offset())));
-        members.put("input", preview.ofMessage(input));
+        JsonOutput result = JsonOutput.object()
+                .put("offset", Offsets.format(input.offset()))
+                .put("input", JsonSlice.of(preview.ofMessage(input)));
         try {
-            members.put("output", preview.ofMessage(renderer.render(stored)));
+            result.put("output", JsonSlice.of(preview.ofMessage(renderer.render(stored))));
         } catch (TransformFailed failed) {
-            members.put("error", RawJson.string(failed.reason()));
+            result.put("error", failed.reason());
         }
-        return RawJson.object(members);
+        return result.finish().bytes();
     }
 
     private static Response response(String stream, EventSearch.Page page, List<Warning> warnings) {

@@ -1,10 +1,10 @@
 package dev.penstock.broker.protocols.sqs.operations;
 
 import dev.penstock.broker.engine.events.RenderedEvent;
-import dev.penstock.broker.expressions.JsonOutput;
-import dev.penstock.broker.expressions.JsonSlice;
 import dev.penstock.broker.http.Json;
 import dev.penstock.storage.codec.Digests;
+import dev.penstock.storage.json.JsonOutput;
+import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.model.KeyColumns;
 import dev.penstock.storage.model.TableName;
 import java.nio.charset.StandardCharsets;

@@ -1,4 +1,4 @@
-package dev.penstock.replicator.render;
+package dev.penstock.storage.json;
 
 /** Rendered event above the size limit. */
 public final class EventTooLargeException extends Exception {
@@ -7,7 +7,7 @@ public final class EventTooLargeException extends Exception {
 
     private final int limitBytes;
 
-    EventTooLargeException(int limitBytes) {
+    public EventTooLargeException(int limitBytes) {
         super("expected an event of at most " + limitBytes + " bytes as rendered");
         this.limitBytes = limitBytes;
     }

@@ -1,19 +1,11 @@
-package dev.penstock.broker.expressions;
-
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
+package dev.penstock.storage.json;
 
 /**
  * Finds the ends of values in the JSON that the replicator has written, without parsing them. A parser would take several
- * times as long, and copies the names and numbers that it skips. All methods throw {@link ExpressionFailed} rather than
+ * times as long, and copies the names and numbers that it skips. All methods throw {@link MalformedJsonException} rather than
  * read beyond {@code to}. Stateless.
  */
 public final class JsonScan {
-
-    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
-    private static final long ONES = 0x0101010101010101L;
-    private static final long HIGH_BITS = 0x8080808080808080L;
 
     private JsonScan() {}
 
@@ -21,10 +13,9 @@ public final class JsonScan {
     public static int quoteOrBackslash(byte[] json, int from, int to) {
         int at = from;
         for (; at <= to - Long.BYTES; at += Long.BYTES) {
-            long eight = (long) LONGS.get(json, at);
-            long found = zeroBytes(eight ^ (ONES * '"')) | zeroBytes(eight ^ (ONES * '\\'));
+            long found = EightBytes.quotesAndBackslashes(EightBytes.get(json, at));
             if (found != 0) {
-                return at + Long.numberOfTrailingZeros(found) / Byte.SIZE;
+                return at + EightBytes.before(found);
             }
         }
         for (; at < to; at++) {
@@ -32,12 +23,7 @@ public final class JsonScan {
                 return at;
             }
         }
-        throw unreadable();
-    }
-
-    /** Sets the high bit of the lowest byte that is 0, and of no byte below it (Hacker's Delight, section 6-1). */
-    private static long zeroBytes(long eight) {
-        return (eight - ONES) & ~eight & HIGH_BITS;
+        throw new MalformedJsonException();
     }
 
     /** Returns the index after the closing quote of the string in which {@code from} lies. */
@@ -65,16 +51,21 @@ public final class JsonScan {
             }
             at = b == '"' ? endOfString(json, at + 1, to) : at + 1;
         }
-        throw unreadable();
+        throw new MalformedJsonException();
     }
 
     public static void expect(char expected, byte[] json, int at, int to) {
         if (at >= to || json[at] != expected) {
-            throw unreadable();
+            throw new MalformedJsonException();
         }
     }
 
-    public static ExpressionFailed unreadable() {
-        return new ExpressionFailed(Evaluation.UNREADABLE);
+    /** Returns the index after the string that begins here, or else the next index. */
+    public static int after(byte[] json, int at, int to) {
+        return json[at] == '"' ? endOfString(json, at + 1, to) : at + 1;
+    }
+
+    static boolean isSpace(byte b) {
+        return b == ' ' || b == '\n' || b == '\r' || b == '\t';
     }
 }

@@ -1,4 +1,4 @@
-package dev.penstock.replicator.render;
+package dev.penstock.storage.json;
 
 import java.util.Arrays;
 
@@ -50,14 +50,14 @@ public final class JsonBytes {
     }
 
     /** Fails before the limit would be exceeded. */
-    void require(long count) throws EventTooLargeException {
+    public void require(long count) throws EventTooLargeException {
         if (length + count > limitBytes) {
             throw new EventTooLargeException(limitBytes);
         }
     }
 
     /** Buffer, which the next event overwrites: callers must not retain it. */
-    byte[] bytes() {
+    public byte[] bytes() {
         return bytes;
     }
 
@@ -66,7 +66,7 @@ public final class JsonBytes {
         length = 0;
     }
 
-    void truncate(int to) {
+    public void truncate(int to) {
         length = to;
     }
 
@@ -82,27 +82,27 @@ public final class JsonBytes {
         return asText;
     }
 
-    void countAsText() {
+    public void countAsText() {
         asText++;
     }
 
-    void write(char ascii) throws EventTooLargeException {
+    public void write(char ascii) throws EventTooLargeException {
         need(1);
         bytes[length++] = (byte) ascii;
     }
 
-    void raw(byte[] source) throws EventTooLargeException {
+    public void raw(byte[] source) throws EventTooLargeException {
         raw(source, 0, source.length);
     }
 
-    void raw(byte[] source, int from, int to) throws EventTooLargeException {
+    public void raw(byte[] source, int from, int to) throws EventTooLargeException {
         need(to - from);
         System.arraycopy(source, from, bytes, length, to - from);
         length += to - from;
     }
 
     /** Writes a JSON string. Bytes that are no UTF-8 (a SQL_ASCII database) become U+FFFD. */
-    void string(byte[] source, int from, int to) throws EventTooLargeException {
+    public void string(byte[] source, int from, int to) throws EventTooLargeException {
         need((long) to - from + 2);
         bytes[length++] = '"';
         boolean exact = true;

@@ -1,4 +1,4 @@
-package dev.penstock.replicator.render;
+package dev.penstock.storage.json;
 
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -8,7 +8,7 @@ import java.nio.ByteOrder;
  * Eight bytes of text in a number, the first one lowest. JSON within a string has an escape every few bytes: to copy eight
  * and go on behind the first escape takes half as long as to search and then copy.
  */
-public final class EightBytes {
+final class EightBytes {
 
     /** The bit that bytes of ASCII lack. */
     static final long HIGH_BITS = 0x8080808080808080L;
@@ -18,16 +18,16 @@ public final class EightBytes {
 
     private EightBytes() {}
 
-    public static long get(byte[] bytes, int at) {
+    static long get(byte[] bytes, int at) {
         return (long) LONGS.get(bytes, at);
     }
 
-    public static void put(byte[] bytes, int at, long eight) {
+    static void put(byte[] bytes, int at, long eight) {
         LONGS.set(bytes, at, eight);
     }
 
     /** Marks the first byte that JSON escapes by its high bit; 0 if there is none. Later bytes may be marked wrongly. */
-    public static long escaped(long eight) {
+    static long escaped(long eight) {
         // A subtraction sets the high bit of each byte that is smaller; exclusive or makes a zero of an equal one.
         long controls = eight - EACH_BYTE * 0x20;
         long quotes = (eight ^ (EACH_BYTE * '"')) - EACH_BYTE;
@@ -36,7 +36,14 @@ public final class EightBytes {
     }
 
     /** Number of bytes before the first marked one. */
-    public static int before(long marks) {
+    static int before(long marks) {
         return Long.numberOfTrailingZeros(marks) >>> 3;
+    }
+
+    /** Marks the first quote or backslash in the same way as {@link #escaped}. */
+    static long quotesAndBackslashes(long eight) {
+        long quotes = (eight ^ (EACH_BYTE * '"')) - EACH_BYTE;
+        long backslashes = (eight ^ (EACH_BYTE * '\\')) - EACH_BYTE;
+        return (quotes | backslashes) & ~eight & HIGH_BITS;
     }
 }

@@ -1,4 +1,4 @@
-package dev.penstock.replicator.render;
+package dev.penstock.storage.json;
 
 /** Well-formed UTF-8, by table 3-7 of the Unicode standard. */
 public final class Utf8 {

@@ -1,4 +1,4 @@
-package dev.penstock.replicator.envelope;
+package dev.penstock.storage.json;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -13,7 +13,7 @@ public record JsonString(Range escaped, Range unescaped) {
 
     private static final Range NOTHING = new Range(new byte[0], 0, 0);
 
-    static final JsonString EMPTY = new JsonString(NOTHING, NOTHING);
+    public static final JsonString EMPTY = new JsonString(NOTHING, NOTHING);
 
     public record Range(byte[] bytes, int from, int to) {
 
@@ -23,7 +23,7 @@ public record JsonString(Range escaped, Range unescaped) {
     }
 
     /** Compares without a copy. */
-    boolean is(String ascii) {
+    public boolean is(String ascii) {
         if (unescaped.length() != ascii.length()) {
             return false;
         }

@@ -1,4 +1,4 @@
-package dev.penstock.replicator.render;
+package dev.penstock.storage.json;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.penstock.replicator.envelope;
+package dev.penstock.storage.json;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class JsonScannerTest {
+class StrictJsonReaderTest {
 
     private record Part(String json, String text) {}
 
@@ -39,7 +39,7 @@ class JsonScannerTest {
     }
 
     @Test
-    void shouldKeepEveryStringOfAText() throws MalformedEnvelopeException {
+    void shouldKeepEveryStringOfAText() {
         Random random = new Random(1);
         for (int round = 0; round < 5_000; round++) {
             List<Part> strings = List.of(any(random), any(random), any(random));
@@ -47,7 +47,7 @@ class JsonScannerTest {
                     .map(Part::json)
                     .collect(joining("\"\"", "\"", "\""))
                     .getBytes(UTF_8);
-            JsonScanner scanner = new JsonScanner(json, 0, json.length);
+            StrictJsonReader scanner = new StrictJsonReader(json, 0, json.length);
 
             List<JsonString> read = List.of(scanner.string(), scanner.string(), scanner.string());
 
@@ -66,9 +66,9 @@ class JsonScannerTest {
         byte[] json =
                 PARTS.stream().map(Part::json).collect(joining("", "\"", "\"")).getBytes(UTF_8);
         for (int end = 0; end < json.length; end++) {
-            assertThatThrownBy(new JsonScanner(json, 0, end)::string)
+            assertThatThrownBy(new StrictJsonReader(json, 0, end)::string)
                     .as("cut at %d", end)
-                    .isInstanceOf(MalformedEnvelopeException.class);
+                    .isInstanceOf(MalformedJsonException.class);
         }
     }
 
@@ -92,9 +92,9 @@ class JsonScannerTest {
             for (int behind = 0; behind < 10; behind++) {
                 byte[] json = ("\"\\n" + "n".repeat(before) + wrong + "n".repeat(behind) + "\"").getBytes(UTF_8);
 
-                assertThatThrownBy(new JsonScanner(json, 0, json.length)::string)
+                assertThatThrownBy(new StrictJsonReader(json, 0, json.length)::string)
                         .as("%d before, %d behind", before, behind)
-                        .isInstanceOf(MalformedEnvelopeException.class);
+                        .isInstanceOf(MalformedJsonException.class);
             }
         }
     }

@@ -1,4 +1,4 @@
-package dev.penstock.replicator.render;
+package dev.penstock.storage.json;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,11 +7,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class JsonTextTest {
+class JsonSyntaxTest {
 
     private static boolean valid(String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        return JsonText.isValue(bytes, 0, bytes.length);
+        return JsonSyntax.isValue(bytes, 0, bytes.length);
     }
 
     @ParameterizedTest

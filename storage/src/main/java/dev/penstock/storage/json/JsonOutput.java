@@ -1,7 +1,6 @@
-package dev.penstock.broker.expressions;
+package dev.penstock.storage.json;
 
 import dev.penstock.storage.codec.ByteWriter;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -11,8 +10,8 @@ import java.util.function.IntConsumer;
 /** Writes one JSON object or array from values that are JSON already, and from text. It copies them once, at the end. One use. */
 public final class JsonOutput {
 
-    private static final JsonSlice COMMA = unquoted(",");
-    private static final JsonSlice COLON = unquoted(":");
+    private static final JsonSlice COMMA = JsonSlice.of(",");
+    private static final JsonSlice COLON = JsonSlice.of(":");
 
     private final List<JsonSlice> parts = new ArrayList<>();
     private final char opening;
@@ -40,7 +39,7 @@ public final class JsonOutput {
         return array.finish();
     }
 
-    static JsonOutput array() {
+    public static JsonOutput array() {
         return new JsonOutput('[', ']');
     }
 
@@ -56,14 +55,14 @@ public final class JsonOutput {
     }
 
     public JsonOutput put(String name, long number) {
-        return put(name, unquoted(Long.toString(number)));
+        return put(name, JsonSlice.of(Long.toString(number)));
     }
 
     public JsonOutput put(String name, boolean value) {
-        return put(name, unquoted(Boolean.toString(value)));
+        return put(name, JsonSlice.of(Boolean.toString(value)));
     }
 
-    void add(JsonSlice element) {
+    public void add(JsonSlice element) {
         if (!parts.isEmpty()) {
             append(COMMA);
         }
@@ -75,7 +74,7 @@ public final class JsonOutput {
         size += part.length();
     }
 
-    int size() {
+    public int size() {
         return size;
     }
 
@@ -88,22 +87,18 @@ public final class JsonOutput {
         return JsonSlice.of(out.u8(closing).toBytes());
     }
 
-    static JsonSlice unquoted(String json) {
-        return JsonSlice.of(json.getBytes(StandardCharsets.UTF_8));
-    }
-
     /** Half of a surrogate pair, which a column of the type json can hold, has no UTF-8 form and is escaped. */
     public static JsonSlice quoted(String text) {
         return quoted(text, bytes -> {});
     }
 
     /** @param grown is told the size while a long text is written, and may throw */
-    static JsonSlice quoted(String text, IntConsumer grown) {
+    public static JsonSlice quoted(String text, IntConsumer grown) {
         JsonOutput string = new JsonOutput('"', '"');
         StringBuilder json = new StringBuilder(Math.min(text.length(), TextBuilder.PART_LENGTH));
         for (int i = 0; i < text.length(); ) {
             if (json.length() >= TextBuilder.PART_LENGTH) {
-                string.append(unquoted(json.toString()));
+                string.append(JsonSlice.of(json.toString()));
                 json.setLength(0);
                 grown.accept(string.size);
             }
@@ -123,7 +118,7 @@ public final class JsonOutput {
                 }
             }
         }
-        string.append(unquoted(json.toString()));
+        string.append(JsonSlice.of(json.toString()));
         return string.finish();
     }
 }

@@ -1,6 +1,5 @@
-package dev.penstock.replicator.envelope;
+package dev.penstock.storage.json;
 
-import dev.penstock.replicator.render.EightBytes;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -33,7 +32,7 @@ final class Unescaper {
     }
 
     /** @param from behind the opening quotation mark */
-    JsonString read(int from) throws MalformedEnvelopeException {
+    JsonString read(int from) {
         int textFrom = written;
         at = from;
         while (true) {
@@ -47,7 +46,7 @@ final class Unescaper {
             } else if (next >= 0x20) {
                 texts[written++] = (byte) next;
             } else {
-                throw MalformedEnvelopeException.notJson();
+                throw new MalformedJsonException();
             }
         }
     }
@@ -78,7 +77,7 @@ final class Unescaper {
         written = to;
     }
 
-    private void readEscape() throws MalformedEnvelopeException {
+    private void readEscape() {
         int letter = next();
         if (letter == 'u') {
             byte[] character = Character.toString(codePoint()).getBytes(StandardCharsets.UTF_8);
@@ -87,28 +86,28 @@ final class Unescaper {
         } else if (CHARACTERS[letter] != 0) {
             texts[written++] = CHARACTERS[letter];
         } else {
-            throw MalformedEnvelopeException.notJson();
+            throw new MalformedJsonException();
         }
     }
 
-    private int codePoint() throws MalformedEnvelopeException {
+    private int codePoint() {
         char first = fourDigits();
         if (!Character.isSurrogate(first)) {
             return first;
         }
         char second = next() == '\\' && next() == 'u' ? fourDigits() : 0;
         if (!Character.isSurrogatePair(first, second)) {
-            throw new MalformedEnvelopeException("expected text without unpaired surrogates");
+            throw new MalformedJsonException(true);
         }
         return Character.toCodePoint(first, second);
     }
 
-    private char fourDigits() throws MalformedEnvelopeException {
+    private char fourDigits() {
         int value = 0;
         for (int i = 0; i < 4; i++) {
             int digit = Character.digit(next(), 16);
             if (digit < 0) {
-                throw MalformedEnvelopeException.notJson();
+                throw new MalformedJsonException();
             }
             value = value << 4 | digit;
         }

@@ -1,4 +1,4 @@
-package dev.penstock.broker.expressions;
+package dev.penstock.storage.json;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -7,16 +7,16 @@ import java.util.List;
  * Builds a text that may have megabytes. It keeps short parts and joins them once, because a {@link StringBuilder} that grows
  * takes up to three times the memory of its result. One use.
  */
-final class TextBuilder {
+public final class TextBuilder {
 
     /** The length of the parts in which long texts are handled. */
-    static final int PART_LENGTH = 16 << 10;
+    public static final int PART_LENGTH = 16 << 10;
 
     private final List<String> parts = new ArrayList<>();
     private final StringBuilder last = new StringBuilder();
     private int lengthOfParts;
 
-    TextBuilder append(String text) {
+    public TextBuilder append(String text) {
         if (text.length() < PART_LENGTH) {
             last.append(text);
             endFullPart();
@@ -28,7 +28,7 @@ final class TextBuilder {
         return this;
     }
 
-    TextBuilder append(int codePoint) {
+    public TextBuilder append(int codePoint) {
         last.appendCodePoint(codePoint);
         endFullPart();
         return this;
@@ -46,11 +46,11 @@ final class TextBuilder {
         last.setLength(0);
     }
 
-    int length() {
+    public int length() {
         return lengthOfParts + last.length();
     }
 
-    String build() {
+    public String build() {
         if (parts.isEmpty()) {
             return last.toString();
         }

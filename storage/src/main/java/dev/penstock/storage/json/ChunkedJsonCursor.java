@@ -1,4 +1,4 @@
-package dev.penstock.broker.http.view;
+package dev.penstock.storage.json;
 
 import java.io.ByteArrayOutputStream;
 import java.util.Iterator;
@@ -9,18 +9,18 @@ import java.util.function.IntConsumer;
  * Reads JSON that this node has made, from the pieces of a response. Skipping a value takes no memory, whereas Jackson
  * would copy each name and number in it. Not thread-safe.
  */
-final class JsonCursor {
+public final class ChunkedJsonCursor {
 
     private final Iterator<byte[]> pieces;
     private byte[] piece = {};
     private int at;
 
-    JsonCursor(List<byte[]> pieces) {
+    public ChunkedJsonCursor(List<byte[]> pieces) {
         this.pieces = pieces.iterator();
     }
 
     /** Returns the first byte of the next name, value or closing bracket. */
-    int peek() {
+    public int peek() {
         while (isSeparator(current())) {
             at++;
         }
@@ -28,20 +28,20 @@ final class JsonCursor {
     }
 
     /** Moves past the bracket if it comes next. */
-    boolean take(char bracket) {
+    public boolean take(char bracket) {
         boolean found = peek() == bracket;
         at += found ? 1 : 0;
         return found;
     }
 
     /** Returns the JSON of the next name or value. */
-    byte[] read() {
+    public byte[] read() {
         ByteArrayOutputStream json = new ByteArrayOutputStream();
         pass(json::write);
         return json.toByteArray();
     }
 
-    void skip() {
+    public void skip() {
         pass(unused -> {});
     }
 

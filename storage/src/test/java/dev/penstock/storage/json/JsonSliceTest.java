@@ -1,4 +1,4 @@
-package dev.penstock.broker.expressions;
+package dev.penstock.storage.json;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -41,6 +41,6 @@ class JsonSliceTest {
     @ParameterizedTest
     @ValueSource(strings = {"{", "{\"a", "{\"a\"", "{\"a\":}", "{\"a\":[1}", "{\"\\u1\":1}", "{a:1}"})
     void shouldRefuseWhatIsCutShort(String json) {
-        assertThatThrownBy(() -> slice(json).members()).isInstanceOf(ExpressionFailed.class);
+        assertThatThrownBy(() -> slice(json).members()).isInstanceOf(MalformedJsonException.class);
     }
 }

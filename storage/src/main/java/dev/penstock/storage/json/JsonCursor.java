@@ -1,14 +1,14 @@
-package dev.penstock.broker.expressions;
+package dev.penstock.storage.json;
 
-/** Walks through a JSON value in place. All methods throw {@link ExpressionFailed} where it is cut short. One use. */
-final class JsonCursor {
+/** Walks through a JSON value in place. All methods throw {@link MalformedJsonException} where it is cut short. One use. */
+public final class JsonCursor {
 
     private final byte[] bytes;
     private final int from;
     private final int to;
     private int at;
 
-    JsonCursor(JsonSlice json) {
+    public JsonCursor(JsonSlice json) {
         this.bytes = json.bytes();
         this.to = json.from() + json.length();
         this.at = json.from();
@@ -16,28 +16,28 @@ final class JsonCursor {
     }
 
     /** Returns the index of the next byte that is not white space. */
-    int position() {
+    public int position() {
         while (at < to && isSpace(bytes[at])) {
             at++;
         }
         if (at >= to) {
-            throw JsonScan.unreadable();
+            throw new MalformedJsonException();
         }
         return at;
     }
 
-    byte peek() {
+    public byte peek() {
         return bytes[position()];
     }
 
     /** Moves into the object or array that comes next. */
-    JsonCursor enter() {
+    public JsonCursor enter() {
         at = position() + 1;
         return this;
     }
 
     /** Moves to the next member or element, or leaves the object or array and returns false. */
-    boolean advance() {
+    public boolean advance() {
         byte next = peek();
         boolean ends = next == '}' || next == ']';
         at += ends || next == ',' ? 1 : 0;
@@ -45,22 +45,26 @@ final class JsonCursor {
     }
 
     /** Reads the name of a member, and moves to its value. */
-    String name() {
+    public String name() {
+        return writtenName().text();
+    }
+
+    JsonSlice writtenName() {
         int start = position();
         JsonScan.expect('"', bytes, start, to);
         at = JsonScan.endOfString(bytes, start + 1, to);
-        String name = since(start).text();
+        JsonSlice name = since(start);
         JsonScan.expect(':', bytes, position(), to);
         at++;
         return name;
     }
 
     /** Skips the next value and returns it. */
-    JsonSlice value() {
+    public JsonSlice value() {
         int start = position();
         at = start == from ? to : JsonScan.endOfValue(bytes, start, to);
         if (at == start) {
-            throw JsonScan.unreadable();
+            throw new MalformedJsonException();
         }
         while (isSpace(bytes[at - 1])) {
             at--;
@@ -69,7 +73,7 @@ final class JsonCursor {
     }
 
     /** Returns what was read since an earlier {@link #position}. */
-    JsonSlice since(int start) {
+    public JsonSlice since(int start) {
         return new JsonSlice(bytes, start, at - start);
     }
 
