@@ -5,7 +5,6 @@
     </encoder>
   </appender>
   <logger name="dev.penstock" level="INFO"/>
-  <logger name="org.apache.kafka" level="OFF"/>
   <root level="WARN">
     <appender-ref ref="console"/>
   </root>

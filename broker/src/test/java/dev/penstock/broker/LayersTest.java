@@ -178,8 +178,11 @@ class LayersTest {
                 .dependOnClassesThat()
                 .resideInAPackage("com.fasterxml.jackson..")
                 .check(CLASSES);
-        confine("org.postgresql..", "dev.penstock.replicator.postgres..", "dev.penstock.sinks.postgres..");
-        confine("org.apache.kafka..", "dev.penstock.sinks.kafka..");
+        confine(
+                "org.postgresql..",
+                "dev.penstock.replicator.postgres..",
+                "dev.penstock.broker.features.destinations.postgres..");
+        confine("org.apache.kafka..", "dev.penstock.broker.features.destinations.kafka..");
         confine("io.micrometer..", "dev.penstock.broker.node.metrics..");
         confine("org.commonmark..", "dev.penstock.broker.features.console..");
         confine("software.amazon..", inBroker("base.aws", "features.backups"));

@@ -12,6 +12,7 @@ import dev.penstock.broker.engine.delivery.DeliveryPolicies;
 import dev.penstock.broker.engine.delivery.ReceiptHandles;
 import dev.penstock.broker.engine.events.EventReader;
 import dev.penstock.broker.engine.planning.BatchCache;
+import dev.penstock.broker.features.destinations.SinkTypes;
 import dev.penstock.broker.features.groups.GroupLimits;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.features.groups.stats.DeadLetterCounter;
@@ -115,7 +116,7 @@ final class NodeServices {
         groups = openGroups(config, submitter, batches, network, open);
         backups = new NodeBackups(config, ports, this::sourceStatus, aws, open);
         readers = new SourceReaders(groups.delivery().sourceLog(), ports, sources, backups.guard());
-        backfills = new BackfillService(submitter, ports, ports, readers);
+        backfills = new BackfillService(submitter, ports, ports, readers, SinkTypes::expressions);
 
         Optional<MasterKey> masterKey = NodeSettings.masterKey(config);
         keyRing = new KeyRing(ports, masterKey, System::nanoTime);

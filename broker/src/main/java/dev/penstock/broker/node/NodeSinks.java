@@ -12,8 +12,6 @@ import dev.penstock.broker.features.destinations.SinkObserver;
 import dev.penstock.broker.features.destinations.SinkService;
 import dev.penstock.broker.features.destinations.SinkTypes;
 import dev.penstock.broker.features.destinations.StoredSinks;
-import dev.penstock.broker.features.destinations.postgres.PostgresSinkSource;
-import dev.penstock.broker.features.destinations.search.SearchRequests;
 import dev.penstock.broker.features.destinations.types.SinkPorts;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.features.sources.ClusterSources;
@@ -37,9 +35,11 @@ record NodeSinks(SinkService service, StoredSinks stored) {
         AddressRule rule = AddressRule.allowing(config.allowedNetworks());
         SinkPorts sinkPorts = new SinkPorts(
                 rule::allows,
+                client,
                 term -> confirmLeader(ports, term),
-                new SearchRequests(client),
-                stream -> new PostgresSinkSource(sources, ports, stream),
+                Clock.systemUTC(),
+                ports,
+                sources::all,
                 (url, given) -> logins.password(DatabaseUrl.parse(url), given));
         SettingCodec codec = new SettingCodec(ports::hasFeatureLevel, NodeSettings.masterKey(config));
         SinkService service = new SinkService(

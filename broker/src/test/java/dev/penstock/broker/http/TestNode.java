@@ -16,6 +16,7 @@ import dev.penstock.broker.features.backups.SnapshotExports;
 import dev.penstock.broker.features.backups.api.BackupRoutes;
 import dev.penstock.broker.features.console.ConsoleRoutes;
 import dev.penstock.broker.features.destinations.ServedSinks;
+import dev.penstock.broker.features.destinations.SinkTypes;
 import dev.penstock.broker.features.destinations.api.SinkRoutes;
 import dev.penstock.broker.features.destinations.api.WebhookRoutes;
 import dev.penstock.broker.features.destinations.webhook.ServedWebhooks;
@@ -270,7 +271,8 @@ public final class TestNode implements AutoCloseable {
                         true,
                         Map.of("audit.log", List.of("id", "line"), "public.items", List.of()),
                         Map.of("audit.log", List.of("id")),
-                        Map.of()));
+                        Map.of()),
+                SinkTypes::expressions);
         StreamTokens tokens = new StreamTokens(CLUSTER_SECRET, clock);
         LeaderWarnings warnings = new LeaderWarnings(
                 backfills.filterCheck(),

@@ -22,6 +22,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -108,7 +109,8 @@ final class NodeProcess {
                 this::nanoTime);
         this.replicator = new HesitantSubmitter(world, groups().delivery().sourceLog(), history, true);
         this.retention = new StreamRetention(services, node.leaderView(), node);
-        this.backfills = new BackfillService(services, node.leaderView(), node, name -> SourceView.Published.UNKNOWN);
+        this.backfills = new BackfillService(
+                services, node.leaderView(), node, name -> SourceView.Published.UNKNOWN, group -> Map.of());
         this.duties = new SteppedLeaderTasks(
                 id,
                 expiry,

@@ -9,7 +9,7 @@ import dev.penstock.client.PenstockClient;
 import dev.penstock.cluster.process.FreePorts;
 import dev.penstock.cluster.process.KafkaProcess;
 import dev.penstock.cluster.rig.ClusterRig;
-import dev.penstock.sinks.search.SearchProcess;
+import dev.penstock.sinks.SearchProcess;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

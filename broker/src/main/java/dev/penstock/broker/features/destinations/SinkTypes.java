@@ -1,10 +1,15 @@
 package dev.penstock.broker.features.destinations;
 
+import dev.penstock.broker.engine.settings.SinkFields;
+import dev.penstock.broker.expressions.ValueExpression;
 import dev.penstock.broker.features.destinations.kafka.KafkaSinkType;
 import dev.penstock.broker.features.destinations.postgres.PostgresSinkType;
 import dev.penstock.broker.features.destinations.search.SearchType;
 import dev.penstock.broker.features.destinations.types.SinkType;
+import dev.penstock.broker.features.destinations.webhook.RouteSettings;
+import dev.penstock.storage.model.GroupConfig;
 import java.util.List;
+import java.util.Map;
 
 /** Lists the types of sinks. */
 public final class SinkTypes {
@@ -19,4 +24,17 @@ public final class SinkTypes {
             SearchType.TYPESENSE);
 
     private SinkTypes() {}
+
+    /** Returns what the destination of a group reads of each event, by the name of the setting. */
+    public static Map<String, ValueExpression> expressions(GroupConfig config) {
+        if (!config.isSink()) {
+            return RouteSettings.expressions(config.settings());
+        }
+        SinkFields sink = SinkFields.of(config);
+        return ALL.stream()
+                .filter(type -> type.name().equals(sink.type()))
+                .findFirst()
+                .map(type -> type.expressions(setting -> setting.in(sink.settings())))
+                .orElse(Map.of());
+    }
 }

@@ -9,12 +9,14 @@ import dev.penstock.broker.base.ports.Refused;
 import dev.penstock.broker.base.ports.SourceView;
 import dev.penstock.broker.base.ports.Streams;
 import dev.penstock.broker.engine.planning.CompiledFilters;
+import dev.penstock.broker.expressions.ValueExpression;
 import dev.penstock.broker.features.sources.warnings.GroupNeeds;
 import dev.penstock.storage.command.BackfillCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.BackfillState;
 import dev.penstock.storage.model.BackfillState.Phase;
+import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.SourceState;
 import dev.penstock.storage.model.TableFilter;
@@ -28,6 +30,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /**
  * Starts, lists and cancels backfills. The leader's replicator does the work, by the state in the log. Thread-safe;
@@ -56,13 +59,19 @@ public final class BackfillService {
     private final PublicationCache<GroupNeeds> needs;
     private final FilterCheck filterCheck;
 
-    public BackfillService(CommandSubmitter submitter, LeaderView leader, AppliedState state, SourceView sources) {
+    /** @param sinkExpressions returns what the destination of a group reads of each event, by the name of the setting */
+    public BackfillService(
+            CommandSubmitter submitter,
+            LeaderView leader,
+            AppliedState state,
+            SourceView sources,
+            Function<GroupConfig, Map<String, ValueExpression>> sinkExpressions) {
         this.commands = new CommandExecutor(submitter, leader);
         this.leader = leader;
         this.state = state;
         this.sources = sources;
         this.needs = new PublicationCache<>(sources);
-        this.filterCheck = new FilterCheck(sources, filters);
+        this.filterCheck = new FilterCheck(sources, filters, sinkExpressions);
         this.exclusive = new ExclusiveBackfills(commands, state);
     }
 

@@ -5,11 +5,8 @@ import dev.penstock.broker.base.ports.SourceView.Published;
 import dev.penstock.broker.engine.planning.CompiledFilters;
 import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.engine.settings.GroupSettings;
-import dev.penstock.broker.engine.settings.SinkFields;
 import dev.penstock.broker.expressions.ValueExpression;
 import dev.penstock.broker.expressions.transforms.Transform;
-import dev.penstock.broker.features.destinations.SinkTypes;
-import dev.penstock.broker.features.destinations.webhook.RouteSettings;
 import dev.penstock.broker.features.sources.warnings.FilterWarnings;
 import dev.penstock.broker.features.sources.warnings.TransformNames;
 import dev.penstock.broker.features.sources.warnings.Warning;
@@ -22,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Checks filters and transforms against what their source publishes, which only the leader knows. Thread-safe. */
@@ -32,9 +30,14 @@ public final class FilterCheck {
 
     private final SourceView sources;
     private final CompiledFilters filters;
+    private final Function<GroupConfig, Map<String, ValueExpression>> sinkExpressions;
     private final PublicationCache<List<Warning>> ofGroups;
 
-    FilterCheck(SourceView sources, CompiledFilters filters) {
+    FilterCheck(
+            SourceView sources,
+            CompiledFilters filters,
+            Function<GroupConfig, Map<String, ValueExpression>> sinkExpressions) {
+        this.sinkExpressions = sinkExpressions;
         this.sources = sources;
         this.filters = filters;
         this.ofGroups = new PublicationCache<>(sources);
@@ -56,7 +59,11 @@ public final class FilterCheck {
                 published -> filters.of(group)
                         .filter(filter -> config.queue().isEmpty())
                         .map(filter -> warnings(
-                                config, filter, GroupSettings.transformOf(config), expressions(config), published))
+                                config,
+                                filter,
+                                GroupSettings.transformOf(config),
+                                sinkExpressions.apply(config),
+                                published))
                         .orElse(List.of()));
     }
 
@@ -71,7 +78,7 @@ public final class FilterCheck {
                 config,
                 GroupFilter.compile(config),
                 transform,
-                ofSink.isEmpty() ? expressions(config) : ofSink,
+                ofSink.isEmpty() ? sinkExpressions.apply(config) : ofSink,
                 sources.published(source));
     }
 
@@ -91,18 +98,6 @@ public final class FilterCheck {
                         FilterWarnings.of(config, filter, transform, expressions, published).stream(),
                         names.warnings().stream().map(Warning::new))
                 .toList();
-    }
-
-    private static Map<String, ValueExpression> expressions(GroupConfig config) {
-        if (!config.isSink()) {
-            return RouteSettings.expressions(config.settings());
-        }
-        SinkFields sink = SinkFields.of(config);
-        return SinkTypes.ALL.stream()
-                .filter(type -> type.name().equals(sink.type()))
-                .findFirst()
-                .map(type -> type.expressions(setting -> setting.in(sink.settings())))
-                .orElse(Map.of());
     }
 
     /** Returns whether the table is known to exist, and its changes are published under no name. */

@@ -1,5 +1,8 @@
 package dev.penstock.broker.features.destinations;
 
+import dev.penstock.broker.base.httpclient.EndpointClient;
+import dev.penstock.broker.base.httpclient.EndpointResponse;
+import dev.penstock.broker.base.ports.LocalLog;
 import dev.penstock.broker.engine.settings.Setting;
 import dev.penstock.broker.engine.settings.ValueType;
 import dev.penstock.broker.features.destinations.types.Destination;
@@ -10,10 +13,12 @@ import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.Sink;
 import dev.penstock.sinks.SinkBatch;
 import dev.penstock.sinks.SinkEvent;
-import dev.penstock.sinks.search.TypesenseStandIn;
+import dev.penstock.storage.kv.InMemoryStore;
+import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.model.GroupConfig;
 import java.io.IOException;
 import java.net.URI;
+import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -25,14 +30,8 @@ import java.util.function.Function;
 public final class MemorySinkType implements SinkType {
 
     public static final String PASSWORD = "correct horse";
-    public static final SinkPorts PORTS = new SinkPorts(
-            address -> false,
-            CompletableFuture::completedFuture,
-            new TypesenseStandIn(),
-            stream -> {
-                throw new UnsupportedOperationException("these sinks have no source");
-            },
-            (url, password) -> password);
+    public static final SinkPorts PORTS = ports(
+            request -> CompletableFuture.completedFuture(EndpointResponse.failed("no network", 0)), Clock.systemUTC());
 
     private static final Setting<URI> ENDPOINT =
             Setting.tagged(1, 5, "endpoint", ValueType.url("mem"), "The list.").required();
@@ -51,6 +50,18 @@ public final class MemorySinkType implements SinkType {
     volatile boolean versioned;
 
     private final Map<String, List<SinkBatch>> batches = new ConcurrentHashMap<>();
+
+    /** Returns the ports of a node without sources. */
+    public static SinkPorts ports(EndpointClient http, Clock clock) {
+        return new SinkPorts(
+                address -> false,
+                http,
+                CompletableFuture::completedFuture,
+                clock,
+                new LocalLog(new Machine(new InMemoryStore())),
+                List::of,
+                (url, password) -> password);
+    }
 
     @Override
     public String name() {

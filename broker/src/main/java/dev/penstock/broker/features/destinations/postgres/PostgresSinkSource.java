@@ -2,29 +2,30 @@ package dev.penstock.broker.features.destinations.postgres;
 
 import dev.penstock.broker.base.ports.AppliedState;
 import dev.penstock.broker.features.sources.ClusterSources;
+import dev.penstock.broker.http.auth.Identity;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.flow.Replicator;
 import dev.penstock.replicator.postgres.SourceTableReader;
 import dev.penstock.sinks.BatchMemory;
 import dev.penstock.sinks.Outcome;
-import dev.penstock.sinks.postgres.NotWritten;
-import dev.penstock.sinks.postgres.Source;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.TableName;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Asks the source of a stream for one Postgres sink, with the source's own role. Only the sink's thread calls it. */
 public final class PostgresSinkSource implements Source {
 
-    private final ClusterSources sources;
+    private final Supplier<List<ClusterSources.ConfiguredSource>> sources;
     private final AppliedState state;
     private final String name;
     private @Nullable SourceTableReader reader;
 
-    public PostgresSinkSource(ClusterSources sources, AppliedState state, String name) {
+    public PostgresSinkSource(
+            Supplier<List<ClusterSources.ConfiguredSource>> sources, AppliedState state, String name) {
         this.sources = sources;
         this.state = state;
         this.name = name;
@@ -102,7 +103,7 @@ public final class PostgresSinkSource implements Source {
 
     private Optional<SourceTableReader> connect() throws SourceFault {
         if (reader == null) {
-            for (ClusterSources.ConfiguredSource source : sources.all()) {
+            for (ClusterSources.ConfiguredSource source : sources.get()) {
                 if (source.name().equals(name)) {
                     reader = new SourceTableReader(Replicator.settings(source.config(), 0));
                 }

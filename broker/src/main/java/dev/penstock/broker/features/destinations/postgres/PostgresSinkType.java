@@ -7,17 +7,13 @@ import dev.penstock.broker.engine.settings.Setting;
 import dev.penstock.broker.engine.settings.ValueType;
 import dev.penstock.broker.expressions.ValueExpression;
 import dev.penstock.broker.expressions.transforms.Transform;
+import dev.penstock.broker.features.destinations.postgres.PostgresSettings.Mode;
+import dev.penstock.broker.features.destinations.postgres.PostgresSettings.Option;
 import dev.penstock.broker.features.destinations.types.Destination;
 import dev.penstock.broker.features.destinations.types.EventTexts;
 import dev.penstock.broker.features.destinations.types.SinkConfig;
 import dev.penstock.broker.features.destinations.types.SinkPorts;
 import dev.penstock.broker.features.destinations.types.SinkType;
-import dev.penstock.broker.features.destinations.types.TransformedSource;
-import dev.penstock.sinks.postgres.PostgresSettings;
-import dev.penstock.sinks.postgres.PostgresSettings.Mode;
-import dev.penstock.sinks.postgres.PostgresSettings.Option;
-import dev.penstock.sinks.postgres.PostgresSink;
-import dev.penstock.sinks.postgres.Server;
 import dev.penstock.storage.model.GroupConfig;
 import java.util.List;
 import java.util.Map;
@@ -143,7 +139,7 @@ public final class PostgresSinkType implements SinkType {
         PostgresUrl url = PostgresUrl.parse(config.get(DATABASE));
         String password = config.find(PASSWORD).orElse("");
         Server server = url.server(
-                () -> ports.postgresPassword().apply(url.text(), password),
+                () -> ports.databasePassword().apply(url.text(), password),
                 config.find(TLS_CA).orElse(""),
                 ports.addresses());
         PostgresSettings settings = new PostgresSettings(
@@ -159,7 +155,9 @@ public final class PostgresSinkType implements SinkType {
                 config.limits(BATCH_BYTES, 1, true),
                 () -> new PostgresSink(
                         settings,
-                        new TransformedSource(ports.sources().apply(config.stream()), transform.columns()),
+                        new TransformedSource(
+                                new PostgresSinkSource(ports.sources(), ports.state(), config.stream()),
+                                transform.columns()),
                         () -> System.nanoTime() / 1_000_000));
     }
 

@@ -2,7 +2,6 @@ package dev.penstock.broker.features.destinations.postgres;
 
 import dev.penstock.broker.base.config.ConnectionString;
 import dev.penstock.broker.base.config.DatabaseUrl;
-import dev.penstock.sinks.postgres.Server;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.HashMap;

@@ -4,7 +4,6 @@ import dev.penstock.broker.base.httpclient.EndpointClient;
 import dev.penstock.broker.base.httpclient.EndpointRequest;
 import dev.penstock.broker.base.httpclient.EndpointResponse;
 import dev.penstock.broker.base.httpclient.EndpointTransport;
-import dev.penstock.sinks.search.SearchHttp;
 import java.util.concurrent.ExecutionException;
 
 /**

@@ -12,6 +12,8 @@ import dev.penstock.broker.expressions.formats.Format;
 import dev.penstock.broker.expressions.formats.MessageContext;
 import dev.penstock.broker.expressions.transforms.Transform;
 import dev.penstock.broker.expressions.transforms.TransformFailed;
+import dev.penstock.broker.features.destinations.search.SearchSettings.Credentials;
+import dev.penstock.broker.features.destinations.search.SearchSettings.Mapping;
 import dev.penstock.broker.features.destinations.types.Destination;
 import dev.penstock.broker.features.destinations.types.EventTexts;
 import dev.penstock.broker.features.destinations.types.SinkConfig;
@@ -19,10 +21,6 @@ import dev.penstock.broker.features.destinations.types.SinkPorts;
 import dev.penstock.broker.features.destinations.types.SinkType;
 import dev.penstock.sinks.InvalidEventException;
 import dev.penstock.sinks.SinkEvent;
-import dev.penstock.sinks.search.SearchEngine;
-import dev.penstock.sinks.search.SearchSettings;
-import dev.penstock.sinks.search.SearchSettings.Credentials;
-import dev.penstock.sinks.search.SearchSettings.Mapping;
 import dev.penstock.storage.model.GroupConfig;
 import java.net.URI;
 import java.util.List;
@@ -132,7 +130,7 @@ public record SearchType(String name, String product, SearchEngine engine) imple
         return new Destination(
                 origin + endpoint.getRawPath(),
                 config.limits(BATCH_BYTES, 1, true),
-                () -> engine.sink(settings, ports.searchHttp()));
+                () -> engine.sink(settings, new SearchRequests(ports.http())));
     }
 
     /** An illegal name that does not depend on the event would make every event a dead letter. */

@@ -1,4 +1,4 @@
-/** The types of sinks that write to search engines. */
+/** Keeps indexes of Elasticsearch, OpenSearch, Meilisearch and Typesense equal to tables, over plain HTTP. */
 @NullMarked
 package dev.penstock.broker.features.destinations.search;
 

@@ -1,26 +1,31 @@
 package dev.penstock.broker.features.destinations.types;
 
-import dev.penstock.sinks.postgres.Source;
-import dev.penstock.sinks.search.SearchHttp;
+import dev.penstock.broker.base.httpclient.EndpointClient;
+import dev.penstock.broker.base.ports.AppliedState;
+import dev.penstock.broker.features.sources.ClusterSources;
 import java.net.InetAddress;
+import java.time.Clock;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BinaryOperator;
-import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
- * What a node provides to the types of sinks.
+ * What a node provides to the types of sinks. Nothing here belongs to a single type, so a new type needs no wiring.
  *
- * @param addresses says whether a sink may connect to an address; webhooks have the same rule
+ * @param addresses says whether a sink may connect to an address
+ * @param http sends requests with that rule, and with the proxy and the certificate authorities of the node
  * @param confirmLeader completes once a majority has confirmed that this node leads in the given term, or else fails
- * @param searchHttp sends requests as those of webhooks are sent
- * @param sources returns the source of a stream, for one sink; it connects only when it is asked
- * @param postgresPassword takes a database's URL and its stored password, and returns that password or a fresh token of IAM; may block
+ * @param sources returns the databases that the cluster reads
+ * @param databasePassword takes a database's URL and its stored password, and returns that password or a fresh token of IAM; may block
  */
 public record SinkPorts(
         Predicate<InetAddress> addresses,
+        EndpointClient http,
         LongFunction<CompletableFuture<?>> confirmLeader,
-        SearchHttp searchHttp,
-        Function<String, Source> sources,
-        BinaryOperator<String> postgresPassword) {}
+        Clock wallClock,
+        AppliedState state,
+        Supplier<List<ClusterSources.ConfiguredSource>> sources,
+        BinaryOperator<String> databasePassword) {}

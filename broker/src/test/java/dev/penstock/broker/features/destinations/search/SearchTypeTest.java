@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.broker.base.httpclient.EndpointRequest;
+import dev.penstock.broker.base.httpclient.EndpointResponse;
 import dev.penstock.broker.base.ports.Refused;
 import dev.penstock.broker.engine.settings.GroupSettings;
 import dev.penstock.broker.engine.settings.SettingValues;
@@ -13,17 +15,17 @@ import dev.penstock.broker.expressions.formats.MessageContext;
 import dev.penstock.broker.features.destinations.MemorySinkType;
 import dev.penstock.broker.features.destinations.types.Destination;
 import dev.penstock.broker.features.destinations.types.SinkConfig;
-import dev.penstock.broker.features.destinations.types.SinkPorts;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.SinkBatch;
 import dev.penstock.sinks.SinkEvent;
 import dev.penstock.sinks.TestEvents;
-import dev.penstock.sinks.search.TypesenseStandIn;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.GroupConfig;
 import java.io.IOException;
+import java.time.Clock;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,14 +55,19 @@ class SearchTypeTest {
         members.setAll(JSON.<ObjectNode>valueToTree(settings));
         type.normalize(members);
         SinkConfig config = new SinkConfig("search", "c", "main", group, SettingValues.read(type.settings(), members));
-        return type.destination(
-                config,
-                new SinkPorts(
-                        address -> false,
-                        CompletableFuture::completedFuture,
-                        server,
-                        MemorySinkType.PORTS.sources(),
-                        MemorySinkType.PORTS.postgresPassword()));
+        return type.destination(config, MemorySinkType.ports(this::respond, Clock.systemUTC()));
+    }
+
+    private CompletableFuture<EndpointResponse> respond(EndpointRequest request) {
+        SearchHttp.Response response = server.send(new SearchHttp.Request(
+                request.method(),
+                request.url(),
+                request.headers(),
+                request.body(),
+                request.timeoutMillis(),
+                request.maxBodyBytes()));
+        return CompletableFuture.completedFuture(new EndpointResponse(
+                response.status(), response.failure(), OptionalLong.empty(), Map.of(), response.body(), 1));
     }
 
     private List<Outcome> send(GroupConfig group, String index, String id, SinkEvent e) throws Exception {

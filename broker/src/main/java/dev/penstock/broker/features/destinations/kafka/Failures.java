@@ -1,0 +1,117 @@
+package dev.penstock.broker.features.destinations.kafka;
+
+import dev.penstock.sinks.Outcome;
+import java.util.Optional;
+import org.apache.kafka.common.InvalidRecordException;
+import org.apache.kafka.common.errors.AuthenticationException;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.InvalidConfigurationException;
+import org.apache.kafka.common.errors.InvalidPartitionsException;
+import org.apache.kafka.common.errors.InvalidProducerEpochException;
+import org.apache.kafka.common.errors.InvalidTopicException;
+import org.apache.kafka.common.errors.PolicyViolationException;
+import org.apache.kafka.common.errors.ProducerFencedException;
+import org.apache.kafka.common.errors.RecordBatchTooLargeException;
+import org.apache.kafka.common.errors.RecordTooLargeException;
+import org.apache.kafka.common.errors.SslAuthenticationException;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.apache.kafka.common.errors.TransactionalIdAuthorizationException;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
+
+/** Decides whose fault a failure of the client is, and says what to do about it. */
+final class Failures {
+
+    private Failures() {}
+
+    /**
+     * The client gives the failure of one record to all records of its transaction. Such a failure becomes {@link
+     * Outcome#tooLarge} whatever its cause, because the runner then halves the batch until that record is alone.
+     */
+    static Outcome outcomeOf(Throwable failure, KafkaSettings settings) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof KnownFailure known) {
+                return known.outcome();
+            }
+            Throwable found = cause;
+            Optional<Outcome> outcome = ofRecord(found)
+                    .map(Outcome::tooLarge)
+                    .or(() -> ofAccess(found, settings)
+                            .or(() -> ofSettings(found))
+                            .map(Outcome::misconfigured))
+                    .or(() -> ofCluster(found, settings).map(Outcome::unavailable));
+            if (outcome.isPresent()) {
+                return outcome.get();
+            }
+        }
+        return Outcome.unavailable("cannot write to Kafka: " + detail(failure));
+    }
+
+    private static Optional<String> ofRecord(Throwable cause) {
+        if (cause instanceof RecordTooLargeException || cause instanceof RecordBatchTooLargeException) {
+            return Optional.of("the record is larger than max.message.bytes of its topic allows");
+        }
+        if (cause instanceof InvalidRecordException || cause instanceof InvalidTopicException) {
+            return Optional.of("Kafka refuses the record or the name of its topic: " + detail(cause));
+        }
+        return Optional.empty();
+    }
+
+    private static Optional<String> ofAccess(Throwable cause, KafkaSettings settings) {
+        if (cause instanceof SslAuthenticationException) {
+            return Optional.of("the TLS handshake with Kafka failed (" + detail(cause)
+                    + "); correct 'tls_ca', 'tls_certificate' or the names in 'brokers'");
+        }
+        if (cause instanceof AuthenticationException) {
+            return Optional.of("Kafka refused the login (" + detail(cause) + "); correct 'sasl', 'user' or 'password'");
+        }
+        if (cause instanceof TransactionalIdAuthorizationException) {
+            return Optional.of("Kafka does not let this user use the transactional id " + settings.transactionalId()
+                    + "; grant Write on it, or set 'transactional_id'");
+        }
+        if (cause instanceof TopicAuthorizationException refused) {
+            return Optional.of("Kafka does not let this user write to the topics " + refused.unauthorizedTopics()
+                    + "; grant Write on them");
+        }
+        if (cause instanceof AuthorizationException) {
+            return Optional.of("Kafka refused a request (" + detail(cause) + "); grant this user the right to it");
+        }
+        return Optional.empty();
+    }
+
+    private static Optional<String> ofSettings(Throwable cause) {
+        if (cause instanceof UnsupportedVersionException) {
+            return Optional.of(
+                    "the brokers are too old, or have no transactions (" + detail(cause) + "); use Kafka 2.1 or newer");
+        }
+        if (cause instanceof InvalidConfigurationException
+                || cause instanceof InvalidPartitionsException
+                || cause instanceof PolicyViolationException) {
+            return Optional.of("Kafka refuses a setting (" + detail(cause) + "); correct the settings of the sink");
+        }
+        return Optional.empty();
+    }
+
+    private static Optional<String> ofCluster(Throwable cause, KafkaSettings settings) {
+        if (cause instanceof ProducerFencedException || cause instanceof InvalidProducerEpochException) {
+            return Optional.of("another producer has used the transactional id " + settings.transactionalId()
+                    + ", or the transaction took too long");
+        }
+        if (cause instanceof InterruptedException) {
+            return Optional.of("Kafka did not confirm before the sink's timeout, or before the sink was stopped");
+        }
+        if (cause instanceof TimeoutException) {
+            return Optional.of("Kafka did not confirm within " + settings.clientTimeoutMillis() + " ms");
+        }
+        return Optional.empty();
+    }
+
+    /** Returns the message of the innermost cause that has one. */
+    private static String detail(Throwable failure) {
+        String detail = failure.getClass().getSimpleName();
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            detail = cause.getMessage() == null ? detail : cause.getMessage();
+        }
+        return detail;
+    }
+}

@@ -1,0 +1,197 @@
+package dev.penstock.broker.features.destinations.kafka;
+
+import java.io.IOException;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.ApiVersions;
+import org.apache.kafka.clients.ClientUtils;
+import org.apache.kafka.clients.DefaultHostResolver;
+import org.apache.kafka.clients.KafkaClient;
+import org.apache.kafka.clients.Metadata;
+import org.apache.kafka.clients.MetadataRecoveryStrategy;
+import org.apache.kafka.clients.MetadataUpdater;
+import org.apache.kafka.clients.NetworkClient;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.clients.admin.KafkaAdminClient;
+import org.apache.kafka.clients.admin.internals.AdminMetadataManager;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerConfig;
+import org.apache.kafka.clients.producer.internals.ProducerInterceptors;
+import org.apache.kafka.clients.producer.internals.ProducerMetadata;
+import org.apache.kafka.common.Cluster;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.config.AbstractConfig;
+import org.apache.kafka.common.internals.ClusterResourceListeners;
+import org.apache.kafka.common.metrics.Metrics;
+import org.apache.kafka.common.network.ChannelBuilder;
+import org.apache.kafka.common.network.Selector;
+import org.apache.kafka.common.serialization.Serializer;
+import org.apache.kafka.common.utils.LogContext;
+import org.apache.kafka.common.utils.Time;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes clients that connect only to allowed addresses, and read no response of unbounded size. Thread-safe.
+ *
+ * <p>A client connects to whatever address a broker advertises, at any time, and has no property that could prevent it. So
+ * it gets a network layer of ours, through a constructor and a method that are not public. {@code GuardedClientsTest} fails
+ * if a new version of the library changes them.
+ */
+final class GuardedClients {
+
+    /** A port that speaks TLS or HTTP seems to announce hundreds of megabytes, which the client would allocate. */
+    private static final int MAX_RESPONSE_BYTES = 16 << 20;
+
+    private final KafkaSettings settings;
+    private final LogContext log = new LogContext();
+    private final CompletableFuture<KnownFailure> refusal = new CompletableFuture<>();
+
+    GuardedClients(KafkaSettings settings) {
+        this.settings = settings;
+    }
+
+    @SuppressWarnings("unchecked") // Reflection loses the type arguments, which the serializers of the properties have.
+    Producer<byte[], byte[]> newProducer() {
+        ProducerConfig config = new ProducerConfig(ClientProperties.ofProducer(settings));
+        ProducerMetadata metadata = new ProducerMetadata(
+                config.getLong("retry.backoff.ms"),
+                config.getLong("retry.backoff.max.ms"),
+                config.getLong("metadata.max.age.ms"),
+                config.getLong("metadata.max.idle.ms"),
+                log,
+                new ClusterResourceListeners(),
+                Time.SYSTEM);
+        metadata.bootstrap(ClientUtils.parseAndValidateAddresses(config));
+        ApiVersions versions = new ApiVersions();
+        int inFlight = config.getInt("max.in.flight.requests.per.connection");
+        NetworkClient network = newNetwork(config, metadata, null, versions, inFlight);
+        try {
+            Constructor<?> constructor = KafkaProducer.class.getDeclaredConstructor(
+                    ProducerConfig.class,
+                    Serializer.class,
+                    Serializer.class,
+                    ProducerMetadata.class,
+                    KafkaClient.class,
+                    ProducerInterceptors.class,
+                    ApiVersions.class,
+                    Time.class);
+            constructor.setAccessible(true);
+            return (Producer<byte[], byte[]>)
+                    constructor.newInstance(config, null, null, metadata, network, null, versions, Time.SYSTEM);
+        } catch (ReflectiveOperationException e) {
+            throw notCreated(network, e);
+        }
+    }
+
+    Admin newAdmin() {
+        AdminClientConfig config = new AdminClientConfig(ClientProperties.ofAdmin(settings));
+        AdminMetadataManager metadata = new AdminMetadataManager(
+                log, config.getLong("retry.backoff.ms"), config.getLong("metadata.max.age.ms"), false);
+        List<InetSocketAddress> bootstrap = ClientUtils.parseAndValidateAddresses(config);
+        metadata.update(Cluster.bootstrap(bootstrap), Time.SYSTEM.milliseconds());
+        NetworkClient network = newNetwork(config, null, metadata.updater(), new ApiVersions(), 1);
+        try {
+            Method create = KafkaAdminClient.class.getDeclaredMethod(
+                    "createInternal",
+                    AdminClientConfig.class,
+                    AdminMetadataManager.class,
+                    KafkaClient.class,
+                    Time.class);
+            create.setAccessible(true);
+            return (Admin) create.invoke(null, config, metadata, network, Time.SYSTEM);
+        } catch (ReflectiveOperationException e) {
+            throw notCreated(network, e);
+        }
+    }
+
+    private static KafkaException notCreated(NetworkClient network, ReflectiveOperationException failure) {
+        network.close();
+        Throwable cause = failure instanceof InvocationTargetException ? failure.getCause() : failure;
+        return new KafkaException("cannot create the client", cause);
+    }
+
+    private NetworkClient newNetwork(
+            AbstractConfig config,
+            @Nullable Metadata metadata,
+            @Nullable MetadataUpdater updater,
+            ApiVersions versions,
+            int requestsInFlight) {
+        return new NetworkClient(
+                updater,
+                metadata,
+                new GuardedSelector(config, ClientUtils.createChannelBuilder(config, Time.SYSTEM, log)),
+                config.getString("client.id"),
+                requestsInFlight,
+                config.getLong("reconnect.backoff.ms"),
+                config.getLong("reconnect.backoff.max.ms"),
+                config.getInt("send.buffer.bytes"),
+                config.getInt("receive.buffer.bytes"),
+                config.getInt("request.timeout.ms"),
+                config.getLong("socket.connection.setup.timeout.ms"),
+                config.getLong("socket.connection.setup.timeout.max.ms"),
+                Time.SYSTEM,
+                true,
+                versions,
+                null,
+                log,
+                new DefaultHostResolver(),
+                null,
+                config.getLong("metadata.recovery.rebootstrap.trigger.ms"),
+                MetadataRecoveryStrategy.REBOOTSTRAP);
+    }
+
+    /** Waits for a result of an admin client. The refusal of an address ends the wait. */
+    <T> T await(KafkaFuture<T> result) throws ExecutionException, InterruptedException {
+        CompletableFuture<T> future = result.toCompletionStage().toCompletableFuture();
+        CompletableFuture.anyOf(future, refusal).get();
+        if (refusal.isDone()) {
+            throw refusal.join();
+        }
+        return future.get();
+    }
+
+    /** Returns the refusal of an address if there was one, because the client reports it only as a timeout. */
+    Throwable causeOf(Throwable failure) {
+        return refusal.isDone() ? refusal.join() : failure;
+    }
+
+    private final class GuardedSelector extends Selector {
+
+        GuardedSelector(AbstractConfig config, ChannelBuilder channels) {
+            super(
+                    MAX_RESPONSE_BYTES,
+                    config.getLong("connections.max.idle.ms"),
+                    new Metrics(),
+                    Time.SYSTEM,
+                    "sink",
+                    Map.of(),
+                    false,
+                    channels,
+                    log);
+        }
+
+        @Override
+        public void connect(String id, InetSocketAddress target, int sendBufferBytes, int receiveBufferBytes)
+                throws IOException {
+            InetAddress address = target.getAddress();
+            if (address == null || !settings.access().addresses().test(address)) {
+                String reason = "the broker " + target.getHostString() + ":" + target.getPort()
+                        + " has an address that is not public; allow its network in webhooks.allowed_networks of each"
+                        + " node, or correct 'brokers' or the broker's advertised.listeners";
+                refusal.complete(KnownFailure.misconfigured(reason));
+                throw new IOException(reason);
+            }
+            super.connect(id, target, sendBufferBytes, receiveBufferBytes);
+        }
+    }
+}

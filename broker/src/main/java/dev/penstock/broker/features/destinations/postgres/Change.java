@@ -1,0 +1,96 @@
+package dev.penstock.broker.features.destinations.postgres;
+
+import dev.penstock.sinks.InvalidEventException;
+import dev.penstock.storage.model.TableName;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What an event does to a table of the destination. Values are Postgres' text.
+ *
+ * @param source the table of the event
+ * @param match the columns and old values by which the row is found
+ * @param row the new values
+ * @param unchanged the columns whose large values the event lacks
+ */
+record Change(
+        Kind kind,
+        TargetTable table,
+        TableName source,
+        Map<String, @Nullable Value> match,
+        Map<String, @Nullable Value> row,
+        List<String> unchanged) {
+
+    enum Kind {
+        /** Inserts a row that has no key. */
+        APPEND,
+        /** Like {@link #UPSERT}, for a row that is not expected to exist. */
+        INSERT,
+        /** Writes a whole row, whether it exists or not. */
+        UPSERT,
+        /** Updates a row without its unchanged values. */
+        PATCH,
+        /** Updates a row and its key. */
+        MOVE,
+        DELETE,
+        /** Updates one of the rows that have all the old values, in a table without a key. */
+        UPDATE_ONE,
+        DELETE_ONE,
+        TRUNCATE
+    }
+
+    /** Throws {@link InvalidEventException} if a row has too many bytes. Escapes can make it larger than its event. */
+    static void checkSize(long bytes) {
+        if (bytes > Source.MAX_ROW_BYTES) {
+            throw new InvalidEventException(
+                    "the row is larger than the limit of " + (Source.MAX_ROW_BYTES >> 20) + " MiB in Postgres' text");
+        }
+    }
+
+    static long bytesOf(Map<String, @Nullable Value> values) {
+        long bytes = 0;
+        for (Value value : values.values()) {
+            bytes += value == null ? 0 : value.length();
+        }
+        return bytes;
+    }
+
+    /** Returns the size of its parameters. */
+    long bytes() {
+        return bytesOf(row) + bytesOf(match);
+    }
+
+    /** Returns the key that the row has afterwards. */
+    Map<String, @Nullable Value> newKey() {
+        Map<String, @Nullable Value> key = new LinkedHashMap<>();
+        match.keySet().forEach(column -> key.put(column, row.get(column)));
+        return key;
+    }
+
+    /** Returns a value that is equal for two keys that identify the same row. */
+    static List<Object> identity(TargetTable table, Map<String, @Nullable Value> key) {
+        List<Object> identity = new ArrayList<>(key.size() + 1);
+        identity.add(table.name());
+        key.forEach((column, value) -> identity.add(
+                value == null ? Optional.empty() : table.column(column).form().comparable(value.text())));
+        return identity;
+    }
+
+    Change as(Kind other) {
+        return new Change(other, table, source, match, row, unchanged);
+    }
+
+    /** Returns the change that writes the new row under its new key, with these values for columns that it lacks. */
+    Change completedBy(Map<String, @Nullable Value> values) {
+        Map<String, @Nullable Value> more = new LinkedHashMap<>(values);
+        more.keySet().retainAll(unchanged);
+        more.putAll(row);
+        List<String> lacking =
+                unchanged.stream().filter(column -> !values.containsKey(column)).toList();
+        return new Change(lacking.isEmpty() ? Kind.UPSERT : Kind.PATCH, table, source, newKey(), more, lacking);
+    }
+}

@@ -1,0 +1,20 @@
+package dev.penstock.broker.features.destinations.postgres;
+
+import dev.penstock.sinks.Outcome;
+import java.util.function.LongSupplier;
+
+/** Ends a batch before the runner does, so that the next one is smaller and not just as slow. */
+record Deadline(LongSupplier clockMillis, long atMillis, int events) {
+
+    void check() throws NotWritten {
+        if (events > 1 && clockMillis.getAsLong() > atMillis) {
+            throw new NotWritten(missed());
+        }
+    }
+
+    /** A single event is not to blame, because the server may be slow for any reason. */
+    Outcome missed() {
+        String reason = "the destination took more than half of the sink's timeout";
+        return events > 1 ? Outcome.tooLarge(reason) : Outcome.unavailable(reason);
+    }
+}

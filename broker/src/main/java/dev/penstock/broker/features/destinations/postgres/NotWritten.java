@@ -1,0 +1,24 @@
+package dev.penstock.broker.features.destinations.postgres;
+
+import dev.penstock.sinks.Outcome;
+
+/** Ends the writing of events with an outcome other than acceptance. */
+public final class NotWritten extends Exception {
+
+    private static final long serialVersionUID = 1;
+
+    private final transient Outcome outcome;
+
+    public NotWritten(Outcome outcome) {
+        super(outcome.reason(), null, false, false);
+        this.outcome = outcome;
+    }
+
+    static NotWritten misconfigured(String reason) {
+        return new NotWritten(Outcome.misconfigured(reason));
+    }
+
+    public Outcome outcome() {
+        return outcome;
+    }
+}

@@ -1,0 +1,208 @@
+package dev.penstock.broker.features.destinations.postgres;
+
+import dev.penstock.sinks.Outcome;
+import dev.penstock.sinks.Restore;
+import dev.penstock.sinks.SinkBatch;
+import dev.penstock.storage.model.TableName;
+import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.LongSummaryStatistics;
+import java.util.Set;
+import java.util.UUID;
+
+/**
+ * Stores at the destination which events a sink has written, in the transaction that writes them. Offsets have holes and do
+ * not rise from batch to batch, so it keeps all offsets of each batch until the group has settled them.
+ *
+ * <p>The sink's row in {@code penstock_sinks} has the highest term and generation. Each transaction locks it first, so the
+ * transactions of a sink take turns, and those of a former leader or from before a seek are refused. A sink that is created
+ * again may be in a new cluster with lower terms, so a group that the row does not list yet always takes over.
+ *
+ * <p>A restored cluster has a row of its own, whose stream ends with its history. It thus fences no other cluster, and can read what
+ * the lost one has written.
+ */
+final class Position {
+
+    private static final String SINKS = """
+            sink text, stream text, term bigint not null, generation bigint not null, settled_below bigint not null,
+            groups text[] not null, written_at timestamptz not null, primary key (sink, stream)""";
+
+    private static final String BATCHES = """
+            sink text, of_group text, generation bigint, first_offset bigint not null, last_offset bigint,
+            offsets bigint[] not null, keep_until timestamptz, primary key (sink, of_group, generation, last_offset)""";
+
+    private static final String LOCK = """
+             as p values (?, ?, ?, ?, ?, array[cast(? as text)], pg_catalog.now())
+            on conflict (sink, stream) do update set term = excluded.term, generation = excluded.generation,
+              settled_below = excluded.settled_below, written_at = excluded.written_at,
+              groups = case when p.groups @> excluded.groups then p.groups else excluded.groups || p.groups[1 : 9] end
+            where p.term <= excluded.term and p.generation <= excluded.generation or not p.groups @> excluded.groups
+            """;
+
+    /** Ends the group of a row with the offset of a refused event. Such an event can be settled without being written. */
+    private static final String REFUSED = "/refused";
+
+    private static final String EXISTS = "select from pg_catalog.pg_tables where schemaname = ? and tablename = ?";
+
+    /** A former leader that is frozen in the middle of a transaction would keep its locks. */
+    private static final String END_FORMER_SESSIONS = """
+            select pg_catalog.pg_terminate_backend(pid) from pg_catalog.pg_stat_activity
+            where datname = pg_catalog.current_database() and usename = current_user
+              and pid <> pg_catalog.pg_backend_pid()
+              and pg_catalog.starts_with(application_name, ?) and application_name <= ? collate "C"
+            """;
+
+    private final Session session;
+    private final String sink;
+    private final long term;
+    private final TableName sinks;
+    private final TableName batches;
+    private boolean tookOver;
+
+    Position(Session session, PostgresSettings settings, long term) {
+        this.session = session;
+        this.sink = settings.name();
+        this.term = term;
+        this.sinks = new TableName(settings.ownSchema(), "penstock_sinks");
+        this.batches = new TableName(settings.ownSchema(), "penstock_sink_batches");
+    }
+
+    List<TableName> tables() {
+        return List.of(sinks, batches);
+    }
+
+    /** Creates the tables if they are missing, and makes sure that the role may use them. */
+    void prepare() throws SQLException {
+        for (TableName table : tables()) {
+            if (!session.hasRows(EXISTS, table.schema(), table.table())) {
+                new TableDefinitions(session).create(table, table.equals(sinks) ? SINKS : BATCHES);
+            }
+            session.execute("insert into " + table.sql() + " select * from " + table.sql() + " where false");
+        }
+        session.execute("update " + sinks.sql() + " set term = term where false");
+        session.execute("delete from " + batches.sql() + " where false");
+    }
+
+    /** Locks the position, and returns those of the offsets that are written already. */
+    Set<Long> lock(SinkBatch batch, long[] offsets) throws SQLException, NotWritten {
+        SinkBatch.Origin origin = batch.origin();
+        announce(origin.stream());
+        int locked = session.update(
+                "insert into " + sinks.sql() + LOCK,
+                sink,
+                origin.restore()
+                        .map(restore -> stream(batch, restore.history()))
+                        .orElse(origin.stream()),
+                term,
+                batch.generation(),
+                batch.lowWatermark(),
+                origin.group());
+        if (locked == 0) {
+            throw new NotWritten(Outcome.unavailable(
+                    "a later leader has written to the destination, or the sink has" + " written there after a seek"));
+        }
+        return stored(batch, origin.group(), offsets);
+    }
+
+    private static String stream(SinkBatch batch, UUID history) {
+        return batch.origin().stream() + "/" + history;
+    }
+
+    private Set<Long> stored(SinkBatch batch, String group, long[] offsets) throws SQLException {
+        LongSummaryStatistics range = Arrays.stream(offsets).summaryStatistics();
+        return Set.copyOf(session.query(
+                "select pg_catalog.unnest(offsets) from " + batches.sql()
+                        + " where sink = ? and of_group = ? and generation = ? and last_offset >= ? and first_offset <= ?"
+                        + " intersect select pg_catalog.unnest(cast(? as bigint[]))",
+                row -> row.getLong(1),
+                sink,
+                group,
+                batch.generation(),
+                range.getMin(),
+                range.getMax(),
+                offsets));
+    }
+
+    /** Returns the positions that other clusters have stored for this sink, as far as they concern these offsets. */
+    List<OtherPosition> ofOthers(SinkBatch batch, Restore restore, long[] offsets) throws SQLException {
+        Set<String> ancestors = new HashSet<>(Set.of(batch.origin().stream()));
+        restore.ancestors().forEach(history -> ancestors.add(stream(batch, history)));
+        return session.query(
+                "select stream, generation, settled_below, groups[1], written_at from " + sinks.sql()
+                        + " where sink = ? and pg_catalog.starts_with(stream, ?) and stream <> ?",
+                row -> new OtherPosition(
+                        ancestors.contains(row.getString(1)) && row.getLong(2) == batch.generation(),
+                        row.getLong(3),
+                        stored(batch, row.getString(4), offsets),
+                        stored(batch, row.getString(4) + REFUSED, offsets),
+                        row.getTimestamp(5).toInstant()),
+                sink,
+                batch.origin().stream(),
+                stream(batch, restore.history()));
+    }
+
+    /** Notes a refused event for a restored cluster. The note is kept for longer than backups usually are. */
+    void storeRefusal(SinkBatch batch, long offset) throws SQLException {
+        String group = batch.origin().group() + REFUSED;
+        // Only the oldest notes are looked at, however many there are.
+        session.update(
+                "delete from " + batches.sql() + " where ctid = any (array(select ctid from " + batches.sql()
+                        + " where sink = ? and of_group = ? order by generation, last_offset limit 10)) and keep_until < pg_catalog.now()",
+                sink,
+                group);
+        session.update(
+                "insert into " + batches.sql()
+                        + " values (?, ?, ?, ?, ?, ?, pg_catalog.now() + interval '1 year') on conflict do nothing",
+                sink,
+                group,
+                batch.generation(),
+                offset,
+                offset,
+                new long[] {offset});
+    }
+
+    /** Puts the sink and the term into the name of the session, where the next leader finds them. */
+    private void announce(String stream) throws SQLException {
+        UUID id = UUID.nameUUIDFromBytes((sink + "/" + stream).getBytes(StandardCharsets.UTF_8));
+        String prefix = String.format(Locale.ROOT, "penstock sink %016x term ", id.getLeastSignificantBits());
+        String name = prefix + String.format(Locale.ROOT, "%019d", term);
+        session.query("select pg_catalog.set_config('application_name', ?, true)", row -> true, name);
+        if (!tookOver) {
+            session.query(END_FORMER_SESSIONS, row -> true, prefix, name);
+            tookOver = true;
+        }
+    }
+
+    /**
+     * Adds offsets that were not written before, and forgets those that cannot come again. An offset below the watermark is
+     * that of a redriven dead letter. Nothing tells when it is settled, so it is kept for a week.
+     */
+    void store(SinkBatch batch, long[] offsets) throws SQLException {
+        String group = batch.origin().group();
+        session.update(
+                "delete from " + batches.sql()
+                        + " where sink = ? and of_group = ? and (generation, last_offset) < (?, ?)"
+                        + " and (keep_until is null or keep_until < pg_catalog.now())",
+                sink,
+                group,
+                batch.generation(),
+                batch.lowWatermark());
+        if (offsets.length > 0) {
+            LongSummaryStatistics range = Arrays.stream(offsets).summaryStatistics();
+            session.update(
+                    "insert into " + batches.sql()
+                            + " values (?, ?, ?, ?, ?, ?, case when ? then pg_catalog.now() + interval '7 days' end)",
+                    sink,
+                    group,
+                    batch.generation(),
+                    range.getMin(),
+                    range.getMax(),
+                    offsets,
+                    range.getMin() < batch.lowWatermark());
+        }
+    }
+}

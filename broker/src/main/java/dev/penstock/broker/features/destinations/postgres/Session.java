@@ -1,0 +1,123 @@
+package dev.penstock.broker.features.destinations.postgres;
+
+import dev.penstock.broker.features.destinations.postgres.PostgresSettings.Option;
+import dev.penstock.storage.model.ForeignText;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import org.postgresql.PGConnection;
+import org.postgresql.copy.CopyIn;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A connection to the destination. Each transaction makes its own settings, so the connection may lead through a pooler.
+ * Only the sink's thread uses it.
+ */
+final class Session {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Session.class);
+
+    /** Values are read in the forms in which the replicator has them written. A commit must survive a crash. */
+    private static final String FIXED_SETTINGS = """
+            set transaction isolation level read committed;
+            set local timezone = 'UTC'; set local datestyle = 'ISO, MDY'; set local intervalstyle = 'postgres';
+            set local lc_monetary = 'C'; set local extra_float_digits = 3; set local xmloption = content;
+            set local array_nulls = on; set local jit = off; set local client_min_messages = error;
+            set constraints all deferred;
+            select pg_catalog.set_config('synchronous_commit', 'on', true)
+              where pg_catalog.current_setting('synchronous_commit') = 'off';
+            """;
+
+    interface RowReader<T> {
+        T read(ResultSet row) throws SQLException;
+    }
+
+    private final Connection connection;
+    private final String settings;
+
+    Session(PostgresSettings of) throws NotWritten, SQLException {
+        long millis = of.timeoutMillis();
+        this.settings = FIXED_SETTINGS
+                + "set local statement_timeout = " + millis / 2
+                + "; set local lock_timeout = " + millis / 4
+                + "; set local idle_in_transaction_session_timeout = " + millis
+                + (of.has(Option.SKIP_TRIGGERS) ? "; set local session_replication_role = replica" : "");
+        this.connection = Connections.open(of.server(), millis);
+        connection.setAutoCommit(false);
+    }
+
+    /** Begins a transaction, after it has rolled back one that failed. */
+    void begin() throws SQLException {
+        connection.rollback();
+        execute(settings);
+    }
+
+    void commit() throws SQLException {
+        connection.commit();
+    }
+
+    void rollback() throws SQLException {
+        connection.rollback();
+    }
+
+    void execute(String sql) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute(sql);
+        }
+    }
+
+    /** Returns the number of rows that the statement has changed. */
+    int update(String sql, Object... parameters) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            bind(statement, parameters);
+            return statement.executeUpdate();
+        }
+    }
+
+    <T> List<T> query(String sql, RowReader<T> reader, Object... parameters) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            bind(statement, parameters);
+            List<T> all = new ArrayList<>();
+            try (ResultSet row = statement.executeQuery()) {
+                while (row.next()) {
+                    all.add(reader.read(row));
+                }
+            }
+            return all;
+        }
+    }
+
+    /** @param lines rows in the text format of COPY, as UTF-8 */
+    void copy(String sql, Iterator<byte[]> lines) throws SQLException {
+        CopyIn copy = connection.unwrap(PGConnection.class).getCopyAPI().copyIn(sql);
+        while (lines.hasNext()) {
+            byte[] line = lines.next();
+            copy.writeToCopy(line, 0, line.length);
+        }
+        copy.endCopy();
+    }
+
+    boolean hasRows(String sql, Object... parameters) throws SQLException {
+        return !query(sql, row -> true, parameters).isEmpty();
+    }
+
+    private static void bind(PreparedStatement statement, Object[] parameters) throws SQLException {
+        for (int i = 0; i < parameters.length; i++) {
+            statement.setObject(i + 1, parameters[i]);
+        }
+    }
+
+    void close() {
+        try {
+            connection.close();
+        } catch (SQLException e) {
+            LOG.debug("Cannot close a connection to a destination", ForeignText.forLog(e));
+        }
+    }
+}

@@ -1,0 +1,52 @@
+package dev.penstock.broker.features.destinations.postgres;
+
+import dev.penstock.sinks.BatchMemory;
+import dev.penstock.storage.model.TableName;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the sink asks the database that its events come from. Columns have the names that they have in the events, so after
+ * a transform. Only the sink's thread calls it, and a call may block.
+ */
+public interface Source {
+
+    /** The limit of a row in Postgres' text, which is twice that of an event. */
+    int MAX_ROW_BYTES = 32 << 20;
+
+    /** Tells the source's database from all others. A copy of its server has the system identifier, but not the slot. */
+    record Identity(String systemId, String slot, String publication) {}
+
+    /**
+     * @param type as SQL writes it, without domains
+     * @param substitute a built-in type that holds the same values, for a destination that lacks the type
+     */
+    record Column(String name, String type, String substitute) {}
+
+    /**
+     * @param columns those that events have
+     * @param identityIndex the columns of the replica identity if that is another index than the primary key
+     * @param hidesKey whether the transform excludes or masks a column of these keys
+     */
+    record Table(List<Column> columns, List<String> primaryKey, List<String> identityIndex, boolean hidesKey) {}
+
+    /** Does not connect. It is empty if the stream has no source, or the source has not connected yet. */
+    Optional<Identity> identity();
+
+    /** Is empty if the source has no such table. */
+    Optional<Table> table(TableName name) throws NotWritten;
+
+    /**
+     * Returns some present values of a row as Postgres' text in UTF-8, or nothing if there is no such row.
+     *
+     * @param memory is asked for twice the size of large values before they are read
+     */
+    Optional<Map<String, byte @Nullable []>> values(
+            TableName table, Map<String, @Nullable String> key, List<String> columns, BatchMemory memory)
+            throws NotWritten;
+
+    /** Closes the connection, if there is one. A later call opens another. */
+    void disconnect();
+}

@@ -1,0 +1,173 @@
+package dev.penstock.broker.features.destinations.postgres;
+
+import dev.penstock.storage.model.TableName;
+import java.sql.SQLException;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Reads tables and types from the catalog of the destination, within a transaction of the session. */
+final class TableCatalog {
+
+    private static final String TABLE = """
+            select cast(c.oid as bigint), c.relkind,
+              exists (select from pg_catalog.pg_constraint k where k.confrelid = c.oid)
+            from pg_catalog.pg_class c join pg_catalog.pg_namespace n on n.oid = c.relnamespace
+            where n.nspname = ? and c.relname = ?
+            """;
+
+    private static final String SIGNATURES = """
+            select (select coalesce(cast(pg_catalog.array_agg(atttypid order by attnum) as text), '')
+                from pg_catalog.pg_attribute where attrelid = pg_catalog.to_regclass(name) and attnum > 0)
+            from pg_catalog.unnest(cast(? as text[])) with ordinality tables(name, n)
+            order by n
+            """;
+
+    private static final String COLUMNS = """
+            select attname, cast(atttypid as bigint), pg_catalog.format_type(atttypid, atttypmod),
+              attgenerated <> '', attidentity = 'a'
+            from pg_catalog.pg_attribute
+            where attrelid = cast(? as oid) and attnum > 0 and not attisdropped
+            order by attnum
+            """;
+
+    private static final String KEYS = """
+            select array(select cast(a.attname as text) from pg_catalog.pg_attribute a
+                where a.attrelid = i.indrelid and a.attnum = any ((cast(i.indkey as int2[]))[0 : i.indnkeyatts - 1])
+                order by a.attnum),
+              i.indisreplident
+            from pg_catalog.pg_index i
+            where i.indrelid = cast(? as oid) and i.indisunique and i.indimmediate and i.indisvalid
+              and i.indpred is null and i.indexprs is null
+            """;
+
+    private static final String TYPE = """
+            select t.typname, pg_catalog.format_type(t.oid, -1), cast(t.typbasetype as bigint),
+              cast(case when e.typarray = t.oid then e.oid else 0 end as bigint), e.typdelim, cast(t.typrelid as bigint)
+            from pg_catalog.pg_type t left join pg_catalog.pg_type e on e.oid = t.typelem
+            where t.oid = cast(? as oid)
+            """;
+
+    /** The replicator writes values of these types as JSON that can be an array. */
+    private static final Set<String> LISTS = Set.of("json", "jsonb", "vector", "halfvec", "int2vector", "oidvector");
+
+    private record Relation(long oid, String kind, boolean referenced) {}
+
+    private record Attribute(String name, long type, String typeSql, boolean generated, boolean fixed) {}
+
+    private record Key(List<String> columns, boolean isIdentity) {}
+
+    /** The three oids are 0 unless the type is a domain, an array or a composite type. */
+    private record Definition(String name, String sql, long base, long element, String delimiter, long relation) {}
+
+    private record Type(String sql, ValueForm form, boolean isList) {}
+
+    private final Session session;
+    private final Map<Long, Type> types = new HashMap<>();
+
+    TableCatalog(Session session) {
+        this.session = session;
+    }
+
+    Optional<TargetTable> find(TableName name) throws SQLException, NotWritten {
+        List<Relation> found = session.query(
+                TABLE,
+                row -> new Relation(row.getLong(1), row.getString(2), row.getBoolean(3)),
+                name.schema(),
+                name.table());
+        if (found.isEmpty()) {
+            return Optional.empty();
+        }
+        Relation relation = found.get(0);
+        boolean partitioned = relation.kind.equals("p");
+        if (!partitioned && !relation.kind.equals("r")) {
+            throw NotWritten.misconfigured(
+                    name.text() + " is not a table at the destination; set target_table to the name of a table");
+        }
+        String signature = signatures(Stream.of(name)).get(0);
+        List<Key> keys = session.query(
+                KEYS, row -> new Key(List.of((String[]) row.getArray(1).getArray()), row.getBoolean(2)), relation.oid);
+        return Optional.of(new TargetTable(
+                name,
+                partitioned,
+                columns(relation.oid),
+                keys.stream().map(key -> Set.copyOf(key.columns)).collect(Collectors.toSet()),
+                keys.stream()
+                        .filter(Key::isIdentity)
+                        .flatMap(key -> key.columns.stream())
+                        .toList(),
+                signature,
+                relation.referenced));
+    }
+
+    /** Returns whether the columns of these tables still have the types with which they were read. */
+    boolean areCurrent(Collection<TargetTable> tables) throws SQLException {
+        return signatures(tables.stream().map(TargetTable::name))
+                .equals(tables.stream().map(TargetTable::signature).toList());
+    }
+
+    private List<String> signatures(Stream<TableName> names) throws SQLException {
+        Object sqlNames = names.map(TableName::sql).toArray(String[]::new);
+        return session.query(SIGNATURES, row -> row.getString(1), sqlNames);
+    }
+
+    private Map<String, TargetTable.Column> columns(long relation) throws SQLException {
+        Session.RowReader<Attribute> reader = row ->
+                new Attribute(row.getString(1), row.getLong(2), row.getString(3), row.getBoolean(4), row.getBoolean(5));
+        Map<String, TargetTable.Column> columns = new LinkedHashMap<>();
+        for (Attribute one : session.query(COLUMNS, reader, relation)) {
+            Type type = type(one.type);
+            columns.put(
+                    one.name,
+                    new TargetTable.Column(one.name, one.typeSql, type.sql, type.form, one.generated, one.fixed));
+        }
+        return columns;
+    }
+
+    private Type type(long oid) throws SQLException {
+        Type type = types.get(oid);
+        if (type == null) {
+            Session.RowReader<Definition> reader = row -> new Definition(
+                    row.getString(1),
+                    row.getString(2),
+                    row.getLong(3),
+                    row.getLong(4),
+                    Objects.requireNonNullElse(row.getString(5), ""),
+                    row.getLong(6));
+            type = type(session.query(TYPE, reader, oid).get(0));
+            types.put(oid, type);
+        }
+        return type;
+    }
+
+    private Type type(Definition of) throws SQLException {
+        if (of.base != 0) {
+            return type(of.base);
+        }
+        if (of.element != 0) {
+            Type element = type(of.element);
+            return new Type(of.sql, new ValueForm.Array(element.form, of.delimiter, element.isList), true);
+        }
+        if (of.relation != 0) {
+            Map<String, ValueForm> attributes = new LinkedHashMap<>();
+            columns(of.relation).forEach((name, column) -> attributes.put(name, column.form()));
+            return new Type(of.sql, new ValueForm.Composite(of.sql, attributes), false);
+        }
+        ValueForm form = switch (of.name) {
+            case "json", "jsonb" -> ValueForm.Scalar.JSON;
+            case "numeric", "float4", "float8" -> ValueForm.Scalar.NUMBER;
+            case "citext" -> ValueForm.Scalar.CITEXT;
+            case "hstore" -> ValueForm.Scalar.HSTORE;
+            case "int2vector", "oidvector" -> ValueForm.Scalar.VECTOR;
+            default -> ValueForm.Scalar.PLAIN;
+        };
+        return new Type(of.sql, form, LISTS.contains(of.name));
+    }
+}

@@ -1,0 +1,147 @@
+package dev.penstock.broker.features.destinations.postgres;
+
+import dev.penstock.sinks.InvalidEventException;
+import dev.penstock.sinks.Outcome;
+import dev.penstock.sinks.SinkEvent;
+import dev.penstock.storage.model.Action;
+import dev.penstock.storage.model.TableName;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+
+/** Prepares the tables of sample events as a batch would, and keeps nothing of it. One use, on the sink's thread. */
+final class TableTrial {
+
+    /** A table that the trial has created is gone again, and yields no row. */
+    private static final String LACKS = """
+            select from pg_catalog.to_regclass(?) relation, cast(? as text) privilege
+            where not case when privilege = 'DELETE' then pg_catalog.has_table_privilege(relation, privilege)
+              else pg_catalog.has_any_column_privilege(relation, privilege) end
+            """;
+
+    /** A trigger or a domain may supply the value. */
+    private static final String REQUIRED = """
+            select attname from pg_catalog.pg_attribute a join pg_catalog.pg_type t on t.oid = a.atttypid
+            where attrelid = pg_catalog.to_regclass(?) and attnum > 0 and not attisdropped
+              and attnotnull and not atthasdef and attidentity = '' and t.typdefaultbin is null
+              and not exists (select from pg_catalog.pg_trigger where tgrelid = attrelid and not tgisinternal)
+            order by attnum
+            """;
+
+    private record Route(TableName from, TableName to) {}
+
+    private final Session session;
+    private final PostgresSettings settings;
+    private final Source source;
+    private final Feedback feedback;
+
+    TableTrial(Session session, PostgresSettings settings, Source source) {
+        this.session = session;
+        this.settings = settings;
+        this.source = source;
+        this.feedback = new Feedback(session, source);
+    }
+
+    /** Returns the first failure. */
+    Outcome run(List<SinkEvent> samples, BooleanSupplier hasTime) {
+        try {
+            for (Map.Entry<Route, Set<Action>> route : routes(samples).entrySet()) {
+                if (!hasTime.getAsBoolean()) {
+                    break;
+                }
+                if (settings.mode() == PostgresSettings.Mode.COPY) {
+                    tryCopy(route.getKey(), route.getValue());
+                } else {
+                    tryTable(route.getKey().to, AuditRows.TABLE, Set.of("INSERT"));
+                }
+            }
+            return Outcome.ACCEPTED;
+        } catch (InvalidEventException e) {
+            return Outcome.misconfigured(String.valueOf(e.getMessage()));
+        } catch (NotWritten e) {
+            return e.outcome();
+        } catch (SQLException e) {
+            return SqlFailures.of(e);
+        }
+    }
+
+    private Map<Route, Set<Action>> routes(List<SinkEvent> samples) {
+        Map<Route, Set<Action>> routes = new LinkedHashMap<>();
+        for (SinkEvent sample : samples) {
+            try {
+                TableName to = settings.target(sample);
+                TableName from = settings.mode() == PostgresSettings.Mode.COPY
+                        ? new TableName(sample.schema(), sample.table())
+                        : to;
+                routes.computeIfAbsent(new Route(from, to), first -> EnumSet.noneOf(Action.class))
+                        .add(sample.action());
+            } catch (InvalidEventException needsValues) {
+                // Only a real event tells which table it goes to.
+            }
+        }
+        return routes;
+    }
+
+    private void tryCopy(Route route, Set<Action> actions) throws SQLException, NotWritten {
+        Optional<Source.Table> found = source.table(route.from);
+        if (found.isEmpty()) {
+            return;
+        }
+        CopyChanges.refuseHiddenKey(route.from, found);
+        Source.Table model = found.get();
+        Set<String> key =
+                new LinkedHashSet<>(model.primaryKey().isEmpty() ? model.identityIndex() : model.primaryKey());
+        Set<String> privileges = new TreeSet<>();
+        for (Action action : actions) {
+            privileges.addAll(
+                    action == Action.DELETE
+                            ? List.of("SELECT", "DELETE")
+                            : key.isEmpty() && action != Action.UPDATE
+                                    ? List.of("INSERT")
+                                    : List.of("SELECT", "INSERT", "UPDATE"));
+        }
+        TargetTable table = tryTable(route.to, model, privileges);
+        boolean hasIndex = CopyChanges.usesIdentityIndex(table, names(model))
+                || table.uniqueKeys().contains(Set.copyOf(model.identityIndex()));
+        if (!key.isEmpty() && !hasIndex) {
+            CopyChanges.requireIndex(table, key);
+        }
+    }
+
+    private TargetTable tryTable(TableName name, Source.Table model, Set<String> privileges)
+            throws SQLException, NotWritten {
+        TargetTable table = new Tables(session, settings, feedback, true).with(name, names(model), () -> model);
+        session.begin();
+        feedback.refusePublished(List.of(name));
+        List<String> lacking = new ArrayList<>();
+        for (String privilege : privileges) {
+            if (session.hasRows(LACKS, name.sql(), privilege)) {
+                lacking.add(privilege);
+            }
+        }
+        if (!lacking.isEmpty()) {
+            throw NotWritten.misconfigured("the sink's role lacks privileges at the destination; grant it "
+                    + String.join(", ", lacking) + " on " + name.text());
+        }
+        List<String> unfilled = new ArrayList<>(session.query(REQUIRED, row -> row.getString(1), name.sql()));
+        unfilled.removeAll(names(model));
+        if (!unfilled.isEmpty()) {
+            throw NotWritten.misconfigured("the table " + name.text() + " of the destination needs a value for "
+                    + Statements.names(unfilled) + ", which the events do not have; give it a default, or allow null");
+        }
+        return table;
+    }
+
+    private static Set<String> names(Source.Table model) {
+        return model.columns().stream().map(Source.Column::name).collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+}

@@ -1,0 +1,127 @@
+package dev.penstock.broker.features.destinations.postgres;
+
+import dev.penstock.broker.features.destinations.postgres.PostgresSettings.Option;
+import dev.penstock.sinks.InvalidEventException;
+import dev.penstock.storage.model.TableName;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Knows the tables of the destination, and creates what is missing if the settings allow it. It uses transactions of its
+ * own, so it is called before the transaction of a batch. Its knowledge can be out of date, so the sink makes a new one
+ * before it believes a failure.
+ */
+final class Tables {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Tables.class);
+
+    /** An expression can name a new table for each event. */
+    private static final int MAX_KNOWN = 10_000;
+
+    /** Says what a table must look like if it has to be created. */
+    interface Model {
+        Source.Table get() throws NotWritten;
+    }
+
+    private final Session session;
+    private final PostgresSettings settings;
+    private final Feedback feedback;
+    private final boolean isTrial;
+    private final TableCatalog catalog;
+    private final TableDefinitions definitions;
+    private final Map<TableName, TargetTable> known = new HashMap<>();
+
+    Tables(Session session, PostgresSettings settings, Feedback feedback) {
+        this(session, settings, feedback, false);
+    }
+
+    /** @param isTrial true to roll back what it creates */
+    Tables(Session session, PostgresSettings settings, Feedback feedback, boolean isTrial) {
+        this.isTrial = isTrial;
+        this.session = session;
+        this.settings = settings;
+        this.feedback = feedback;
+        this.catalog = new TableCatalog(session);
+        this.definitions = new TableDefinitions(session);
+    }
+
+    /** Returns nothing if the table is missing, but would be created for a row. */
+    Optional<TargetTable> existing(TableName name) throws SQLException, NotWritten {
+        TargetTable table = known.get(name);
+        if (table != null) {
+            return Optional.of(table);
+        }
+        if (!PostgresSettings.isName(name.table())) {
+            throw new InvalidEventException("expected target_table to give a name of 1 to "
+                    + PostgresSettings.MAX_NAME_BYTES + " bytes without a zero byte");
+        }
+        session.begin();
+        Optional<TargetTable> found = catalog.find(name);
+        session.commit();
+        if (found.isEmpty() && !settings.has(Option.CREATE_TABLES)) {
+            throw NotWritten.misconfigured("the destination has no table " + name.text()
+                    + "; create it, or set create_tables, or leave its events out with the filter");
+        }
+        return found.map(this::remember);
+    }
+
+    /** Returns the table, which has at least these columns. */
+    TargetTable with(TableName name, Set<String> columns, Model model) throws SQLException, NotWritten {
+        Optional<TargetTable> found = existing(name);
+        TargetTable table = found.isPresent() ? found.get() : create(name, model.get());
+        return table.columns().keySet().containsAll(columns) ? table : extend(table, columns, model);
+    }
+
+    private TargetTable create(TableName name, Source.Table model) throws SQLException, NotWritten {
+        session.begin();
+        definitions.create(name, model);
+        return commit(name, "created");
+    }
+
+    private TargetTable extend(TargetTable table, Set<String> columns, Model model) throws SQLException, NotWritten {
+        List<String> missing = columns.stream()
+                .filter(name -> !table.columns().containsKey(name))
+                .toList();
+        if (!settings.has(Option.CREATE_TABLES)) {
+            throw NotWritten.misconfigured("the table " + table.name().text() + " of the destination has no column "
+                    + Statements.names(missing) + "; add it, or set create_tables, or exclude it in the transform");
+        }
+        List<Source.Column> typed = model.get().columns();
+        session.begin();
+        for (String name : missing) {
+            // The source may have dropped or renamed the column since the event.
+            Source.Column column = typed.stream()
+                    .filter(one -> one.name().equals(name))
+                    .findFirst()
+                    .orElse(new Source.Column(name, "text", "text"));
+            definitions.add(table.name(), column);
+        }
+        return commit(table.name(), "added " + Statements.names(missing) + " to");
+    }
+
+    private TargetTable commit(TableName name, String done) throws SQLException, NotWritten {
+        feedback.refusePublished(List.of(name));
+        TargetTable table = catalog.find(name).orElseThrow();
+        if (isTrial) {
+            session.rollback();
+        } else {
+            session.commit();
+            LOG.info("Sink {} has {} the table {}", settings.name(), done, name.text());
+        }
+        return remember(table);
+    }
+
+    private TargetTable remember(TargetTable table) {
+        if (known.size() >= MAX_KNOWN) {
+            known.clear();
+        }
+        known.put(table.name(), table);
+        return table;
+    }
+}

@@ -1,0 +1,41 @@
+package dev.penstock.broker.features.destinations.postgres;
+
+import dev.penstock.storage.model.TableName;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/**
+ * A table of the destination, as its catalog describes it.
+ *
+ * @param uniqueKeys the columns of each index that {@code ON CONFLICT} can use
+ * @param identityIndex the columns of the replica identity if that is an index, else none
+ * @param signature changes when a column is added or dropped, or gets another type
+ * @param referenced whether a foreign key refers to the table
+ */
+record TargetTable(
+        TableName name,
+        boolean partitioned,
+        Map<String, Column> columns,
+        Set<Set<String>> uniqueKeys,
+        List<String> identityIndex,
+        String signature,
+        boolean referenced) {
+
+    /**
+     * @param baseType has no domain and no length, because a cast to these would cut off a value that is too long
+     * @param generated whether Postgres computes the value
+     * @param fixed whether it is an identity column that can be inserted but not updated
+     */
+    record Column(String name, String type, String baseType, ValueForm form, boolean generated, boolean fixed) {}
+
+    Column column(String columnName) {
+        return Objects.requireNonNull(columns.get(columnName));
+    }
+
+    /** Names the table without those that inherit from it, which have events of their own. */
+    String onlySql() {
+        return (partitioned ? "" : "only ") + name.sql();
+    }
+}

@@ -1,0 +1,47 @@
+package dev.penstock.broker.features.destinations.postgres;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.penstock.storage.json.SizedOutput;
+import java.util.function.Consumer;
+
+/** A value in Postgres' text. It refers to the JSON of its event, and is written only into the message that carries it. */
+final class Value {
+
+    private final Consumer<ValueText> writer;
+    private final long length;
+
+    /** Throws {@link dev.penstock.sinks.InvalidEventException} if the writer does. */
+    Value(Consumer<ValueText> writer) {
+        this.writer = writer;
+        this.length = SizedOutput.lengthOf(out -> writer.accept(new ValueText(out)));
+    }
+
+    static Value of(byte[] utf8) {
+        return new Value(out -> out.accept(utf8, 0, utf8.length));
+    }
+
+    static Value of(String text) {
+        return of(text.getBytes(UTF_8));
+    }
+
+    /** Returns the number of bytes in UTF-8. */
+    long length() {
+        return length;
+    }
+
+    void writeTo(byte[] bytes, int index) {
+        writer.accept(new ValueText(new SizedOutput(bytes, index)));
+    }
+
+    byte[] bytes() {
+        byte[] bytes = new byte[Math.toIntExact(length)];
+        writeTo(bytes, 0);
+        return bytes;
+    }
+
+    /** It is for the values of keys, which are short. */
+    String text() {
+        return new String(bytes(), UTF_8);
+    }
+}

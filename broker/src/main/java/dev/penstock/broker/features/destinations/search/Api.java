@@ -1,0 +1,122 @@
+package dev.penstock.broker.features.destinations.search;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.penstock.broker.features.destinations.search.SearchHttp.Response;
+import dev.penstock.sinks.Outcome;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/** Makes the requests of one sink, all within the timeout of their batch. For one thread. */
+final class Api {
+
+    /** The limit of a response unless documents are asked for. */
+    private static final int SMALL_BYTES = 2 << 20;
+
+    private static final byte[] NO_BODY = {};
+
+    private final String endpoint;
+    private final Map<String, String> headers;
+    private final Statuses statuses;
+    private final SearchHttp http;
+    private final LongSupplier nanoClock;
+    private final long timeoutMillis;
+    private long startNanos;
+
+    Api(
+            SearchSettings settings,
+            Map<String, String> headers,
+            Statuses statuses,
+            SearchHttp http,
+            LongSupplier nanoClock) {
+        this.endpoint = settings.endpoint().toASCIIString().replaceFirst("/+$", "");
+        this.headers = headers;
+        this.statuses = statuses;
+        this.http = http;
+        this.nanoClock = nanoClock;
+        this.timeoutMillis = settings.timeoutMillis();
+    }
+
+    /** Makes a name one segment of a path, or one value of a query. */
+    static String encode(String name) {
+        return URLEncoder.encode(name, UTF_8).replace("+", "%20").replace("*", "%2A");
+    }
+
+    Statuses statuses() {
+        return statuses;
+    }
+
+    void startTimeout() {
+        startNanos = nanoClock.getAsLong();
+    }
+
+    /** A fifth of the timeout is left over, so that the sink answers before the runner gives up on it. */
+    long remainingMillis() {
+        return timeoutMillis * 4 / 5 - TimeUnit.NANOSECONDS.toMillis(nanoClock.getAsLong() - startNanos);
+    }
+
+    Response call(String method, String path) {
+        return call(method, path, "", NO_BODY, SMALL_BYTES);
+    }
+
+    Response call(String method, String path, Object json) {
+        return call(method, path, "application/json", Documents.bytes(json), SMALL_BYTES);
+    }
+
+    Response get(String path, int maxBytes) {
+        return call("GET", path, "", NO_BODY, maxBytes);
+    }
+
+    /** Sends documents. If the response is too large because it quotes those that are refused, they are at fault. */
+    Response upload(String method, String path, String type, byte[] body) {
+        return call(method, path, type, body, SMALL_BYTES);
+    }
+
+    /** Throws {@link RequestFailed} if there is no response, or if a successful one is incomplete. */
+    Response call(String method, String path, String type, byte[] body, int maxBytes) {
+        long remainingMillis = remainingMillis();
+        if (remainingMillis <= 0) {
+            throw new RequestFailed(Outcome.unavailable(statuses.server() + " has not finished the batch within the"
+                    + " timeout of " + timeoutMillis + " ms"));
+        }
+        Map<String, String> all = new HashMap<>(headers);
+        if (!type.isEmpty()) {
+            all.put("content-type", type);
+        }
+        try {
+            URI url = URI.create(endpoint + path);
+            return whole(
+                    http.send(new SearchHttp.Request(method, url, all, body, remainingMillis, maxBytes)), maxBytes);
+        } catch (InterruptedException e) {
+            throw interrupted();
+        }
+    }
+
+    private Response whole(Response response, int maxBytes) {
+        if (response.status() == 0
+                || (response.isSuccess() && !response.failure().isEmpty())) {
+            throw new RequestFailed(
+                    response.body().length >= maxBytes
+                            ? statuses.readsTooMuch(maxBytes)
+                            : Outcome.unavailable("no response from " + statuses.server() + ": " + response.failure()));
+        }
+        return response;
+    }
+
+    void pause(long millis) {
+        try {
+            TimeUnit.MILLISECONDS.sleep(millis);
+        } catch (InterruptedException e) {
+            throw interrupted();
+        }
+    }
+
+    private static RequestFailed interrupted() {
+        Thread.currentThread().interrupt();
+        return new RequestFailed(Outcome.unavailable("the sink was stopped while it waited for the server"));
+    }
+}

@@ -1,0 +1,40 @@
+package dev.penstock.broker.features.destinations.search;
+
+import dev.penstock.sinks.Outcome;
+import dev.penstock.storage.json.JsonDocument;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+
+/** Speaks the protocol of one kind of server, for one thread. Each method with IO may throw {@link RequestFailed}. */
+interface SearchServer {
+
+    /** @param offset of the event that wrote the document, if the server stores versions */
+    record Stored(JsonDocument document, OptionalLong offset) {}
+
+    /** Tests that the server is of this kind and accepts the credentials. It changes nothing. */
+    void check();
+
+    /** Returns whether the server refuses a change that is older than the document. */
+    boolean hasVersions();
+
+    /** Names the stream of the following changes, for a server that stores their offsets. */
+    default void setStream(String stream) {}
+
+    /** Returns whether the server can keep the missing values by itself, and still replaces all others. */
+    boolean merges(Change.Write write);
+
+    /** Returns equal values for changes that can be in one request. */
+    Object requestOf(Change change);
+
+    /** Returns the documents that exist. It fails as too large if they have more bytes together. */
+    Map<Address, Stored> read(List<Address> addresses, int maxBytes);
+
+    /** Applies changes of different addresses in one request, and returns an outcome for each. */
+    List<Outcome> write(List<Change> changes);
+
+    /** Waits for a write whose end was not seen, and returns the offset for each of its addresses if it has succeeded. */
+    default Map<Address, Long> awaitUnfinished() {
+        return Map.of();
+    }
+}

@@ -1,0 +1,45 @@
+package dev.penstock.broker.features.destinations.search;
+
+import dev.penstock.sinks.SinkEvent;
+import java.net.URI;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * The settings of a sink that writes to a search server.
+ *
+ * @param endpoint the URL of the server, which may have a path
+ * @param timeoutMillis the time that a batch may take
+ */
+public record SearchSettings(URI endpoint, Credentials credentials, Mapping mapping, long timeoutMillis) {
+
+    /** Each part is empty if it is not set. Only Elasticsearch and OpenSearch have users. */
+    public record Credentials(String apiKey, String user, String password) {
+
+        public static Credentials ofKey(String apiKey) {
+            return new Credentials(apiKey, "", "");
+        }
+
+        @Override
+        public String toString() {
+            return "Credentials[***]";
+        }
+    }
+
+    /**
+     * Says how events become documents. Each function may throw {@link dev.penstock.sinks.InvalidEventException}.
+     *
+     * @param index names the index; without it each table has its own
+     * @param id gives the id of the document; without it the row's key does
+     * @param body the expression that has built {@link SinkEvent#body}; without it the row is the document
+     * @param truncate whether a truncate empties the index
+     */
+    public record Mapping(
+            Optional<Function<SinkEvent, String>> index,
+            Optional<Function<SinkEvent, String>> id,
+            Optional<Function<SinkEvent, byte[]>> body,
+            boolean truncate) {
+
+        public static final Mapping DEFAULT = new Mapping(Optional.empty(), Optional.empty(), Optional.empty(), false);
+    }
+}

@@ -1,0 +1,122 @@
+package dev.penstock.broker.features.destinations.search;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.penstock.sinks.InvalidEventException;
+import dev.penstock.sinks.Outcome;
+import dev.penstock.sinks.Sink;
+import dev.penstock.sinks.SinkBatch;
+import dev.penstock.sinks.SinkEvent;
+import dev.penstock.storage.model.Action;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+
+/** Keeps the indexes of one server equal to their tables. It blocks, and writes one batch at a time. */
+final class SearchSink implements Sink {
+
+    static final Outcome DEFERRED = Outcome.deferred("the event waits for an earlier one");
+
+    private final Api api;
+    private final SearchServer server;
+    private final EventChanges mapper;
+    private final Map<List<String>, List<String>> keyColumns = new HashMap<>();
+
+    /** Outlives a batch only if the destination fails, so that a batch which needs longer than the timeout gets done. */
+    private final Map<Address, Long> confirmed = new HashMap<>();
+
+    private long generation;
+
+    SearchSink(Api api, SearchServer server, EventChanges mapper) {
+        this.api = api;
+        this.server = server;
+        this.mapper = mapper;
+    }
+
+    @Override
+    public Outcome open(long term) {
+        return check().join();
+    }
+
+    @Override
+    public CompletableFuture<Outcome> check() {
+        api.startTimeout();
+        try {
+            server.check();
+            return CompletableFuture.completedFuture(Outcome.ACCEPTED);
+        } catch (RequestFailed failed) {
+            boolean isAbsurd = Statuses.blamesDocuments(failed.outcome);
+            return CompletableFuture.completedFuture(isAbsurd ? api.statuses().otherServer() : failed.outcome);
+        }
+    }
+
+    @Override
+    public CompletableFuture<List<Outcome>> send(SinkBatch batch) {
+        api.startTimeout();
+        server.setStream(batch.origin().stream());
+        Map<Long, Outcome> refused = new HashMap<>();
+        List<List<Change>> byEvent =
+                batch.events().stream().map(event -> changes(event, refused)).toList();
+        List<Change> all = byEvent.stream().flatMap(List::stream).toList();
+        BatchWriter writer = new BatchWriter(server, batch.memory(), confirmed, refused);
+        Outcome unconfirmed = DEFERRED;
+        try {
+            recall(batch.generation(), all);
+            writer.write(server.hasVersions() ? all : all.subList(0, Rounds.repeatable(all)));
+        } catch (RequestFailed failed) {
+            unconfirmed = failed.outcome;
+        }
+        List<Outcome> outcomes = new ArrayList<>();
+        for (int i = 0; i < byEvent.size(); i++) {
+            Outcome outcome = byEvent.get(i).stream().allMatch(writer::isConfirmed) ? Outcome.ACCEPTED : unconfirmed;
+            outcomes.add(refused.getOrDefault(batch.events().get(i).offset(), outcome));
+        }
+        if (unconfirmed.equals(DEFERRED)) {
+            confirmed.clear();
+        }
+        return CompletableFuture.completedFuture(outcomes);
+    }
+
+    /** Keeps what the server has confirmed of this batch in earlier attempts. After a seek it is all wanted again. */
+    private void recall(long ofGeneration, List<Change> changes) {
+        if (ofGeneration != generation) {
+            confirmed.clear();
+        }
+        Map<Address, Long> late = server.awaitUnfinished();
+        if (ofGeneration == generation) {
+            confirmed.putAll(late);
+        }
+        generation = ofGeneration;
+        confirmed.keySet().retainAll(changes.stream().map(Change::address).collect(Collectors.toSet()));
+    }
+
+    private List<Change> changes(SinkEvent event, Map<Long, Outcome> refused) {
+        try {
+            if (mapper.mapping().id().isEmpty() && event.key().length > 0) {
+                checkKey(event);
+            }
+            return mapper.of(event);
+        } catch (InvalidEventException e) {
+            refused.put(event.offset(), Outcome.invalid(String.valueOf(e.getMessage())));
+            return List.of();
+        }
+    }
+
+    /** If the replica identity is another index than the primary key, the key of a delete could be the id of another row. */
+    private void checkKey(SinkEvent event) {
+        JsonNode key = Documents.parse(event.key());
+        List<String> columns = key.propertyStream().map(Map.Entry::getKey).toList();
+        List<String> table = List.of(event.schema(), event.table());
+        if (event.action() != Action.DELETE) {
+            keyColumns.put(table, columns);
+        } else if (!columns.equals(keyColumns.getOrDefault(table, columns))) {
+            throw new InvalidEventException("the delete has the key " + columns + ", but the documents have ids from "
+                    + keyColumns.get(table) + "; make the primary key the table's replica identity");
+        }
+    }
+
+    @Override
+    public void close() {}
+}

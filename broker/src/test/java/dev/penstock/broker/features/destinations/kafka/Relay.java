@@ -1,0 +1,81 @@
+package dev.penstock.broker.features.destinations.kafka;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Passes connections on to a port of loopback, or ends them while it is cut. Thread-safe. */
+final class Relay implements AutoCloseable {
+
+    private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+    private final List<Socket> sockets = new ArrayList<>();
+    private final int targetPort;
+    private boolean cut;
+
+    private interface Work {
+        void run() throws IOException;
+    }
+
+    Relay(int targetPort) throws IOException {
+        this.targetPort = targetPort;
+        inBackground(() -> {
+            while (!server.isClosed()) {
+                relay(server.accept());
+            }
+        });
+    }
+
+    int port() {
+        return server.getLocalPort();
+    }
+
+    private synchronized void relay(Socket client) throws IOException {
+        if (cut) {
+            client.close();
+            return;
+        }
+        Socket target = new Socket(InetAddress.getLoopbackAddress(), targetPort);
+        sockets.addAll(List.of(client, target));
+        inBackground(() -> copy(client, target));
+        inBackground(() -> copy(target, client));
+    }
+
+    private static void copy(Socket from, Socket to) throws IOException {
+        try (from;
+                to) {
+            to.setTcpNoDelay(true);
+            from.getInputStream().transferTo(to.getOutputStream());
+        }
+    }
+
+    synchronized void setCut(boolean isCut) throws IOException {
+        cut = isCut;
+        if (cut) {
+            for (Socket socket : sockets) {
+                socket.close();
+            }
+            sockets.clear();
+        }
+    }
+
+    private static void inBackground(Work work) {
+        Thread thread = new Thread(() -> {
+            try {
+                work.run();
+            } catch (IOException e) {
+                // Closing a socket is what ends each of these threads.
+            }
+        });
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    @Override
+    public void close() throws IOException {
+        server.close();
+        setCut(true);
+    }
+}

@@ -1,0 +1,74 @@
+package dev.penstock.broker.features.destinations.search;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.sinks.SinkEvent;
+import dev.penstock.sinks.TestEvents;
+import dev.penstock.storage.model.Action;
+import java.util.List;
+
+/** Writes events of the table docs, whose key is id. JSON is given with single quotes. */
+final class Rows {
+
+    final TestEvents events = new TestEvents();
+
+    static JsonNode json(String text) {
+        return Documents.parse(quoted(text).getBytes(UTF_8));
+    }
+
+    private static String quoted(String text) {
+        return text.replace('\'', '"');
+    }
+
+    SinkEvent insert(String record) {
+        return add(Action.INSERT, record, "{}");
+    }
+
+    SinkEvent update(String record, String... unchanged) {
+        return add(Action.UPDATE, record, "{}", unchanged);
+    }
+
+    SinkEvent move(Object fromId, String record, String... unchanged) {
+        return add(Action.UPDATE, record, "{'id':" + fromId + "}", unchanged);
+    }
+
+    SinkEvent delete(Object id) {
+        return add(Action.DELETE, "{'id':" + id + "}", "{}");
+    }
+
+    SinkEvent truncate() {
+        return add(Action.TRUNCATE, "docs", "", "null", "{}");
+    }
+
+    SinkEvent add(Action action, String record, String changes, String... unchanged) {
+        return add(action, "docs", "{'id':" + json(record).get("id") + "}", record, changes, List.of(unchanged));
+    }
+
+    SinkEvent add(Action action, String table, String key, String record, String changes) {
+        return add(action, table, key, record, changes, List.of());
+    }
+
+    private SinkEvent add(
+            Action action, String table, String key, String record, String changes, List<String> unchanged) {
+        String names = new String(Documents.bytes(unchanged), UTF_8);
+        return events.add(action, table, quoted(key), quoted(record), quoted(changes), names);
+    }
+
+    /** Builds a body as the expression {"title": record.note, "page": {"text": record.large, "n": record.n}} does. */
+    static byte[] page(SinkEvent event) {
+        JsonNode record = Documents.parse(event.json()).path("record");
+        ObjectNode body = Documents.empty().set("title", record.get("note"));
+        ObjectNode page = body.putObject("page").set("n", record.get("n"));
+        if (record.has("large")) {
+            page.set("text", record.get("large"));
+        }
+        return Documents.bytes(body);
+    }
+
+    static SinkEvent withBody(SinkEvent e, byte[] body) {
+        return new SinkEvent(
+                e.offset(), e.id(), e.action(), e.schema(), e.table(), e.commitMicros(), e.key(), e.json(), body);
+    }
+}
