@@ -4,11 +4,15 @@ import dev.penstock.storage.model.BatchHeader;
 import dev.penstock.storage.model.EventSubject;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourcePosition;
+import dev.penstock.storage.model.TableVersion;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Codec of a batch's header section: positions, end LSN, commit time, names, subject dictionary. */
 final class BatchHeaderCodec {
+
+    /** The kind of a subject that is a table, and ends with the number of its version. */
+    private static final int VERSIONED_TABLE = 4;
 
     private BatchHeaderCodec() {}
 
@@ -22,12 +26,16 @@ final class BatchHeaderCodec {
         out.text(header.database());
         out.varint(header.subjects().size());
         for (EventSubject subject : header.subjects()) {
-            out.u8(subject.kind().code());
+            boolean hasVersion = subject.version() != TableVersion.NONE;
+            out.u8(hasVersion ? VERSIONED_TABLE : subject.kind().code());
             out.text(subject.schema());
             out.text(subject.name());
             out.varint(subject.keyColumns().size());
             for (String column : subject.keyColumns()) {
                 out.text(column);
+            }
+            if (hasVersion) {
+                out.varint(subject.version());
             }
         }
         ModelCodec.writeOnlyGroup(out, header.groupId());
@@ -63,7 +71,8 @@ final class BatchHeaderCodec {
         int count = in.count("subjects", 4);
         List<EventSubject> subjects = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
-            EventSubject.Type kind = in.coded("subject kind", EventSubject.Type.values());
+            int code = in.u8();
+            EventSubject.Type kind = code == VERSIONED_TABLE ? EventSubject.Type.TABLE : kind(code);
             String schema = in.text();
             String name = in.text();
             int columns = in.count("key columns", 1);
@@ -71,8 +80,18 @@ final class BatchHeaderCodec {
             for (int c = 0; c < columns; c++) {
                 keyColumns.add(in.text());
             }
-            subjects.add(new EventSubject(kind, schema, name, keyColumns));
+            int version = code == VERSIONED_TABLE ? in.bounded("a version", Integer.MAX_VALUE) : TableVersion.NONE;
+            subjects.add(new EventSubject(kind, schema, name, keyColumns, version));
         }
         return subjects;
+    }
+
+    private static EventSubject.Type kind(int code) {
+        for (EventSubject.Type kind : EventSubject.Type.values()) {
+            if (kind.code() == code) {
+                return kind;
+            }
+        }
+        throw new UnknownFormatException("subject kind", code, "kinds 1 to " + VERSIONED_TABLE);
     }
 }

@@ -60,6 +60,7 @@ public final class Machine {
     private final DiskShareHandler diskShares;
     private final HistoryHandler histories;
     private final ApiKeyHandler keys = new ApiKeyHandler();
+    private final VersionCache versionCache = new VersionCache();
     private volatile MetaTable.Progress progress;
     private volatile long clockMillis;
     private volatile int featureLevel;
@@ -140,7 +141,7 @@ public final class Machine {
 
     /** Consistent view of the applied state. Any thread may open it, and closes it soon. */
     public MachineView openView() {
-        return MachineView.open(store);
+        return new MachineView(store.openView(), versionCache);
     }
 
     /**

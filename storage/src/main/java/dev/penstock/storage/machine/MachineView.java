@@ -26,6 +26,7 @@ import dev.penstock.storage.model.SkippedEntry;
 import dev.penstock.storage.model.SourceState;
 import dev.penstock.storage.model.StoredBatch;
 import dev.penstock.storage.model.StreamState;
+import dev.penstock.storage.model.StreamTables;
 import dev.penstock.storage.model.Takeover;
 import dev.penstock.storage.model.UnsettledMessage;
 import dev.penstock.storage.model.WebhookState;
@@ -78,15 +79,17 @@ import org.jspecify.annotations.Nullable;
 public final class MachineView implements AutoCloseable {
 
     private final ReadView view;
+    private final VersionCache versions;
     /** Read when it is first wanted: most views are opened for a group or a message. */
     private MetaTable.@Nullable Progress progress;
 
-    private MachineView(ReadView view) {
+    MachineView(ReadView view, VersionCache versions) {
         this.view = view;
+        this.versions = versions;
     }
 
     public static MachineView open(KeyValueStore store) {
-        return new MachineView(store.openView());
+        return new MachineView(store.openView(), new VersionCache());
     }
 
     private MetaTable.Progress progress() {
@@ -154,6 +157,11 @@ public final class MachineView implements AutoCloseable {
     /** Stream of a source, by name. */
     public Optional<StreamState> stream(String name) {
         return streams().stream().filter(stream -> stream.name().equals(name)).findFirst();
+    }
+
+    /** Returns the versions of the tables of a source's stream. Cheap, unless they have changed. */
+    public StreamTables tables(int streamId) {
+        return versions.tables(view, streamId);
     }
 
     public Numbering numbering(int streamId) {
@@ -442,7 +450,8 @@ public final class MachineView implements AutoCloseable {
         return stream(streamId)
                 .flatMap(stream -> BatchMetadata.holding(view, stream, offset).map(metadata -> {
                     beforeRead.accept(metadata.batchBytes());
-                    return metadata.withBatch(view, streamId, StreamTable.numberingOfEvents(view, stream));
+                    StreamState source = StreamTable.sourceOfEvents(view, stream);
+                    return metadata.withBatch(view, streamId, source.numbering(), tables(source.id()));
                 }));
     }
 

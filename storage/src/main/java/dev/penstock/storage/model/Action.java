@@ -11,9 +11,11 @@ public enum Action {
     /** Logical message ({@code pg_logical_emit_message}). */
     MESSAGE(6, "message"),
     /** Gap: the source could not supply or prove a range of changes. Reaches every group whatever its filter. */
-    GAP(7, "gap");
+    GAP(7, "gap"),
+    /** A new version of a table. Only readers that name the action get it. */
+    SCHEMA(8, "schema");
 
-    private static final Action[] BY_CODE = new Action[8];
+    private static final Action[] BY_CODE = new Action[9];
 
     static {
         for (Action action : values()) {
@@ -41,7 +43,7 @@ public enum Action {
     /** Action with this code. Throws {@link IllegalArgumentException} on a code that this version does not know. */
     public static Action ofCode(int code) {
         if (code < 1 || code >= BY_CODE.length) {
-            throw new IllegalArgumentException("expected an action code 1 to 7, but got " + code);
+            throw new IllegalArgumentException("expected an action code 1 to 8, but got " + code);
         }
         return BY_CODE[code];
     }

@@ -13,6 +13,7 @@ import java.util.List;
  * @param chain the stream's chained digest including this batch
  * @param duplicates places in the batch, rising, of duplicate messages to queues
  * @param numbering of its stream; for a dead letter that of the stream which its event came from
+ * @param tables of that stream
  */
 public record StoredBatch(
         int streamId,
@@ -25,10 +26,54 @@ public record StoredBatch(
         long maxCommitMicros,
         long chain,
         List<Integer> duplicates,
-        Numbering numbering) {
+        Numbering numbering,
+        StreamTables tables) {
 
     public StoredBatch {
         duplicates = List.copyOf(duplicates);
+    }
+
+    /** Makes a batch whose events have no table versions. */
+    public StoredBatch(
+            int streamId,
+            long baseOffset,
+            int eventCount,
+            byte[] encoded,
+            long logIndex,
+            long stampMillis,
+            long wallMillis,
+            long maxCommitMicros,
+            long chain,
+            List<Integer> duplicates,
+            Numbering numbering) {
+        this(
+                streamId,
+                baseOffset,
+                eventCount,
+                encoded,
+                logIndex,
+                stampMillis,
+                wallMillis,
+                maxCommitMicros,
+                chain,
+                duplicates,
+                numbering,
+                StreamTables.EMPTY);
+    }
+
+    public StoredBatch withoutTables() {
+        return new StoredBatch(
+                streamId,
+                baseOffset,
+                eventCount,
+                encoded,
+                logIndex,
+                stampMillis,
+                wallMillis,
+                maxCommitMicros,
+                chain,
+                duplicates,
+                numbering);
     }
 
     public long endOffset() {

@@ -11,6 +11,7 @@ import dev.penstock.storage.kv.Transaction;
 import dev.penstock.storage.model.Numbering;
 import dev.penstock.storage.model.StoredBatch;
 import dev.penstock.storage.model.StreamState;
+import dev.penstock.storage.model.StreamTables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -99,7 +100,7 @@ public record BatchMetadata(
     }
 
     /** Stored batch with its metadata. */
-    public StoredBatch withBatch(KeyReader reader, int streamId, Numbering numbering) {
+    public StoredBatch withBatch(KeyReader reader, int streamId, Numbering numbering, StreamTables tables) {
         byte[] batch = LogTable.get(reader, streamId, baseOffset);
         if (batch == null) {
             throw new BrokenStateException("expected a batch of stream " + streamId + " at offset " + baseOffset);
@@ -115,7 +116,8 @@ public record BatchMetadata(
                 maxCommitMicros,
                 chain,
                 duplicates,
-                numbering);
+                numbering,
+                tables);
     }
 
     public byte[] encode() {

@@ -47,6 +47,8 @@ final class RowKey {
     static final int LEASED_RANGES = 0x26;
     static final int HISTORY = 0x27;
     static final int TAKEOVER = 0x29;
+    static final int TABLE_VERSION = 0x2a;
+    static final int TABLE_VERSIONS_HEAD = 0x2b;
     static final int KNOWN_BACKUP = 0x2f;
 
     /** Value of a row whose key says everything. */

@@ -41,16 +41,15 @@ public final class StreamTable {
         return streams;
     }
 
-    /** Dead letters keep the offsets and ids that they had in the stream of their source. */
-    public static Numbering numberingOfEvents(KeyReader reader, StreamState stream) {
+    /** Dead letters keep the offsets, ids and table versions that they had in the stream of their source. */
+    public static StreamState sourceOfEvents(KeyReader reader, StreamState stream) {
         if (!stream.isInternal()) {
-            return stream.numbering();
+            return stream;
         }
         return all(reader).stream()
                 .filter(source -> StreamState.deadLetterName(source.name()).equals(stream.name()))
-                .map(StreamState::numbering)
                 .findFirst()
-                .orElse(Numbering.PLAIN);
+                .orElse(stream);
     }
 
     public static KeyRange range() {

@@ -23,6 +23,7 @@ import dev.penstock.storage.model.SourceState;
 import dev.penstock.storage.model.SourceState.Phase;
 import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.StreamState;
+import dev.penstock.storage.model.StreamTables;
 import dev.penstock.storage.model.UnsettledMessage;
 import dev.penstock.storage.model.UnsettledMessage.State;
 import java.security.MessageDigest;
@@ -124,7 +125,9 @@ class GoldenRowsTest {
                         new BatchMetadata(0, 5, 263, 3, 1000, 5000, micros + 100, 0xe47d1ddc07d6411bL, List.of()),
                         new BatchMetadata(5, 20, 492, 4, 1250, 5000, micros + 120, CHAIN_1, List.of()));
         assertThat(second).as("trimmed").isEmpty();
-        byte[] batch = first.get(1).withBatch(store, 1, Numbering.PLAIN).encoded();
+        byte[] batch = first.get(1)
+                .withBatch(store, 1, Numbering.PLAIN, StreamTables.EMPTY)
+                .encoded();
         assertThat(batch).hasSize(492);
         assertThat(BatchCodec.decode(batch).header().last()).isEqualTo(new SourcePosition(1, new Lsn(120), 19));
     }
@@ -266,7 +269,8 @@ class GoldenRowsTest {
 
         long chain = StreamChain.EMPTY;
         for (BatchMetadata metadata : walk(BatchMetadata.range(1, 0), BatchMetadata::at)) {
-            byte[] batch = metadata.withBatch(store, 1, Numbering.PLAIN).encoded();
+            byte[] batch = metadata.withBatch(store, 1, Numbering.PLAIN, StreamTables.EMPTY)
+                    .encoded();
             chain = StreamChain.next(chain, metadata.baseOffset(), BatchCodec.checksum(batch));
             assertThat(chain).isEqualTo(metadata.chain());
         }

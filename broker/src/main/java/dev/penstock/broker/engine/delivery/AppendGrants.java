@@ -119,7 +119,8 @@ final class AppendGrants {
                         0,
                         0,
                         List.of(),
-                        stream.numbering())));
+                        stream.numbering(),
+                        view.tables(id))));
     }
 
     /** Only applying finds duplicates and the time of a delay. Ready messages of a queue may be beyond its retention. */

@@ -1,6 +1,7 @@
 package dev.penstock.broker.engine.planning;
 
 import dev.penstock.storage.model.DeadLetter;
+import dev.penstock.storage.model.TableVersion;
 import java.util.Optional;
 
 /**
@@ -25,5 +26,9 @@ public record GroupEvent(LogBatch batch, int index, long offset, Optional<DeadLe
 
     public int bodyLength() {
         return batch.columns().bodyLength(index);
+    }
+
+    public Optional<TableVersion> version() {
+        return batch.version(index);
     }
 }

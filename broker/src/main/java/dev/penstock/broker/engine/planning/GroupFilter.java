@@ -112,7 +112,7 @@ public final class GroupFilter {
                             + " they are now; the mode changes has them");
         }
         if (actions.isEmpty()) {
-            actions = EnumSet.allOf(Action.class);
+            actions = EnumSet.complementOf(EnumSet.of(Action.SCHEMA));
             if (mode == GroupConfig.Mode.ROWS) {
                 actions.removeAll(NO_ROWS);
             }
@@ -128,7 +128,7 @@ public final class GroupFilter {
             }
         }
         throw new IllegalArgumentException(
-                "expected an action (insert, update, delete, truncate, read, message), but got '" + word + "'");
+                "expected an action (insert, update, delete, truncate, read, message, schema), but got '" + word + "'");
     }
 
     /** Whether each of the batch's subjects can match at all, by number. */
@@ -255,9 +255,11 @@ public final class GroupFilter {
         return expression;
     }
 
-    /** Evaluates the values of an event whose subject and action match. A gap has none. */
+    /** Evaluates the values of an event whose subject and action match. Gaps and changes of tables have none. */
     public FilterResult evaluate(LogBatch batch, int i) {
-        if (where == null || batch.columns().action(i) == Action.GAP) {
+        if (where == null
+                || batch.columns().action(i) == Action.GAP
+                || batch.columns().action(i) == Action.SCHEMA) {
             return MATCHES;
         }
         return where.evaluate(new EventAt(

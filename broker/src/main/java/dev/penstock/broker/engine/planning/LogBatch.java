@@ -6,7 +6,9 @@ import dev.penstock.storage.model.BatchHeader;
 import dev.penstock.storage.model.EventBatch;
 import dev.penstock.storage.model.Numbering;
 import dev.penstock.storage.model.StoredBatch;
+import dev.penstock.storage.model.TableVersion;
 import java.util.BitSet;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -18,14 +20,19 @@ public final class LogBatch {
 
     private final StoredBatch stored;
     private final BatchHeader header;
+    private final List<Optional<TableVersion>> versions;
     private final EventBatch.Columns columns;
     private final BitSet duplicates = new BitSet();
     private final FilterVerdicts verdicts;
     private volatile @Nullable EventBatch decoded;
 
     public LogBatch(StoredBatch stored) {
-        this.stored = stored;
+        // A cached batch must not keep the versions of all other tables in memory.
+        this.stored = stored.withoutTables();
         this.header = BatchCodec.header(stored.encoded());
+        this.versions = header.subjects().stream()
+                .map(subject -> stored.tables().version(subject.version()))
+                .toList();
         this.columns = BatchCodec.columns(stored.encoded());
         this.verdicts = new FilterVerdicts(header.eventCount());
         stored.duplicates().forEach(duplicates::set);
@@ -54,6 +61,11 @@ public final class LogBatch {
 
     public EventBatch.Columns columns() {
         return columns;
+    }
+
+    /** Returns the version of the event's table. Messages, gaps and events from below feature level 6 have none. */
+    public Optional<TableVersion> version(int i) {
+        return versions.get(columns.subject(i));
     }
 
     /** Raft index of its append. */

@@ -24,7 +24,7 @@ final class DebeziumEnvelope {
         Action action = event.action();
         Instant committed = event.committed();
         JsonOutput envelope = JsonOutput.object();
-        boolean isMessage = action == Action.MESSAGE || action == Action.GAP;
+        boolean isMessage = action == Action.MESSAGE || action == Action.GAP || action == Action.SCHEMA;
         if (isMessage) {
             envelope.put("message", message(event, action));
         } else {
@@ -47,7 +47,7 @@ final class DebeziumEnvelope {
             case DELETE -> "d";
             case READ -> "r";
             case TRUNCATE -> "t";
-            case MESSAGE, GAP -> "m";
+            case MESSAGE, GAP, SCHEMA -> "m";
         };
     }
 

@@ -41,7 +41,7 @@ final class EventRecords {
             case DELETE -> ofDelete(event);
             case TRUNCATE ->
                 rules.truncates() ? List.of(record(event, new Target(topic(event), null), event.body())) : List.of();
-            case GAP -> List.of();
+            case GAP, SCHEMA -> List.of();
         };
     }
 

@@ -93,7 +93,7 @@ final class CopyChanges {
         return switch (event.action()) {
             case INSERT, READ, UPDATE, DELETE -> Optional.of(ofRow(event, from));
             case TRUNCATE -> ofTruncate(event, from);
-            case MESSAGE, GAP -> Optional.empty();
+            case MESSAGE, GAP, SCHEMA -> Optional.empty();
         };
     }
 

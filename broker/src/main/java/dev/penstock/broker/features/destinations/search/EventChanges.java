@@ -33,7 +33,7 @@ record EventChanges(SearchSettings.Mapping mapping, Names names) {
                 mapping.truncate()
                         ? List.of(new Change.Truncate(event.offset(), new Address(index(event), "")))
                         : List.of();
-            case MESSAGE, GAP -> List.of();
+            case MESSAGE, GAP, SCHEMA -> List.of();
         };
     }
 

@@ -1,0 +1,120 @@
+package dev.penstock.storage.codec;
+
+import dev.penstock.storage.model.ColumnType;
+import dev.penstock.storage.model.Lsn;
+import dev.penstock.storage.model.TableColumn;
+import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.model.TableOrigin;
+import dev.penstock.storage.model.TableVersion;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Codec of a table's version, in commands and rows. */
+public final class TableVersionCodec {
+
+    private TableVersionCodec() {}
+
+    public static ByteWriter write(ByteWriter out, TableVersion version) {
+        out.varint(version.number())
+                .varint(version.tableId())
+                .u8(version.state().code());
+        writeName(out, version.name());
+        writeList(out, version.ancestors(), ancestor -> writeName(out.i32(ancestor.oid()), ancestor.name()));
+        writeList(out, version.columns(), column -> writeColumn(out, column));
+        ModelCodec.writeTexts(out, version.key());
+        out.u8(version.replicaIdentity().code());
+        ModelCodec.writeTexts(out, version.identityColumns());
+        out.varint(version.rewrites());
+        writeList(out, version.replaces(), id -> out.varint(id));
+        writeOrigin(out, version.origin());
+        return out;
+    }
+
+    public static TableVersion read(ByteReader in) {
+        return new TableVersion(
+                readNumber(in),
+                readNumber(in),
+                in.coded("state of a table", TableVersion.State.values()),
+                readName(in),
+                in.list("ancestors", 6, () -> new TableVersion.Ancestor(in.i32(), readName(in))),
+                in.list("columns", 16, () -> readColumn(in)),
+                ModelCodec.readTexts(in),
+                in.coded("replica identity", TableVersion.ReplicaIdentity.values()),
+                ModelCodec.readTexts(in),
+                readNumber(in),
+                in.list("replaced tables", 1, () -> readNumber(in)),
+                readOrigin(in));
+    }
+
+    private static void writeColumn(ByteWriter out, TableColumn column) {
+        ColumnType type = column.type();
+        out.varint(column.id()).text(column.name());
+        out.i32(type.oid()).zigzag(type.declaredModifier()).text(type.declared());
+        out.text(type.sql()).text(type.name()).zigzag(type.modifier());
+        out.flag(type.array()).u8(type.kind().code());
+        ModelCodec.writeTexts(out, type.labels());
+        out.flag(column.notNull());
+        writeList(out, column.mayBe(), out::varint);
+        out.u8(column.oldRows().kind().code()).text(column.oldRows().value());
+    }
+
+    private static TableColumn readColumn(ByteReader in) {
+        return new TableColumn(
+                in.varint(),
+                in.text(),
+                readType(in),
+                in.flag("not null"),
+                in.list("doubts", 1, in::varint),
+                new TableColumn.OldRows(in.coded("kind of old rows", TableColumn.OldRows.Kind.values()), in.text()));
+    }
+
+    private static ColumnType readType(ByteReader in) {
+        return new ColumnType(
+                in.i32(),
+                in.integer(),
+                in.text(),
+                in.text(),
+                in.text(),
+                in.integer(),
+                in.flag("array"),
+                in.coded("kind of a type", ColumnType.Kind.values()),
+                ModelCodec.readTexts(in));
+    }
+
+    private static void writeOrigin(ByteWriter out, TableOrigin origin) {
+        out.i64(origin.lsn().value()).i64(origin.micros()).i64(origin.catalog()).i32(origin.oid());
+        writeList(out, origin.attributes(), numbers -> writeList(out, numbers, number -> out.varint(number)));
+        out.varint(origin.lastAttribute()).varint(origin.idBase());
+        out.i64(origin.files()).i64(origin.alterations());
+    }
+
+    private static TableOrigin readOrigin(ByteReader in) {
+        return new TableOrigin(
+                new Lsn(in.i64()),
+                in.i64(),
+                in.i64(),
+                in.i32(),
+                in.list("attributes", 1, () -> in.list("attribute numbers", 1, () -> readNumber(in))),
+                readNumber(in),
+                in.varint(),
+                in.i64(),
+                in.i64());
+    }
+
+    private static void writeName(ByteWriter out, TableName name) {
+        out.text(name.schema()).text(name.table());
+    }
+
+    private static TableName readName(ByteReader in) {
+        return new TableName(in.text(), in.text());
+    }
+
+    private static int readNumber(ByteReader in) {
+        return in.bounded("a number", Integer.MAX_VALUE);
+    }
+
+    private static <T> void writeList(ByteWriter out, List<T> items, Consumer<T> write) {
+        out.varint(items.size());
+        items.forEach(write);
+    }
+}

@@ -1,0 +1,33 @@
+package dev.penstock.storage.model;
+
+import java.util.List;
+
+/**
+ * Where a version of a table stands in Postgres. The replicator needs it to make the next version. Others use only the LSN and time.
+ *
+ * @param lsn from which on the version applies
+ * @param micros when the source noticed it, by the database's clock, since 1970 UTC
+ * @param catalog identifies the catalog in which the oid and the attribute numbers hold
+ * @param attributes for each column the values of {@code attnum} that it may have, rising; none if they are unknown
+ * @param lastAttribute all attributes up to this number existed already
+ * @param idBase a new column's id is this plus its attribute number
+ * @param files digest of the table's files; 0 if unknown
+ * @param alterations digest of the transactions that last altered the attributes up to {@code lastAttribute}
+ */
+public record TableOrigin(
+        Lsn lsn,
+        long micros,
+        long catalog,
+        int oid,
+        List<List<Integer>> attributes,
+        int lastAttribute,
+        long idBase,
+        long files,
+        long alterations) {
+
+    public static final TableOrigin NONE = new TableOrigin(Lsn.ZERO, 0, 0, 0, List.of(), 0, 0, 0, 0);
+
+    public TableOrigin {
+        attributes = attributes.stream().map(List::copyOf).toList();
+    }
+}
