@@ -1,6 +1,7 @@
 package dev.penstock.broker.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.broker.base.config.Sizes;
 import dev.penstock.broker.engine.settings.SettingValues;
@@ -28,6 +29,15 @@ public final class JsonMembers implements SettingValues.Members {
 
     public static JsonMembers ofBody(Request request) {
         return new JsonMembers(request.json(), "");
+    }
+
+    public static JsonMembers of(ObjectNode body) {
+        return new JsonMembers(body, "");
+    }
+
+    /** Returns a body with this member alone. */
+    public static JsonMembers of(String name, JsonNode value) {
+        return of(JsonNodeFactory.instance.objectNode().set(name, value));
     }
 
     /** The member as it is; absent if it is missing or null. */

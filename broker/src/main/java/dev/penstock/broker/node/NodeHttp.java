@@ -21,8 +21,6 @@ import dev.penstock.broker.features.keys.api.KeyRoutes;
 import dev.penstock.broker.features.members.MemberAddresses;
 import dev.penstock.broker.features.members.MemberUrls;
 import dev.penstock.broker.features.members.api.MemberRoutes;
-import dev.penstock.broker.features.resources.api.ResourcePorts;
-import dev.penstock.broker.features.resources.api.ResourceRoutes;
 import dev.penstock.broker.features.sources.SourceTables;
 import dev.penstock.broker.features.sources.api.SourceRoutes;
 import dev.penstock.broker.features.streams.api.LeaderWarnings;
@@ -46,6 +44,7 @@ import dev.penstock.broker.http.server.ServerTls;
 import dev.penstock.broker.http.server.TrustedProxies;
 import dev.penstock.broker.http.view.ViewFilter;
 import dev.penstock.broker.node.api.ApiRoutes;
+import dev.penstock.broker.node.api.ResourceSections;
 import dev.penstock.broker.protocols.pulse.Cursors;
 import dev.penstock.broker.protocols.pulse.PulseRoutes;
 import dev.penstock.broker.protocols.sequin.SequinRoutes;
@@ -202,7 +201,7 @@ final class NodeHttp implements AutoCloseable {
                 groups, services.backfills, services.webhooks.service(), services.webhooks.sinks(), readers, stream));
         routes.addAll(SinkRoutes.of(
                 groups, services.backfills, services.sinks.service(), services.sinks.stored(), readers, stream));
-        routes.addAll(ResourceRoutes.of(resourcePorts(config, services, stream), services.audit));
+        routes.addAll(resourceSections(config, services, stream).routes(services.audit));
         SqsDefaults sqs = new SqsDefaults(
                 config.sqs().account(), config.sqs().region(), config.limits().purgeIntervalMillis(), stream);
         routes.addAll(SqsRoutes.of(groups, groupCache, readers, responses, services.sending::send, sqs));
@@ -215,8 +214,8 @@ final class NodeHttp implements AutoCloseable {
         return routes;
     }
 
-    private static ResourcePorts resourcePorts(NodeConfig config, NodeServices services, DefaultStream stream) {
-        return new ResourcePorts(
+    private static ResourceSections resourceSections(NodeConfig config, NodeServices services, DefaultStream stream) {
+        return new ResourceSections(
                 services.ports,
                 services.sourceAdministration,
                 services.retention,

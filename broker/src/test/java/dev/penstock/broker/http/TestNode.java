@@ -33,8 +33,6 @@ import dev.penstock.broker.features.keys.api.AuditApi;
 import dev.penstock.broker.features.keys.api.ClusterKeyUses;
 import dev.penstock.broker.features.keys.api.KeyRoutes;
 import dev.penstock.broker.features.members.api.MemberRoutes;
-import dev.penstock.broker.features.resources.api.ResourcePorts;
-import dev.penstock.broker.features.resources.api.ResourceRoutes;
 import dev.penstock.broker.features.sources.BackfillService;
 import dev.penstock.broker.features.sources.ClusterSources;
 import dev.penstock.broker.features.sources.FakeDatabases;
@@ -69,6 +67,7 @@ import dev.penstock.broker.http.server.ServerTls;
 import dev.penstock.broker.http.server.TrustedProxies;
 import dev.penstock.broker.http.view.ViewFilter;
 import dev.penstock.broker.node.api.ApiRoutes;
+import dev.penstock.broker.node.api.ResourceSections;
 import dev.penstock.broker.protocols.pulse.Cursors;
 import dev.penstock.broker.protocols.pulse.PulseRoutes;
 import dev.penstock.broker.protocols.sequin.SequinRoutes;
@@ -319,8 +318,7 @@ public final class TestNode implements AutoCloseable {
                 keys, KEYS, new ClusterKeyUses(ring.uses(), keyLog, () -> peers, peerClient, peerHandlers), readers));
         routes.addAll(WebhookRoutes.of(webhooks.groups, backfills, webhooks.service, webhooks.sinks, readers, main));
         ServedSinks sinks = new ServedSinks(service, stored, masterKey, groups.sinkTypes);
-        routes.addAll(ResourceRoutes.of(
-                new ResourcePorts(
+        routes.addAll(new ResourceSections(
                         stored,
                         sourceService(masterKey),
                         ports.retention(),
@@ -331,8 +329,8 @@ public final class TestNode implements AutoCloseable {
                         keys,
                         masterKey,
                         main,
-                        () -> 1),
-                trail));
+                        () -> 1)
+                .routes(trail));
         routes.addAll(SinkRoutes.of(service, backfills, sinks.service, sinks.stored, readers, main));
         routes.addAll(SqsRoutes.of(
                 service, groupCache, readers, responses, groups.sending::send, SqsDefaults.defaults(main)));

@@ -11,13 +11,14 @@ import dev.penstock.broker.base.config.YamlFile;
 import dev.penstock.broker.base.text.Excerpt;
 import dev.penstock.broker.cli.common.CommandFailed;
 import dev.penstock.broker.cli.common.ExitCode;
+import dev.penstock.broker.engine.resources.Kind;
+import dev.penstock.broker.engine.resources.Resource;
 import dev.penstock.broker.engine.settings.Setting;
 import dev.penstock.broker.features.destinations.SinkTypes;
-import dev.penstock.broker.features.resources.Kind;
-import dev.penstock.broker.features.resources.Resource;
-import dev.penstock.broker.features.resources.api.Definitions;
-import dev.penstock.broker.features.resources.api.ResourceReader;
-import dev.penstock.broker.features.resources.api.ValueSource;
+import dev.penstock.broker.features.resources.Definitions;
+import dev.penstock.broker.features.resources.ResourceReader;
+import dev.penstock.broker.features.resources.ValueSource;
+import dev.penstock.broker.node.api.ResourceSections;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -36,7 +37,7 @@ import java.util.stream.Stream;
 /** A resource file whose references have been replaced by their values, with the mistakes that it has. One thread. */
 public final class ResourceFile {
 
-    static final Definitions DEFINITIONS = new Definitions(SinkTypes.ALL);
+    static final Definitions DEFINITIONS = ResourceSections.definitions(SinkTypes.ALL);
 
     private static final String REFERENCE = "{env: NAME} or {file: PATH}";
 

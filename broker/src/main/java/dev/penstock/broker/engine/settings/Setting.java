@@ -7,6 +7,8 @@ import dev.penstock.storage.model.TaggedFields;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -39,6 +41,15 @@ public record Setting<T>(
 
     static <T> Setting<T> released(String name, ValueType<T> type, String description) {
         return tagged(0, 1, name, type, description);
+    }
+
+    @SafeVarargs
+    public static List<Setting<?>> joined(List<Setting<?>>... lists) {
+        List<Setting<?>> all = new ArrayList<>();
+        for (List<Setting<?>> list : lists) {
+            all.addAll(list);
+        }
+        return List.copyOf(all);
     }
 
     public Setting<T> byDefault(T value) {

@@ -2,6 +2,10 @@ package dev.penstock.broker.features.resources;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.broker.engine.resources.Change;
+import dev.penstock.broker.engine.resources.Kind;
+import dev.penstock.broker.engine.resources.Problem;
+import dev.penstock.broker.engine.resources.Resource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -46,9 +50,9 @@ public final class Planner {
                 .toList();
         if (prune) {
             // Deletions come last, so that a run that fails earlier has deleted nothing.
-            unlisted.forEach(gone -> changes.add(new Change(Change.Action.DELETE, gone, Optional.empty(), List.of())));
+            unlisted.forEach(gone -> changes.add(Change.deleting(gone)));
         }
-        return new Plan(List.copyOf(changes), prune ? List.of() : unlisted, List.copyOf(problems));
+        return new Plan(List.copyOf(changes), prune ? List.of() : unlisted, List.copyOf(problems), List.of());
     }
 
     private static Optional<Change> change(Resource wanted, Optional<Resource> before) {
@@ -81,7 +85,7 @@ public final class Planner {
         for (String name : new TreeSet<>(wanted.secrets())) {
             fill(members, stored, name, wanted.key() + "." + name, problems);
         }
-        return new Resource(wanted.kind(), wanted.key(), members, wanted.secrets());
+        return new Resource(wanted.kind(), wanted.key(), members, wanted.secrets(), wanted.named());
     }
 
     private static void fill(ObjectNode members, JsonNode stored, String name, String key, List<Problem> problems) {

@@ -12,7 +12,12 @@ public final class GroupNames {
     private GroupNames() {}
 
     public static String checked(String name, String what) {
-        return checked(name, what, NAME.matcher(name).matches());
+        return checked(name, what, isValid(name));
+    }
+
+    /** Returns whether a stream or a source can have this name. */
+    public static boolean isValid(String name) {
+        return NAME.matcher(name).matches();
     }
 
     private static String checked(String name, String what, boolean valid) {

@@ -2,18 +2,19 @@ package dev.penstock.broker.features.resources.api;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.broker.engine.resources.Change;
+import dev.penstock.broker.engine.resources.Kind;
+import dev.penstock.broker.engine.resources.Member;
+import dev.penstock.broker.engine.resources.Problem;
+import dev.penstock.broker.engine.resources.Resource;
 import dev.penstock.broker.engine.settings.Setting;
-import dev.penstock.broker.features.resources.Change;
-import dev.penstock.broker.features.resources.Effects;
-import dev.penstock.broker.features.resources.Kind;
+import dev.penstock.broker.features.resources.ClusterResources;
 import dev.penstock.broker.features.resources.Plan;
-import dev.penstock.broker.features.resources.Problem;
-import dev.penstock.broker.features.resources.Resource;
 import java.util.List;
 import java.util.Optional;
 
 /** Writes resources and plans as JSON, without their secrets. Thread-safe. */
-record ResourceResponses(Definitions definitions) {
+record ResourceResponses(ClusterResources cluster) {
 
     ObjectNode document(List<Resource> resources) {
         ObjectNode document = Member.object();
@@ -28,8 +29,7 @@ record ResourceResponses(Definitions definitions) {
         return document;
     }
 
-    ObjectNode plan(CheckedPlan checked) {
-        Plan plan = checked.plan();
+    ObjectNode plan(Plan plan) {
         ObjectNode json = Member.object();
         ArrayNode changes = json.putArray("changes");
         ArrayNode unlisted = json.putArray("unlisted");
@@ -39,7 +39,7 @@ record ResourceResponses(Definitions definitions) {
             plan.unlisted().forEach(resource -> unlisted.add(resource.toString()));
         }
         write(json.putArray("problems"), plan.problems());
-        write(json.putArray("warnings"), checked.warnings());
+        write(json.putArray("warnings"), plan.warnings());
         return json;
     }
 
@@ -67,11 +67,11 @@ record ResourceResponses(Definitions definitions) {
                 }
             }
         }
-        json.set("effects", Member.array(Effects.of(change)));
+        json.set("effects", Member.array(cluster.effects(change)));
     }
 
     private List<String> withoutDefaults(Resource resource) {
-        return definitions.of(resource.kind(), resource.members()).stream()
+        return cluster.definitions().of(resource.kind(), resource.members()).stream()
                 .filter(setting -> !setting.defaultJson()
                         .equals(Optional.ofNullable(resource.members().get(setting.name()))))
                 .map(Setting::name)

@@ -1,15 +1,15 @@
 package dev.penstock.broker.features.resources.api;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.broker.base.ports.AppliedState;
 import dev.penstock.broker.base.ports.DaemonThreads;
 import dev.penstock.broker.base.ports.ErrorCode;
 import dev.penstock.broker.base.ports.Refused;
-import dev.penstock.broker.features.resources.Change;
-import dev.penstock.broker.features.resources.Kind;
+import dev.penstock.broker.engine.resources.Change;
+import dev.penstock.broker.engine.resources.Problem;
+import dev.penstock.broker.features.resources.ClusterResources;
 import dev.penstock.broker.features.resources.Plan;
-import dev.penstock.broker.features.resources.Planner;
-import dev.penstock.broker.features.resources.Problem;
-import dev.penstock.broker.features.resources.Resource;
+import dev.penstock.broker.features.resources.Refusals;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.JsonMembers;
@@ -27,7 +27,6 @@ import dev.penstock.replicator.postgres.ClusterPaused;
 import dev.penstock.storage.machine.MachineView;
 import java.net.InetAddress;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -36,6 +35,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -56,9 +57,10 @@ public final class ResourceRoutes {
 
     private static final long POLL_MILLIS = 20;
 
-    private final ResourcePorts ports;
+    private final Supplier<ClusterResources> resources;
+    private final AppliedState state;
+    private final IntSupplier formedAtLevel;
     private final AuditTrail trail;
-    private final ResourceResponses responses;
 
     /** The thread ends when it is idle, so there is nothing to close. */
     private final Executor thread = new ThreadPoolExecutor(
@@ -72,14 +74,18 @@ public final class ResourceRoutes {
                 throw new HttpFailure(ErrorCode.OVERLOADED, "too many plans are waiting; repeat the request");
             });
 
-    private ResourceRoutes(ResourcePorts ports, AuditTrail trail) {
-        this.ports = ports;
+    private ResourceRoutes(
+            Supplier<ClusterResources> resources, AppliedState state, IntSupplier formedAtLevel, AuditTrail trail) {
+        this.resources = resources;
+        this.state = state;
+        this.formedAtLevel = formedAtLevel;
         this.trail = trail;
-        this.responses = new ResourceResponses(ports.definitions());
     }
 
-    public static List<Route> of(ResourcePorts ports, AuditTrail trail) {
-        ResourceRoutes routes = new ResourceRoutes(ports, trail);
+    /** @param resources is called for each request, so that a node starts without the definitions */
+    public static List<Route> of(
+            Supplier<ClusterResources> resources, AppliedState state, IntSupplier formedAtLevel, AuditTrail trail) {
+        ResourceRoutes routes = new ResourceRoutes(resources, state, formedAtLevel, trail);
         return List.of(
                 routes.route("GET", "/v1/resources", exchange -> routes.export())
                         .onLeader(Route.Repeat.SAFE)
@@ -100,20 +106,20 @@ public final class ResourceRoutes {
             exchange.request().onlyQuery();
             return CompletableFuture.supplyAsync(() -> handler.apply(exchange), thread)
                     .thenApply(body -> Response.of(200, Response.JSON, Json.bytes(out -> out.writeTree(body)))
-                            .withLogIndex(ports.state().appliedIndex()));
+                            .withLogIndex(state.appliedIndex()));
         });
     }
 
     private ObjectNode export() {
         awaitNewCluster();
-        return responses.document(new StoredResources(ports).all());
+        return new ResourceResponses(resources.get()).document(resources.get().all());
     }
 
     private ObjectNode plan(Exchange exchange) {
-        return responses.plan(checked(exchange, JsonMembers.ofBody(exchange.request())));
+        return new ResourceResponses(resources.get()).plan(checked(exchange, JsonMembers.ofBody(exchange.request())));
     }
 
-    private CheckedPlan checked(Exchange exchange, JsonMembers body) {
+    private Plan checked(Exchange exchange, JsonMembers body) {
         boolean prune = body.flag("prune", false);
         if (!(body.any("resources").orElse(null) instanceof ObjectNode document)) {
             throw HttpFailure.invalid("expected an object for 'resources'");
@@ -121,29 +127,16 @@ public final class ResourceRoutes {
         body.end();
         requireReady();
         boolean unattended = OwnRequests.isOwn(exchange);
-        if (unattended && ports.state().takeover().paused()) {
+        if (unattended && state.takeover().paused()) {
             // The checks of a file connect to its databases.
             throw new HttpFailure(ErrorCode.NOT_READY, ClusterPaused.MESSAGE);
         }
-        Set<String> sources = document.path(Kind.SOURCE.section())
-                .valueStream()
-                .map(source -> source.path("name").asText())
-                .filter(name -> !name.isEmpty())
-                .collect(Collectors.toSet());
-        ResourceReader reader =
-                new ResourceReader(ports.definitions(), ports.defaultStream().with(sources));
-        List<Resource> present = new StoredResources(ports).all();
-        Plan plan = Planner.plan(reader.read(document), present, prune);
-        return new PlanChecks(
-                        new ResourceRequests(ports, reader.namedSlots(), unattended),
-                        exchange.identity().keyId(),
-                        reader.problems())
-                .check(plan, present);
+        return resources.get().plan(document, prune, exchange.identity().keyId());
     }
 
     /** A new cluster raises its feature level and stores its default retention by itself, right after its first election. */
     private void awaitNewCluster() {
-        if (ports.formedAtLevel().getAsInt() < FEATURE_LEVEL) {
+        if (formedAtLevel.getAsInt() < FEATURE_LEVEL) {
             return;
         }
         for (long waited = 0; waited < NEW_CLUSTER_WAIT_MILLIS && !hasDefaultRetention(); waited += POLL_MILLIS) {
@@ -152,14 +145,14 @@ public final class ResourceRoutes {
     }
 
     private boolean hasDefaultRetention() {
-        try (MachineView view = ports.state().openView()) {
+        try (MachineView view = state.openView()) {
             return view.defaultDiskShare().isPresent();
         }
     }
 
     private void requireReady() {
         awaitNewCluster();
-        if (!ports.state().hasFeatureLevel(FEATURE_LEVEL)) {
+        if (!state.hasFeatureLevel(FEATURE_LEVEL)) {
             throw new Refused(
                     ErrorCode.UPGRADE_UNFINISHED,
                     "resources can be planned and applied when the upgrade of the cluster is finished");
@@ -174,12 +167,12 @@ public final class ResourceRoutes {
     private ObjectNode apply(Exchange exchange) {
         JsonMembers body = JsonMembers.ofBody(exchange.request());
         boolean mayReplace = body.flag("allow_replace", false);
-        CheckedPlan checked = checked(exchange, body);
-        if (!checked.plan().problems().isEmpty()) {
+        Plan checked = checked(exchange, body);
+        if (!checked.problems().isEmpty()) {
             throw HttpFailure.invalid("nothing was applied, because of these problems:\n"
-                    + checked.plan().problems().stream().map(Problem::toString).collect(Collectors.joining("\n")));
+                    + checked.problems().stream().map(Problem::toString).collect(Collectors.joining("\n")));
         }
-        List<String> replaced = checked.plan().changes().stream()
+        List<String> replaced = checked.changes().stream()
                 .filter(change -> change.action() == Change.Action.REPLACE)
                 .map(change -> change.resource().name())
                 .toList();
@@ -190,20 +183,20 @@ public final class ResourceRoutes {
                             + String.join(", ", replaced));
         }
         write(checked, exchange);
-        return responses.plan(checked);
+        return new ResourceResponses(resources.get()).plan(checked);
     }
 
-    private void write(CheckedPlan checked, Exchange exchange) {
+    private void write(Plan checked, Exchange exchange) {
         BooleanSupplier isLate = () -> exchange.abandoned() || exchange.leftOf(WAIT_MILLIS) == 0;
-        ResourceWriter writer = new ResourceWriter(checked.requests(), isLate);
-        List<Change> changes = checked.plan().changes();
+        ClusterResources cluster = resources.get();
+        List<Change> changes = checked.changes();
         for (int made = 0; made < changes.size(); made++) {
             Change change = changes.get(made);
             try {
                 if (isLate.getAsBoolean()) {
                     throw new Refused(ErrorCode.OVERLOADED, "the time of the request is over");
                 }
-                writer.write(change);
+                cluster.write(change, isLate, OwnRequests.isOwn(exchange));
             } catch (RuntimeException failure) {
                 Refused refused = Refusals.refusal(failure);
                 throw new Refused(

@@ -3,7 +3,7 @@ package dev.penstock.broker.protocols.sequin.importer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.penstock.broker.features.resources.Problem;
+import dev.penstock.broker.engine.resources.Problem;
 import dev.penstock.broker.features.resources.VariableNames;
 import java.util.HashMap;
 import java.util.HashSet;

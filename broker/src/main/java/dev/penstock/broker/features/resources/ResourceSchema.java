@@ -1,15 +1,14 @@
-package dev.penstock.broker.features.resources.api;
+package dev.penstock.broker.features.resources;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.penstock.broker.engine.resources.Kind;
+import dev.penstock.broker.engine.resources.Member;
 import dev.penstock.broker.engine.settings.Setting;
-import dev.penstock.broker.features.destinations.types.SinkType;
-import dev.penstock.broker.features.resources.Kind;
-import dev.penstock.broker.node.api.ApiRoutes;
 import java.io.IOException;
-import java.io.InputStream;
+import java.util.Map;
 
 /** Makes the JSON Schema of a resource file from the definitions of its members. One use, one thread. */
 public final class ResourceSchema {
@@ -42,33 +41,33 @@ public final class ResourceSchema {
         this.definitions = definitions;
     }
 
-    public ObjectNode json() throws IOException {
+    /** @param components the schemas of the OpenAPI document */
+    public ObjectNode json(JsonNode components) throws IOException {
         ObjectNode root = parse(ROOT);
         for (Kind kind : Kind.values()) {
             root.withObjectProperty("properties")
                     .set(
                             kind.section(),
                             parse("type: [array, 'null']")
-                                    .set("items", kind == Kind.SINK ? sinks() : resource(kind, Member.object())));
+                                    .set(
+                                            "items",
+                                            definitions.of(kind).types().isEmpty()
+                                                    ? resource(kind, Member.object())
+                                                    : oneOfTypes(kind)));
         }
-        try (InputStream api = ApiRoutes.class.getResourceAsStream("openapi.yaml")) {
-            copyComponents(
-                    root.path("properties"),
-                    yaml.readTree(api).at("/components/schemas"),
-                    root.withObjectProperty("definitions"));
-        }
+        copyComponents(root.path("properties"), components, root.withObjectProperty("definitions"));
         return root;
     }
 
-    private ObjectNode sinks() throws IOException {
+    private ObjectNode oneOfTypes(Kind kind) throws IOException {
         ObjectNode any = Member.object();
-        for (SinkType type : definitions.sinkTypes()) {
-            ObjectNode sink = resource(Kind.SINK, Member.object().put("type", type.name()));
-            sink.withObjectProperty("properties")
+        for (Map.Entry<String, String> type : definitions.of(kind).types().entrySet()) {
+            ObjectNode ofType = resource(kind, Member.object().put("type", type.getKey()));
+            ofType.withObjectProperty("properties")
                     .putObject("type")
-                    .put("const", type.name())
-                    .put("description", type.description());
-            any.withArrayProperty("oneOf").add(sink);
+                    .put("const", type.getKey())
+                    .put("description", type.getValue());
+            any.withArrayProperty("oneOf").add(ofType);
         }
         return any;
     }

@@ -1,4 +1,4 @@
-package dev.penstock.broker.features.resources;
+package dev.penstock.broker.engine.resources;
 
 /**
  * A reason why a file cannot be applied.

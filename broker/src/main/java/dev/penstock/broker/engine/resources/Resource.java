@@ -1,8 +1,9 @@
-package dev.penstock.broker.features.resources;
+package dev.penstock.broker.engine.resources;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -11,8 +12,9 @@ import java.util.Set;
  * @param key its place in the file, such as {@code groups[0]}; empty for one of the cluster
  * @param members all members that have a value or a default, written so that equal values are equal JSON
  * @param secrets the names of the members that are never shown
+ * @param named the names of the members that the file has, in contrast to defaults
  */
-public record Resource(Kind kind, String key, ObjectNode members, Set<String> secrets) {
+public record Resource(Kind kind, String key, ObjectNode members, Set<String> secrets, Set<String> named) {
 
     /** Stands for a secret that the cluster has, as in the responses about sinks. */
     public static final JsonNode STORED = BooleanNode.TRUE;
@@ -33,6 +35,11 @@ public record Resource(Kind kind, String key, ObjectNode members, Set<String> se
     /** Returns the empty text if the member is missing. */
     public String text(String member) {
         return members.path(member).asText("");
+    }
+
+    /** Returns the items of a list, and none if the member is missing. */
+    public List<String> texts(String member) {
+        return members.path(member).valueStream().map(JsonNode::asText).toList();
     }
 
     /** Returns the member with {@link #STORED} in place of each secret. */

@@ -1,20 +1,17 @@
-package dev.penstock.broker.features.resources.api;
+package dev.penstock.broker.features.resources;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.broker.base.ports.DefaultStream;
 import dev.penstock.broker.base.text.DidYouMean;
 import dev.penstock.broker.base.text.Excerpt;
+import dev.penstock.broker.engine.resources.Kind;
+import dev.penstock.broker.engine.resources.Member;
+import dev.penstock.broker.engine.resources.Problem;
+import dev.penstock.broker.engine.resources.Resource;
 import dev.penstock.broker.engine.settings.Setting;
 import dev.penstock.broker.engine.settings.ValueType;
-import dev.penstock.broker.features.resources.Kind;
-import dev.penstock.broker.features.resources.Problem;
-import dev.penstock.broker.features.resources.Resource;
-import dev.penstock.broker.features.sources.SourceSetups;
-import dev.penstock.broker.http.route.GroupNames;
-import dev.penstock.storage.model.GroupName;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,10 +27,16 @@ public final class ResourceReader {
     /** Twice the default of {@code limits.groups}. The leader has the whole plan in its heap. */
     private static final int MAX_RESOURCES = 20_000;
 
+    /** The keys within those members whose parts can be checked one by one. */
+    private static final Map<String, List<String>> PARTS = Map.of(
+            "filter",
+            List.of("tables", "actions", "where"),
+            "retention",
+            List.of("time", "bytes", "hold_bytes", "disk_share"));
+
     private final Definitions definitions;
     private final String defaultStream;
     private final List<Problem> problems = new ArrayList<>();
-    private final Set<String> namedSlots = new HashSet<>();
 
     ResourceReader(Definitions definitions, String defaultStream) {
         this.definitions = definitions;
@@ -48,11 +51,6 @@ public final class ResourceReader {
 
     List<Problem> problems() {
         return List.copyOf(problems);
-    }
-
-    /** Returns the sources whose slot the document names. Only these may adopt a slot that exists. */
-    Set<String> namedSlots() {
-        return Set.copyOf(namedSlots);
     }
 
     /** Returns the resources that have a valid name, without their invalid members. */
@@ -95,16 +93,27 @@ public final class ResourceReader {
 
     private Resource resource(Kind kind, String key, ObjectNode given) {
         List<Setting<?>> settings = definitions.of(kind, given);
-        if (kind != Kind.SINK || definitions.typeOf(given).isPresent()) {
+        Map<String, String> types = definitions.of(kind).types();
+        if (types.isEmpty() || types.containsKey(given.path("type").asText())) {
             reportUnknown(given, settings.stream().map(Setting::name).toList(), key + ".");
         }
-        addDefaults(kind, given);
-        return complete(kind, key, settings, setting -> value(setting, given, key + "." + setting.name()));
+        Set<String> named =
+                settings.stream().map(Setting::name).filter(given::hasNonNull).collect(Collectors.toSet());
+        definitions.of(kind).defaults(given, defaultStream).forEach((name, value) -> {
+            if (!named.contains(name)) {
+                given.put(name, value);
+            }
+        });
+        return complete(kind, key, settings, named, setting -> value(setting, given, key + "." + setting.name()));
     }
 
     /** Returns the resource that has these values, and else the defaults. */
     static Resource complete(
-            Kind kind, String key, List<Setting<?>> settings, Function<Setting<?>, Optional<JsonNode>> values) {
+            Kind kind,
+            String key,
+            List<Setting<?>> settings,
+            Set<String> named,
+            Function<Setting<?>, Optional<JsonNode>> values) {
         ObjectNode members = Member.object();
         for (Setting<?> setting : settings) {
             values.apply(setting).or(setting::defaultJson).ifPresent(value -> members.set(setting.name(), value));
@@ -113,27 +122,8 @@ public final class ResourceReader {
                 kind,
                 key,
                 members,
-                settings.stream().filter(Setting::isSecret).map(Setting::name).collect(Collectors.toSet()));
-    }
-
-    /** Adds the defaults that depend on the cluster or on other members. */
-    private void addDefaults(Kind kind, ObjectNode given) {
-        String name = given.path("name").asText();
-        if (kind.isGroup() && !given.hasNonNull("stream")) {
-            given.put("stream", defaultStream);
-        }
-        if (kind.isGroup() && !given.hasNonNull("ordering")) {
-            boolean ordered = kind == Kind.SINK
-                    || GroupName.isFifo(name)
-                    || given.path("mode").asText().equals("rows");
-            given.put("ordering", ordered ? "key" : "none");
-        }
-        if (kind == Kind.SOURCE && given.hasNonNull("slot")) {
-            namedSlots.add(name);
-        } else if (kind == Kind.SOURCE
-                && Refusals.of(() -> GroupNames.checked(name, "source")).isEmpty()) {
-            given.put("slot", SourceSetups.defaultSlot(name));
-        }
+                settings.stream().filter(Setting::isSecret).map(Setting::name).collect(Collectors.toSet()),
+                named);
     }
 
     private Optional<JsonNode> value(Setting<?> setting, ObjectNode given, String key) {
@@ -159,7 +149,7 @@ public final class ResourceReader {
     private void report(Setting<?> setting, JsonNode value, String key, String message) {
         int before = problems.size();
         if (setting.type().argument() == ValueType.Argument.JSON && value.isObject()) {
-            List<String> known = Definitions.PARTS.get(setting.name());
+            List<String> known = PARTS.get(setting.name());
             if (known != null) {
                 reportUnknown(value, known, key + ".");
             }

@@ -1,14 +1,13 @@
-package dev.penstock.broker.features.resources.api;
+package dev.penstock.broker.features.resources;
 
 import dev.penstock.broker.base.ports.ErrorCode;
 import dev.penstock.broker.base.ports.Refused;
 import dev.penstock.broker.http.HttpFailure;
-import dev.penstock.broker.protocols.sqs.SqsFailure;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 
 /** Turns the exceptions of the API's parsers and services into messages. Stateless. */
-final class Refusals {
+public final class Refusals {
 
     private Refusals() {}
 
@@ -27,7 +26,7 @@ final class Refusals {
     }
 
     /** Throws the failure again if it is no refusal. */
-    static Refused refusal(RuntimeException failure) {
+    public static Refused refusal(RuntimeException failure) {
         Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
         if (cause instanceof Refused refused) {
             return refused;
@@ -35,7 +34,7 @@ final class Refusals {
         if (cause instanceof HttpFailure http) {
             return new Refused(http.code(), http.detail());
         }
-        if (cause instanceof IllegalArgumentException || cause instanceof SqsFailure) {
+        if (cause instanceof IllegalArgumentException) {
             return new Refused(ErrorCode.INVALID_REQUEST, String.valueOf(cause.getMessage()));
         }
         throw failure;

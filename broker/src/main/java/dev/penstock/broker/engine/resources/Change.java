@@ -1,9 +1,11 @@
-package dev.penstock.broker.features.resources;
+package dev.penstock.broker.engine.resources;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * One step of a plan.
@@ -26,6 +28,10 @@ public record Change(Action action, Resource resource, Optional<Resource> before
         }
     }
 
+    public static Change deleting(Resource resource) {
+        return new Change(Action.DELETE, resource, Optional.empty(), List.of());
+    }
+
     public boolean creates() {
         return action == Action.CREATE || action == Action.REPLACE;
     }
@@ -40,6 +46,28 @@ public record Change(Action action, Resource resource, Optional<Resource> before
         ObjectNode patch = resource.members().objectNode();
         members.forEach(name -> patch.set(name, resource.members().get(name)));
         return patch;
+    }
+
+    /** Returns the texts of a member that is an object, with an empty text for each that an update removes. */
+    public Map<String, String> replacing(String member) {
+        Map<String, String> texts = Member.texts(resource.members().path(member));
+        if (!creates()) {
+            before.orElseThrow()
+                    .members()
+                    .path(member)
+                    .fieldNames()
+                    .forEachRemaining(name -> texts.putIfAbsent(name, ""));
+        }
+        return texts;
+    }
+
+    /** Returns the effect of each member that differs. The function returns an empty text for a member without one. */
+    public List<String> effectsOfMembers(UnaryOperator<String> effect) {
+        return members.stream()
+                .map(effect)
+                .filter(text -> !text.isEmpty())
+                .distinct()
+                .toList();
     }
 
     @Override

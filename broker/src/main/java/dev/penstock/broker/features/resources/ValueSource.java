@@ -1,4 +1,4 @@
-package dev.penstock.broker.features.resources.api;
+package dev.penstock.broker.features.resources;
 
 import dev.penstock.broker.engine.settings.Setting;
 import dev.penstock.broker.engine.settings.ValueType;

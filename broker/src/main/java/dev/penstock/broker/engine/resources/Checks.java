@@ -1,0 +1,21 @@
+package dev.penstock.broker.engine.resources;
+
+import java.util.List;
+import java.util.Optional;
+
+/** Collects the problems and warnings of one resource of a plan. An empty {@code member} stands for the whole resource. */
+public interface Checks {
+
+    void require(boolean valid, String member, String problem);
+
+    /** Records the refusal that the check throws, and goes on. */
+    void attempt(String member, Runnable check);
+
+    void warn(List<String> warnings);
+
+    /** Returns a resource as it will be before the plan's deletions. */
+    Optional<Resource> find(Kind kind, String name);
+
+    /** Runs a slow preparation unless another resource of the plan has run one with this key. */
+    void once(String key, Runnable preparation);
+}

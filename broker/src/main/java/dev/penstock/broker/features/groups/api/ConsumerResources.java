@@ -1,0 +1,301 @@
+package dev.penstock.broker.features.groups.api;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.broker.base.ports.AppliedState;
+import dev.penstock.broker.base.ports.ErrorCode;
+import dev.penstock.broker.base.ports.Refused;
+import dev.penstock.broker.base.text.DurationText;
+import dev.penstock.broker.engine.planning.PulseMark;
+import dev.penstock.broker.engine.resources.Change;
+import dev.penstock.broker.engine.resources.Checks;
+import dev.penstock.broker.engine.resources.Kind;
+import dev.penstock.broker.engine.resources.Member;
+import dev.penstock.broker.engine.resources.Resource;
+import dev.penstock.broker.engine.resources.ResourceStore;
+import dev.penstock.broker.engine.resources.StoredValues;
+import dev.penstock.broker.engine.settings.GroupSettings;
+import dev.penstock.broker.engine.settings.SettingValues;
+import dev.penstock.broker.expressions.ValueExpression;
+import dev.penstock.broker.expressions.transforms.Transform;
+import dev.penstock.broker.features.sources.BackfillService;
+import dev.penstock.broker.features.sources.api.SourceResources;
+import dev.penstock.broker.features.sources.warnings.Warning;
+import dev.penstock.broker.features.streams.api.FilterMembers;
+import dev.penstock.broker.features.streams.api.StartPositions;
+import dev.penstock.broker.features.streams.api.TransformMembers;
+import dev.penstock.broker.http.JsonMembers;
+import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.EventFilter;
+import dev.penstock.storage.model.GroupChange;
+import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.GroupName;
+import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.StartPosition;
+import dev.penstock.storage.model.StreamState;
+import dev.penstock.storage.model.TaggedFields;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** Reads, checks and writes what the groups, queues, webhooks and sinks of a resource file have in common. */
+public record ConsumerResources(
+        AppliedState state, BackfillService backfills, SourceResources sources, StoredValues values) {
+
+    /** Adds the members that only one kind of consumer has. */
+    public interface OwnMembers {
+        void add(ObjectNode members, MachineView view, GroupState group);
+    }
+
+    /** Returns the members of the consumers of one kind, without the cursors of Prisma Pulse. */
+    public List<ObjectNode> read(Kind kind, OwnMembers own) {
+        List<ObjectNode> all = new ArrayList<>();
+        try (MachineView view = state.openView()) {
+            for (GroupState group : view.groups()) {
+                if (kindOf(view, group) == kind && !PulseMark.isOn(view, group)) {
+                    ObjectNode members = members(view, group);
+                    own.add(members, view, group);
+                    all.add(members);
+                }
+            }
+        }
+        return all;
+    }
+
+    private static Kind kindOf(MachineView view, GroupState group) {
+        if (view.webhook(group).isPresent()) {
+            return Kind.WEBHOOK;
+        }
+        if (group.config().isSink()) {
+            return Kind.SINK;
+        }
+        return group.config().queue().isPresent() ? Kind.QUEUE : Kind.GROUP;
+    }
+
+    private ObjectNode members(MachineView view, GroupState group) {
+        GroupConfig config = group.config();
+        ObjectNode members = Member.object()
+                .put("name", group.name())
+                .put("stream", view.stream(group.streamId()).orElseThrow().name())
+                .put("ordering", config.ordering() == GroupConfig.Ordering.KEY ? "key" : "none")
+                // An offset or an LSN would mean nothing in a cluster that is built from the file.
+                .put("start", group.requestedStart() instanceof StartPosition.Earliest ? "earliest" : "latest")
+                .put("delay", DurationText.ofMillis(config.delayMillis()));
+        members.setAll(GroupSettings.shown(config));
+        members.set("filter", ConsumerDefinition.filter(config.filter()));
+        members.set("key_columns", ConsumerDefinition.keyColumns(config.keyColumns()));
+        values.putSettings(members, GroupSettings.FURTHER, GroupSettings.owner(group.name()), config.settings());
+        return members;
+    }
+
+    public GroupConfig config(Resource group) {
+        return CreateGroup.config(JsonMembers.of(group.members()), values.codec(), group.name());
+    }
+
+    /** Returns the change of the filter and of the settings that every group has. */
+    public GroupChange change(Change update) {
+        return change(update, own -> {});
+    }
+
+    GroupChange change(Change update, Consumer<GroupChange.Builder> own) {
+        Resource group = update.resource();
+        SettingValues given = SettingValues.read(GroupSettings.ALL, update.patch());
+        GroupChange.Builder change = GroupSettings.releasedChange(given);
+        if (update.sets("filter")) {
+            change.filter(FilterMembers.of(JsonMembers.of(group.members())));
+        }
+        own.accept(change);
+        return change.build()
+                .withSettings(values.codec().change(given, GroupSettings.owner(group.name()), TaggedFields.NONE));
+    }
+
+    public void check(Change change, GroupConfig config, Checks checks) {
+        Resource group = change.resource();
+        String stream = group.text("stream");
+        boolean ordered = config.ordering() == GroupConfig.Ordering.KEY;
+        checks.once(
+                "publication " + stream,
+                () -> backfills.filterCheck().refresh(stream).join());
+        checks.require(ordered || config.keyColumns().isEmpty(), "key_columns", "expected 'ordering: key' with it");
+        checks.attempt("transform", () -> requireNames(change, config));
+        if (change.creates()) {
+            checkName(group, ordered, checks);
+            checkStart(group, config.filter(), checks);
+        }
+        if (change.sets("dead_letter_group") && !config.deadLetterGroup().isEmpty()) {
+            checkDeadLetterGroup(group, config.deadLetterGroup(), checks);
+        }
+    }
+
+    /** @param expressions those of a destination, by the names of their settings */
+    public List<String> warnings(Resource group, GroupConfig config, Map<String, ValueExpression> expressions) {
+        return Warning.texts(backfills
+                .filterCheck()
+                .warnings(config, GroupSettings.transformOf(config), expressions, group.text("stream")));
+    }
+
+    /** @param ofOwnMembers the effect of an update of each further member that has one */
+    public static List<String> effects(Change change, Map<String, String> ofOwnMembers) {
+        Resource group = change.resource();
+        return switch (change.action()) {
+            case CREATE, REPLACE -> effectsOfCreation(group);
+            case UPDATE ->
+                change.effectsOfMembers(member -> member.equals("filter")
+                        ? "It keeps its position, so it does not get earlier events that only the new filter selects."
+                        : ofOwnMembers.getOrDefault(member, ""));
+            case DELETE ->
+                List.of("The " + group.kind().word()
+                        + " loses its position, its unacknowledged messages and its dead letters.");
+        };
+    }
+
+    private static List<String> effectsOfCreation(Resource resource) {
+        List<String> effects = new ArrayList<>();
+        ObjectNode members = resource.members();
+
+        if (members.has("start")) {
+            effects.add(
+                    switch (resource.text("start")) {
+                        case "latest" -> "It gets the events that are stored after its creation.";
+                        case "earliest" -> "It begins with the oldest stored event.";
+                        default -> "It begins at " + members.path("start") + ".";
+                    });
+        }
+        if (members.path("exclusive_backfill").asBoolean()) {
+            effects.add("It alone gets the existing rows of its tables.");
+        } else if (members.path("backfill").asBoolean()) {
+            effects.add("It gets the existing rows of its tables, and so does every other group that selects them.");
+        }
+
+        return effects;
+    }
+
+    /** Waits for the source, deletes the consumer that is replaced, calls {@code create}, and starts the backfill. */
+    public void create(
+            Change change,
+            GroupConfig config,
+            ResourceStore.Run run,
+            Function<StartPosition, CompletableFuture<?>> create) {
+        Resource group = change.resource();
+        String stream = group.text("stream");
+        GroupBackfill.Wanted backfill = backfill(group);
+        boolean copiesRows = backfill != GroupBackfill.Wanted.NONE;
+        sources.await(
+                stream,
+                copiesRows
+                        || !GroupSettings.transformOf(config).columns().rules().isEmpty(),
+                run);
+        // The plan could not check the names if the source is new.
+        requireNames(change, config);
+        List<String> tables = copiesRows
+                ? GroupBackfill.tables(
+                        backfills, stream, config.filter(), group.kind().word())
+                : List.of();
+        change.before().ifPresent(run.delete());
+        create.apply(start(group)).join();
+        if (copiesRows) {
+            startBackfill(new GroupBackfill(
+                    backfills, group.name(), stream, tables, backfill == GroupBackfill.Wanted.EXCLUSIVE));
+        }
+    }
+
+    /** No failure here is temporary, because a repeated request would find the group and report success. */
+    private static void startBackfill(GroupBackfill backfill) {
+        try {
+            backfill.start(Long.MAX_VALUE).join();
+        } catch (RuntimeException failure) {
+            Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
+            throw new Refused(
+                    ErrorCode.BACKFILL_CHANGED,
+                    "it was created, but you must start its backfill with 'penstock backfill start': "
+                            + cause.getMessage());
+        }
+    }
+
+    private static StartPosition start(Resource group) {
+        return group.members().has("start")
+                ? StartPositions.parse(group.members().path("start"), "start")
+                : new StartPosition.Latest();
+    }
+
+    private static GroupBackfill.Wanted backfill(Resource group) {
+        return GroupBackfill.Wanted.read(JsonMembers.of(group.members()));
+    }
+
+    /** Refuses a new transform that names a table or a column wrongly, because a misspelt mask would hide nothing. */
+    private void requireNames(Change change, GroupConfig config) {
+        Transform transform = GroupSettings.transformOf(config);
+        if (change.sets("transform") && !transform.isNone()) {
+            TransformMembers.requireNames(
+                    backfills.filterCheck(),
+                    transform,
+                    config.filter(),
+                    change.resource().text("stream"));
+        }
+    }
+
+    private void checkName(Resource group, boolean ordered, Checks checks) {
+        checks.require(GroupName.isValid(group.name(), ordered), "name", "expected " + GroupName.RULE);
+        checks.require(
+                inView(view -> view.group(group.name()).filter(known -> PulseMark.isOn(view, known)))
+                        .isEmpty(),
+                "name",
+                "a stream of Prisma Pulse has this name; choose another one");
+        String queue = GroupName.queueOf(group.name(), ordered);
+        for (String name : GroupName.ofQueue(queue)) {
+            checks.find(Kind.GROUP, name)
+                    .filter(twin ->
+                            !name.equals(group.name()) && twin.text("ordering").equals(group.text("ordering")))
+                    .ifPresent(twin ->
+                            checks.require(false, "name", "the " + twin + " already is the SQS queue " + queue));
+        }
+    }
+
+    private void checkStart(Resource group, EventFilter filter, Checks checks) {
+        if (start(group) instanceof StartPosition.AtOffset at) {
+            Optional<StreamState> stream = inView(view -> view.stream(group.text("stream")));
+            long earliest = stream.map(of -> of.shown(of.earliest())).orElse(0L);
+            long end = stream.map(of -> of.shown(of.end())).orElse(0L);
+            checks.require(
+                    at.offset() >= earliest && at.offset() <= end,
+                    "start",
+                    "expected an offset from " + earliest + " to " + end);
+            checks.require(
+                    stream.filter(of -> of.numbering().isAbandoned(at.offset())).isEmpty(),
+                    "start",
+                    "the offset is of a history that a restore has abandoned");
+        }
+        checks.require(
+                backfill(group) == GroupBackfill.Wanted.NONE
+                        || filter.actions().isEmpty()
+                        || filter.actions().contains("read"),
+                "filter.actions",
+                "expected read among them, because the rows of a backfill have this action");
+    }
+
+    private void checkDeadLetterGroup(Resource group, String name, Checks checks) {
+        Optional<Resource> target = checks.find(Kind.GROUP, name)
+                .filter(found -> found.text("stream").equals(group.text("stream"))
+                        && found.text("ordering").equals(group.text("ordering")));
+        if (target.isEmpty()) {
+            checks.warn(List.of(
+                    "there is no group '" + name + "' of the same stream and ordering, so dead letters are kept"));
+        } else {
+            checks.require(
+                    RedriveAllowPolicy.allowsGroup(
+                            Member.texts(target.get().members().path("attributes")), group.name()),
+                    "dead_letter_group",
+                    "the RedriveAllowPolicy of '" + name + "' does not allow this group");
+        }
+    }
+
+    private <T> T inView(Function<MachineView, T> reader) {
+        try (MachineView view = state.openView()) {
+            return reader.apply(view);
+        }
+    }
+}

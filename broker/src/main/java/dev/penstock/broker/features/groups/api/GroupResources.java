@@ -1,0 +1,164 @@
+package dev.penstock.broker.features.groups.api;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.broker.base.text.DurationText;
+import dev.penstock.broker.engine.planning.PulseMark;
+import dev.penstock.broker.engine.resources.Change;
+import dev.penstock.broker.engine.resources.Checks;
+import dev.penstock.broker.engine.resources.Kind;
+import dev.penstock.broker.engine.resources.Member;
+import dev.penstock.broker.engine.resources.Resource;
+import dev.penstock.broker.engine.resources.ResourceDefinition;
+import dev.penstock.broker.engine.resources.ResourceStore;
+import dev.penstock.broker.engine.settings.GroupSettings;
+import dev.penstock.broker.engine.settings.Setting;
+import dev.penstock.broker.engine.settings.SettingValues;
+import dev.penstock.broker.engine.settings.ValueType;
+import dev.penstock.broker.features.groups.GroupService;
+import dev.penstock.storage.model.GroupChange;
+import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.GroupParts;
+import dev.penstock.storage.model.QueueConfig;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+
+/** The section {@code groups} or {@code queues} of a resource file. */
+public record GroupResources(Kind kind, GroupService groups, ConsumerResources consumers, SqsRules sqs)
+        implements ResourceStore {
+
+    private static final Setting<Integer> MESSAGE_SIZE = Member.of(
+                    "maximum_message_size",
+                    ValueType.integer(QueueConfig.MIN_MESSAGE_BYTES, QueueConfig.MAX_MESSAGE_BYTES),
+                    "The limit of a message, in bytes.")
+            .byDefault(QueueConfig.defaults().maxMessageBytes());
+    private static final Setting<Long> MESSAGE_RETENTION = Member.of(
+                    "message_retention",
+                    ValueType.duration(QueueConfig.MIN_RETENTION_MILLIS, QueueConfig.MAX_RETENTION_MILLIS),
+                    "The age at which a message leaves the queue.")
+            .byDefault(QueueConfig.defaults().retentionMillis());
+    private static final Setting<Boolean> DEDUPLICATION = Member.of(
+                    "content_based_deduplication",
+                    ValueType.flag(),
+                    "Whether a FIFO queue deduplicates messages by their bodies.")
+            .byDefault(false);
+    private static final List<Setting<?>> OF_QUEUE = List.of(MESSAGE_SIZE, MESSAGE_RETENTION, DEDUPLICATION);
+
+    public static ResourceDefinition definition(Kind kind, SqsRules sqs) {
+        List<Setting<?>> ofSqs = List.of(
+                Member.of(
+                                "receive_wait",
+                                ValueType.duration(sqs.maxWaitMillis()),
+                                "The wait of an SQS receive that names none.")
+                        .byDefault(0L),
+                Member.of("tags", Member.map(sqs.tags()), "The tags of the SQS queue.")
+                        .byDefault(Member.object()),
+                Member.of(
+                                "attributes",
+                                Member.map(given -> sqs.attributes().apply(given, true)),
+                                "The attributes of SQS that have no member, such as RedriveAllowPolicy.")
+                        .byDefault(Member.object()));
+        return new ConsumerDefinition(
+                kind == Kind.QUEUE
+                        ? Setting.joined(ConsumerDefinition.IDENTITY, GroupSettings.ALL, OF_QUEUE, ofSqs)
+                        : Setting.joined(
+                                ConsumerDefinition.IDENTITY, ConsumerDefinition.SELECTION, GroupSettings.ALL, ofSqs));
+    }
+
+    @Override
+    public List<ObjectNode> read() {
+        return consumers.read(kind, (members, view, group) -> {
+            members.put("receive_wait", DurationText.ofMillis(group.config().receiveWaitMillis()));
+            members.set("tags", Member.object(view.tags(group)));
+            members.set("attributes", Member.object(view.attributes(group)));
+            group.config()
+                    .queue()
+                    .ifPresent(queue -> members.put(MESSAGE_SIZE.name(), queue.maxMessageBytes())
+                            .put(MESSAGE_RETENTION.name(), DurationText.ofMillis(queue.retentionMillis()))
+                            .put(DEDUPLICATION.name(), queue.contentBasedDeduplication()));
+        });
+    }
+
+    @Override
+    public void check(Change change, Checks checks) {
+        Resource group = change.resource();
+        GroupConfig config = config(group);
+        boolean ordered = config.ordering() == GroupConfig.Ordering.KEY;
+        consumers.check(change, config, checks);
+        checks.attempt("attributes", () -> {
+            var unused = sqs.attributes().apply(texts(group, "attributes"), ordered);
+        });
+        if (kind == Kind.QUEUE) {
+            checks.require(
+                    config.mode() == GroupConfig.Mode.CHANGES, "mode", "expected changes, because a queue has no rows");
+            checks.require(
+                    ordered || !config.queue().orElseThrow().contentBasedDeduplication(),
+                    DEDUPLICATION.name(),
+                    "expected 'ordering: key' with it");
+        } else {
+            checks.require(
+                    !change.sets("tags") || !group.members().path("tags").has(PulseMark.TAG),
+                    "tags",
+                    "the tag " + PulseMark.TAG + " is reserved for the streams of Prisma Pulse");
+            checks.warn(consumers.warnings(group, config, Map.of()));
+        }
+    }
+
+    @Override
+    public List<String> effects(Change change) {
+        return ConsumerResources.effects(
+                change, Map.of(MESSAGE_RETENTION.name(), "Messages that are older than this leave the queue."));
+    }
+
+    @Override
+    public void write(Change change, Run run) {
+        Resource group = change.resource();
+        SortedMap<String, String> tags = texts(group, "tags");
+        GroupParts attributes = GroupParts.ofAttributes(change.replacing("attributes"));
+        if (change.creates()) {
+            GroupConfig config = config(group);
+            consumers.create(
+                    change,
+                    config,
+                    run,
+                    start -> groups.create(group.name(), group.text("stream"), start, config, tags, attributes));
+            return;
+        }
+        GroupChange update = consumers.change(change, own -> {
+            setSqsMembers(own, group);
+            if (change.sets("tags")) {
+                own.tags(tags)
+                        .removedTags(change.replacing("tags").keySet().stream()
+                                .filter(tag -> !tags.containsKey(tag))
+                                .toList());
+            }
+        });
+        groups.update(group.name(), update, stored -> attributes).join();
+    }
+
+    @Override
+    public void delete(Resource group) {
+        groups.delete(group.name()).join();
+    }
+
+    private GroupConfig config(Resource group) {
+        GroupChange.Builder change = new GroupChange.Builder();
+        setSqsMembers(change, group);
+        return change.build().applyTo(consumers.config(group));
+    }
+
+    private void setSqsMembers(GroupChange.Builder change, Resource group) {
+        change.receiveWaitMillis(DurationText.parse(group.text("receive_wait")).toMillis());
+        if (kind == Kind.QUEUE) {
+            SettingValues queue = SettingValues.read(OF_QUEUE, group.members());
+            change.queue(new QueueConfig(
+                    queue.get(MESSAGE_SIZE).orElseThrow(),
+                    queue.get(MESSAGE_RETENTION).orElseThrow(),
+                    queue.get(DEDUPLICATION).orElseThrow()));
+        }
+    }
+
+    private static SortedMap<String, String> texts(Resource group, String member) {
+        return Member.texts(group.members().path(member));
+    }
+}

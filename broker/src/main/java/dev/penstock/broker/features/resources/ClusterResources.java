@@ -1,0 +1,89 @@
+package dev.penstock.broker.features.resources;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.broker.base.ports.DefaultStream;
+import dev.penstock.broker.engine.resources.Change;
+import dev.penstock.broker.engine.resources.Kind;
+import dev.penstock.broker.engine.resources.Resource;
+import dev.penstock.broker.engine.resources.ResourceStore;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * The resources of the cluster, on its leader. Every method may wait for Postgres or for the log.
+ *
+ * @param isConfiguredSource tells by its name whether the nodes' configuration has a source
+ */
+public record ClusterResources(
+        Definitions definitions,
+        Map<Kind, ResourceStore> stores,
+        DefaultStream defaultStream,
+        Predicate<String> isConfiguredSource,
+        boolean hasMasterKey) {
+
+    /** Returns the resources by kind and name, with their secrets, which must not leave the node. */
+    public List<Resource> all() {
+        List<Resource> all = new ArrayList<>();
+        for (Kind kind : Kind.values()) {
+            for (ObjectNode members : store(kind).read()) {
+                all.add(ResourceReader.complete(
+                        kind,
+                        "",
+                        definitions.of(kind, members),
+                        Set.of(),
+                        setting -> Optional.ofNullable(members.get(setting.name()))));
+            }
+        }
+        all.sort(Comparator.comparing(Resource::kind).thenComparing(Resource::name));
+        return all;
+    }
+
+    /** @param ownKey the id of the request's key, which must not be pruned */
+    public Plan plan(ObjectNode document, boolean prune, String ownKey) {
+        Set<String> sources = document.path(Kind.SOURCE.section())
+                .valueStream()
+                .map(source -> source.path("name").asText())
+                .filter(name -> !name.isEmpty())
+                .collect(Collectors.toSet());
+        ResourceReader reader = new ResourceReader(definitions, defaultStream.with(sources));
+        List<Resource> present = all();
+        Plan plan = Planner.plan(reader.read(document), present, prune);
+        return new PlanChecks(this::store, isConfiguredSource, hasMasterKey, reader.problems())
+                .check(plan, present, ownKey);
+    }
+
+    /** Says what a change does beyond storing its values. */
+    public List<String> effects(Change change) {
+        List<String> effects = new ArrayList<>();
+        if (change.action() == Change.Action.REPLACE) {
+            effects.addAll(effects(Change.deleting(change.before().orElseThrow())));
+        }
+        effects.addAll(store(change.resource().kind()).effects(change));
+        return effects;
+    }
+
+    /** Makes one change of a plan that has no problems. The other parameters are those of {@link ResourceStore.Run}. */
+    public void write(Change change, BooleanSupplier isLate, boolean unattended) {
+        if (change.action() == Change.Action.DELETE) {
+            delete(change.resource());
+        } else {
+            store(change.resource().kind()).write(change, new ResourceStore.Run(isLate, unattended, this::delete));
+        }
+    }
+
+    private void delete(Resource resource) {
+        store(resource.kind()).delete(resource);
+    }
+
+    private ResourceStore store(Kind kind) {
+        return Objects.requireNonNull(stores.get(kind));
+    }
+}

@@ -1,0 +1,228 @@
+package dev.penstock.broker.features.sources.api;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.broker.base.config.ConnectionString;
+import dev.penstock.broker.base.config.SourceSettings;
+import dev.penstock.broker.base.ports.AppliedState;
+import dev.penstock.broker.base.ports.ErrorCode;
+import dev.penstock.broker.base.ports.Refused;
+import dev.penstock.broker.engine.resources.Change;
+import dev.penstock.broker.engine.resources.Checks;
+import dev.penstock.broker.engine.resources.Member;
+import dev.penstock.broker.engine.resources.Resource;
+import dev.penstock.broker.engine.resources.ResourceDefinition;
+import dev.penstock.broker.engine.resources.ResourceStore;
+import dev.penstock.broker.engine.resources.StoredValues;
+import dev.penstock.broker.engine.settings.AddedSourceSettings;
+import dev.penstock.broker.engine.settings.Setting;
+import dev.penstock.broker.engine.settings.ValueType;
+import dev.penstock.broker.features.sources.FilterCheck;
+import dev.penstock.broker.features.sources.NewSource;
+import dev.penstock.broker.features.sources.SourceService;
+import dev.penstock.broker.features.sources.SourceSetups;
+import dev.penstock.broker.http.JsonMembers;
+import dev.penstock.broker.http.route.GroupNames;
+import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.AddedSource;
+import dev.penstock.storage.model.SourceSetup;
+import dev.penstock.storage.model.SourceState;
+import dev.penstock.storage.model.TableName;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/** The section {@code sources} of a resource file. It leaves out the sources of the nodes' configuration. */
+public record SourceResources(AppliedState state, SourceService sources, FilterCheck publications, StoredValues values)
+        implements ResourceStore {
+
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
+    private static final List<Setting<?>> MEMBERS = List.of(
+            Member.of(
+                            "name",
+                            Member.text(name -> GroupNames.checked(name, "source")),
+                            "The name of the source and of its stream.")
+                    .required(),
+            Member.of(
+                            "url",
+                            Member.text(
+                                    url -> SourceSetups.connection(url).url().text()),
+                            "The connection string.")
+                    .required(),
+            Member.of("password", ValueType.text("PASSWORD"), "The password of the role.")
+                    .secret(),
+            Member.of(
+                    "password_file",
+                    ValueType.text("NAME"),
+                    "The name of a file with the password in node.secrets_dir of each node."),
+            Member.of(
+                    "slot",
+                    Member.matching(SourceSettings.SLOT, SourceSettings.SLOT_IN_WORDS),
+                    "The slot, which is adopted if it exists. By default, a new slot penstock_NAME."),
+            Member.of(
+                            "publication",
+                            Member.matching(SourceSettings.PUBLICATION, SourceSettings.PUBLICATION_IN_WORDS),
+                            "The publication.")
+                    .byDefault(SourceSetups.DEFAULT_NAME),
+            Member.of(
+                            "tables",
+                            Member.set(0, SourceChanges.MAX_TABLES, table -> table),
+                            "The tables that the publication must have. Missing ones are added to it.")
+                    .byDefault(Member.array(List.of())));
+
+    public static final ResourceDefinition DEFINITION = new ResourceDefinition() {
+        @Override
+        public List<Setting<?>> members(JsonNode source) {
+            return Setting.joined(MEMBERS, AddedSourceSettings.ALL);
+        }
+
+        @Override
+        public void normalize(ObjectNode source) {
+            if (source.hasNonNull("password") || source.hasNonNull("password_file")) {
+                return;
+            }
+            ConnectionString url = ConnectionString.parse(source.path("url").asText());
+            if (url.hasPlaceholder()) {
+                source.set("password", Resource.STORED);
+            } else if (!url.password().isEmpty()) {
+                source.put("password", url.password());
+            }
+        }
+
+        @Override
+        public Map<String, String> defaults(JsonNode source, String defaultStream) {
+            String name = source.path("name").asText();
+            return GroupNames.isValid(name) ? Map.of("slot", SourceSetups.defaultSlot(name)) : Map.of();
+        }
+    };
+
+    @Override
+    public List<ObjectNode> read() {
+        List<AddedSource> added;
+        try (MachineView view = state.openView()) {
+            added = view.addedSources();
+        }
+        return added.stream()
+                .filter(source -> !sources.isConfigured(source.name()))
+                .map(this::members)
+                .toList();
+    }
+
+    private ObjectNode members(AddedSource source) {
+        SourceSetup setup = source.setup();
+        ObjectNode members = Member.object()
+                .put("name", source.name())
+                .put("url", setup.url())
+                .put("slot", setup.slot())
+                .put("publication", setup.publication());
+        members.set("tables", Member.array(capturedTables(source)));
+        if (!setup.passwordFile().isEmpty()) {
+            members.put("password_file", setup.passwordFile());
+        }
+        values.putSecret(
+                members, "password", setup.password(), (key, stored) -> key.decryptPassword(source.name(), stored));
+        values.putSettings(
+                members,
+                AddedSourceSettings.ALL,
+                AddedSourceSettings.owner(source.name()),
+                AddedSourceSettings.of(source));
+        return members;
+    }
+
+    /** Leaves out the tables that the publication lacks, so that a plan shows them. Waits for Postgres. */
+    private List<String> capturedTables(AddedSource source) {
+        if (!source.setup().tables().isEmpty()) {
+            publications.refresh(source.name()).join();
+        }
+        return source.setup().tables().stream()
+                .filter(table -> !publications.isLeftOut(source.name(), TableName.parseOrPublic(table)))
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    @Override
+    public void check(Change change, Checks checks) {
+        checks.warn(
+                sources.preview(described(change.resource()), newTables(change)).join());
+    }
+
+    @Override
+    public List<String> effects(Change change) {
+        String slot = change.resource().text("slot");
+        return switch (change.action()) {
+            case CREATE, REPLACE ->
+                List.of("Postgres retains WAL for the slot " + slot + " until Penstock has read it.");
+            case UPDATE ->
+                change.effectsOfMembers(member -> member.equals("tables")
+                        ? "New tables are added to the publication. A table that is not listed stays in it."
+                        : "The source connects again, and continues at its position.");
+            case DELETE ->
+                List.of("Its stream stays. The slot " + slot + " stays too, and retains WAL until you drop it.");
+        };
+    }
+
+    @Override
+    public void write(Change change, Run run) {
+        Resource source = change.resource();
+        if (run.unattended() && source.named().contains("slot")) {
+            sources.addUnattended(described(source), newTables(change)).join();
+        } else {
+            sources.replace(described(source), newTables(change)).join();
+        }
+        if (!change.creates()) {
+            publications.refresh(source.name()).join();
+        }
+    }
+
+    @Override
+    public void delete(Resource source) {
+        sources.remove(source.name(), false).join();
+    }
+
+    /** Only a source whose slot the file names may adopt a slot that exists. */
+    private static NewSource described(Resource source) {
+        ObjectNode members = source.members().deepCopy();
+        if (!source.named().contains("slot")) {
+            members.remove("slot");
+        }
+        return SourceChanges.described(source.name(), JsonMembers.of(members));
+    }
+
+    /** Returns the tables that a change adds to a source. Its others may have been dropped since. */
+    private static List<String> newTables(Change change) {
+        Set<String> known =
+                Set.copyOf(change.before().map(before -> before.texts("tables")).orElse(List.of()));
+        return change.resource().texts("tables").stream()
+                .filter(table -> !known.contains(table))
+                .toList();
+    }
+
+    /** A new source has a stream once the leader has reached its database, and its tables are known a little later. */
+    public void await(String name, boolean needsTables, Run run) {
+        while (!isOpen(name, needsTables)) {
+            if (run.isLate().getAsBoolean()) {
+                throw new Refused(
+                        ErrorCode.SOURCE_CONFLICT,
+                        "the source '" + name + "' is not read yet; 'penstock sources ls' says why");
+            }
+            LockSupport.parkNanos(POLL_NANOS);
+        }
+    }
+
+    private boolean isOpen(String name, boolean needsTables) {
+        try (MachineView view = state.openView()) {
+            boolean isRead = sources.configOf(name).isPresent()
+                    && !view.takeover().paused()
+                    && !view.pausedSources().contains(name);
+            return !isRead
+                    || (view.source(name)
+                                    .filter(source -> source.phase() != SourceState.Phase.INTENT)
+                                    .isPresent()
+                            && (!needsTables || publications.knowsTables(name)));
+        }
+    }
+}

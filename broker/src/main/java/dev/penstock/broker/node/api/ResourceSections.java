@@ -1,0 +1,102 @@
+package dev.penstock.broker.node.api;
+
+import dev.penstock.broker.base.ports.AppliedState;
+import dev.penstock.broker.base.ports.DefaultStream;
+import dev.penstock.broker.base.secrets.MasterKey;
+import dev.penstock.broker.engine.resources.Kind;
+import dev.penstock.broker.engine.resources.ResourceStore;
+import dev.penstock.broker.engine.resources.StoredValues;
+import dev.penstock.broker.features.destinations.SinkService;
+import dev.penstock.broker.features.destinations.api.SinkMembers;
+import dev.penstock.broker.features.destinations.api.SinkResources;
+import dev.penstock.broker.features.destinations.api.WebhookResources;
+import dev.penstock.broker.features.destinations.types.SinkType;
+import dev.penstock.broker.features.destinations.webhook.WebhookService;
+import dev.penstock.broker.features.groups.GroupService;
+import dev.penstock.broker.features.groups.api.ConsumerResources;
+import dev.penstock.broker.features.groups.api.GroupResources;
+import dev.penstock.broker.features.keys.KeyService;
+import dev.penstock.broker.features.keys.api.KeyResources;
+import dev.penstock.broker.features.resources.ClusterResources;
+import dev.penstock.broker.features.resources.Definitions;
+import dev.penstock.broker.features.resources.api.ResourceRoutes;
+import dev.penstock.broker.features.sources.BackfillService;
+import dev.penstock.broker.features.sources.SourceService;
+import dev.penstock.broker.features.sources.api.SourceResources;
+import dev.penstock.broker.features.streams.StreamRetention;
+import dev.penstock.broker.features.streams.api.StreamResources;
+import dev.penstock.broker.http.audit.AuditTrail;
+import dev.penstock.broker.http.route.Route;
+import dev.penstock.broker.protocols.sqs.operations.QueueRules;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.IntSupplier;
+
+/**
+ * Joins the features' sections of a resource file.
+ *
+ * @param formedAtLevel the feature level of the version that formed the cluster
+ */
+public record ResourceSections(
+        AppliedState state,
+        SourceService sources,
+        StreamRetention retention,
+        GroupService groups,
+        BackfillService backfills,
+        WebhookService webhooks,
+        SinkService sinks,
+        KeyService keys,
+        Optional<MasterKey> masterKey,
+        DefaultStream defaultStream,
+        IntSupplier formedAtLevel) {
+
+    public static Definitions definitions(List<SinkType> sinkTypes) {
+        return new Definitions(Map.of(
+                Kind.SOURCE,
+                SourceResources.DEFINITION,
+                Kind.STREAM,
+                StreamResources.DEFINITION,
+                Kind.GROUP,
+                GroupResources.definition(Kind.GROUP, QueueRules.OF_RESOURCES),
+                Kind.QUEUE,
+                GroupResources.definition(Kind.QUEUE, QueueRules.OF_RESOURCES),
+                Kind.WEBHOOK,
+                WebhookResources.DEFINITION,
+                Kind.SINK,
+                new SinkResources.Definition(sinkTypes),
+                Kind.KEY,
+                KeyResources.DEFINITION));
+    }
+
+    public List<Route> routes(AuditTrail trail) {
+        return ResourceRoutes.of(this::resources, state, formedAtLevel, trail);
+    }
+
+    private ClusterResources resources() {
+        StoredValues values = new StoredValues(masterKey, sinks.destinations().codec());
+        SourceResources ofSources = new SourceResources(state, sources, backfills.filterCheck(), values);
+        ConsumerResources consumers = new ConsumerResources(state, backfills, ofSources, values);
+        Map<Kind, ResourceStore> stores = Map.of(
+                Kind.SOURCE,
+                ofSources,
+                Kind.STREAM,
+                new StreamResources(state, retention, ofSources),
+                Kind.GROUP,
+                new GroupResources(Kind.GROUP, groups, consumers, QueueRules.OF_RESOURCES),
+                Kind.QUEUE,
+                new GroupResources(Kind.QUEUE, groups, consumers, QueueRules.OF_RESOURCES),
+                Kind.WEBHOOK,
+                new WebhookResources(webhooks, consumers, values),
+                Kind.SINK,
+                new SinkResources(sinks, new SinkMembers(sinks.destinations(), defaultStream), consumers, values),
+                Kind.KEY,
+                new KeyResources(keys, values));
+        return new ClusterResources(
+                definitions(sinks.destinations().types()),
+                stores,
+                defaultStream,
+                sources::isConfigured,
+                masterKey.isPresent());
+    }
+}
