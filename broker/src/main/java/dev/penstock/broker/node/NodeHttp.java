@@ -14,7 +14,6 @@ import dev.penstock.broker.features.groups.api.FollowerReads;
 import dev.penstock.broker.features.groups.api.GroupCache;
 import dev.penstock.broker.features.groups.api.ReceiveResponses;
 import dev.penstock.broker.features.groups.api.StatsApi;
-import dev.penstock.broker.features.groups.api.WebhookGuard;
 import dev.penstock.broker.features.keys.api.AuditApi;
 import dev.penstock.broker.features.keys.api.ClusterKeyUses;
 import dev.penstock.broker.features.keys.api.KeyRoutes;
@@ -39,6 +38,7 @@ import dev.penstock.broker.http.route.ProblemForm;
 import dev.penstock.broker.http.route.ReaderPool;
 import dev.penstock.broker.http.route.Route;
 import dev.penstock.broker.http.route.Router;
+import dev.penstock.broker.http.route.WebhookGuard;
 import dev.penstock.broker.http.server.HttpServer;
 import dev.penstock.broker.http.server.ServerTls;
 import dev.penstock.broker.http.server.TrustedProxies;
@@ -95,7 +95,7 @@ final class NodeHttp implements AutoCloseable {
         network.handlers().add(LeaderForward.PATH, forward::respond);
         StreamTokens tokens = new StreamTokens(
                 config.cluster().secret().reveal().getBytes(StandardCharsets.UTF_8), Clock.systemUTC());
-        ViewFilter view = new ViewFilter(new WebhookGuard(services.groups));
+        ViewFilter view = new ViewFilter(new WebhookGuard(services.groups.appliedState()));
         NewClusterGate gate =
                 new NewClusterGate(services.ports, services.ports, services::formedAtLevel, NewClusterGate.MAX_WAIT);
         Router router = new Router(

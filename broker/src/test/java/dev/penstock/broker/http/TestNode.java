@@ -26,7 +26,6 @@ import dev.penstock.broker.features.groups.api.FollowerReads;
 import dev.penstock.broker.features.groups.api.GroupCache;
 import dev.penstock.broker.features.groups.api.ReceiveResponses;
 import dev.penstock.broker.features.groups.api.StatsApi;
-import dev.penstock.broker.features.groups.api.WebhookGuard;
 import dev.penstock.broker.features.groups.stats.Sampler;
 import dev.penstock.broker.features.keys.KeyService;
 import dev.penstock.broker.features.keys.api.AuditApi;
@@ -62,6 +61,7 @@ import dev.penstock.broker.http.route.ReaderPool;
 import dev.penstock.broker.http.route.Route;
 import dev.penstock.broker.http.route.RouteHandler;
 import dev.penstock.broker.http.route.Router;
+import dev.penstock.broker.http.route.WebhookGuard;
 import dev.penstock.broker.http.server.HttpServer;
 import dev.penstock.broker.http.server.ServerTls;
 import dev.penstock.broker.http.server.TrustedProxies;
@@ -352,7 +352,7 @@ public final class TestNode implements AutoCloseable {
                 service.clock());
         router = new Router(
                 routes.stream()
-                        .map(new ViewFilter(new WebhookGuard(service))::around)
+                        .map(new ViewFilter(new WebhookGuard(service.appliedState()))::around)
                         .map(this::observed)
                         .toList(),
                 new ProblemForm(),

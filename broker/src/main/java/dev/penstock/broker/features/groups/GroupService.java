@@ -236,18 +236,8 @@ public final class GroupService implements AutoCloseable {
         }
     }
 
-    /** False if there is no such group. */
-    public boolean isPushed(String name) {
-        try (MachineView view = state.openView()) {
-            return view.group(name).filter(view::isPushed).isPresent();
-        }
-    }
-
-    /** Empty if the group with this id was deleted. */
-    public Optional<Boolean> isPushed(int groupId) {
-        try (MachineView view = state.openView()) {
-            return view.group(groupId).map(view::isPushed);
-        }
+    public AppliedState appliedState() {
+        return state;
     }
 
     /** Refused if there is no such group. */

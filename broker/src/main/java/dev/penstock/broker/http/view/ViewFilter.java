@@ -4,12 +4,12 @@ import static java.util.Map.entry;
 
 import dev.penstock.broker.base.ports.ErrorCode;
 import dev.penstock.broker.base.ports.Refused;
-import dev.penstock.broker.features.groups.api.WebhookGuard;
 import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.auth.Identity;
 import dev.penstock.broker.http.auth.Scope;
 import dev.penstock.broker.http.route.Exchange;
 import dev.penstock.broker.http.route.Route;
+import dev.penstock.broker.http.route.WebhookGuard;
 import dev.penstock.storage.model.ForeignText;
 import java.util.List;
 import java.util.Map;

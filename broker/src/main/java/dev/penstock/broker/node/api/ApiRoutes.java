@@ -23,7 +23,6 @@ import dev.penstock.broker.features.groups.api.RetryNow;
 import dev.penstock.broker.features.groups.api.SeekGroup;
 import dev.penstock.broker.features.groups.api.TraceEvent;
 import dev.penstock.broker.features.groups.api.UpdateGroup;
-import dev.penstock.broker.features.groups.api.WebhookGuard;
 import dev.penstock.broker.features.groups.stats.Sampler;
 import dev.penstock.broker.features.health.NodeHealth;
 import dev.penstock.broker.features.health.api.AlertApi;
@@ -60,6 +59,7 @@ import dev.penstock.broker.http.route.RequestPipeline;
 import dev.penstock.broker.http.route.Route;
 import dev.penstock.broker.http.route.Route.Repeat;
 import dev.penstock.broker.http.route.RouteHandler;
+import dev.penstock.broker.http.route.WebhookGuard;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -121,7 +121,7 @@ public final class ApiRoutes {
                         readers,
                         FollowStream.HEARTBEAT));
         SearchEvents search = new SearchEvents(ports.search(), growth, readers);
-        WebhookGuard guard = new WebhookGuard(groups);
+        WebhookGuard guard = new WebhookGuard(groups.appliedState());
         DeadLetterApi deadLetters = new DeadLetterApi(groups, readers, guard);
         HealthApi health = new HealthApi(ports.health());
         FilterCheck check = ports.backfills().filterCheck();

@@ -2,12 +2,12 @@ package dev.penstock.broker.protocols.sequin;
 
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.features.groups.api.ReceiveResponses;
-import dev.penstock.broker.features.groups.api.WebhookGuard;
 import dev.penstock.broker.http.route.Access;
 import dev.penstock.broker.http.route.ErrorForm;
 import dev.penstock.broker.http.route.Route;
 import dev.penstock.broker.http.route.Route.Repeat;
 import dev.penstock.broker.http.route.RouteHandler;
+import dev.penstock.broker.http.route.WebhookGuard;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +28,7 @@ public final class SequinRoutes {
     public static List<Route> of(
             GroupService groups, ReceiveResponses responses, Function<String, Optional<String>> hostOf) {
         List<Route> routes = new ArrayList<>();
-        WebhookGuard guard = new WebhookGuard(groups);
+        WebhookGuard guard = new WebhookGuard(groups.appliedState());
         RouteHandler receive = guard.around(new ReceiveSequinMessages(groups, responses, hostOf));
         for (String prefix : PREFIXES) {
             routes.add(receiving("POST", prefix, receive));

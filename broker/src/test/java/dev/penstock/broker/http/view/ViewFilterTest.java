@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.penstock.broker.features.groups.api.WebhookGuard;
 import dev.penstock.broker.http.OnTestNode;
 import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.route.Access;
 import dev.penstock.broker.http.route.ProblemForm;
 import dev.penstock.broker.http.route.Route;
+import dev.penstock.broker.http.route.WebhookGuard;
 import dev.penstock.broker.node.api.ApiDocument;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -73,7 +73,7 @@ class ViewFilterTest extends OnTestNode {
 
     @Test
     void shouldRefuseARouteForWhichNothingIsDeclared() {
-        ViewFilter filter = new ViewFilter(new WebhookGuard(node.groups.service));
+        ViewFilter filter = new ViewFilter(new WebhookGuard(node.groups.service.appliedState()));
 
         for (Access access : List.of(Access.monitor(), Access.group().orView(), Access.openInPart())) {
             Route route = Route.of(

@@ -9,6 +9,7 @@ import dev.penstock.broker.engine.events.ResponseMemory;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.route.Exchange;
+import dev.penstock.broker.http.route.WebhookGuard;
 import dev.penstock.storage.model.GroupConfig;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -33,7 +34,7 @@ public final class ReceiveResponses {
     public ReceiveResponses(
             GroupService groups, GroupCache groupCache, ResponseMemory responseMemory, LongSupplier clock) {
         this.groups = groups;
-        this.guard = new WebhookGuard(groups);
+        this.guard = new WebhookGuard(groups.appliedState());
         this.groupCache = groupCache;
         this.responseMemory = responseMemory;
         this.clock = clock;

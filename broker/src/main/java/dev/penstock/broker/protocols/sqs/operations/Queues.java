@@ -8,11 +8,11 @@ import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.features.groups.GroupService.Tags;
 import dev.penstock.broker.features.groups.api.GroupCache;
 import dev.penstock.broker.features.groups.api.RedriveAllowPolicy;
-import dev.penstock.broker.features.groups.api.WebhookGuard;
 import dev.penstock.broker.http.PublicAddress;
 import dev.penstock.broker.http.route.Exchange;
 import dev.penstock.broker.http.route.ReaderPool;
 import dev.penstock.broker.http.route.RouteHandler;
+import dev.penstock.broker.http.route.WebhookGuard;
 import dev.penstock.broker.protocols.sqs.SqsDefaults;
 import dev.penstock.broker.protocols.sqs.SqsFailure;
 import dev.penstock.broker.protocols.sqs.SqsInput;
@@ -67,7 +67,7 @@ final class Queues {
 
     /** Guards a handler of the messages of the queue that the request's QueueUrl names: see {@link WebhookGuard}. */
     RouteHandler guarded(RouteHandler handler) {
-        WebhookGuard guard = new WebhookGuard(groups);
+        WebhookGuard guard = new WebhookGuard(groups.appliedState());
         return exchange -> find(lastSegment(
                         SqsInput.of(exchange).text("QueueUrl").orElse("")))
                 .thenCompose(found -> {

@@ -1,14 +1,15 @@
-package dev.penstock.broker.features.groups.api;
+package dev.penstock.broker.http.route;
 
+import dev.penstock.broker.base.ports.AppliedState;
 import dev.penstock.broker.base.ports.ErrorCode;
 import dev.penstock.broker.base.ports.Refused;
 import dev.penstock.broker.engine.delivery.ReceiveResult;
-import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.auth.Identity;
 import dev.penstock.broker.http.auth.Scope;
-import dev.penstock.broker.http.route.RouteHandler;
+import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.GroupName;
+import java.util.Optional;
 
 /**
  * Keeps keys without {@code admin} from the messages of a webhook or a sink, which belong to its destination. It decides on the
@@ -16,10 +17,10 @@ import dev.penstock.storage.model.GroupName;
  */
 public final class WebhookGuard {
 
-    private final GroupService groups;
+    private final AppliedState state;
 
-    public WebhookGuard(GroupService groups) {
-        this.groups = groups;
+    public WebhookGuard(AppliedState state) {
+        this.state = state;
     }
 
     /** Guards a handler of the messages or dead letters of the group that {@code {group}} in its path names. */
@@ -45,18 +46,18 @@ public final class WebhookGuard {
 
     /** False if the group is a webhook's or a sink's and the key lacks {@code admin}. */
     public boolean admits(Identity identity, String group) {
-        return identity.may(Scope.ADMIN) || !GroupName.isValid(group) || !groups.isPushed(group);
+        return identity.may(Scope.ADMIN) || !GroupName.isValid(group) || !isPushed(group);
     }
 
     /**
      * Checks the group that the messages came from, because the name may have passed to a webhook while the receive waited.
      * The caller releases the messages if this throws.
      */
-    void checkReceived(Identity identity, String group, ReceiveResult received) {
+    public void checkReceived(Identity identity, String group, ReceiveResult received) {
         if (identity.may(Scope.ADMIN)) {
             return;
         }
-        boolean isPushed = groups.isPushed(received.deliveries().get(0).lease().groupId())
+        boolean isPushed = isPushed(received.deliveries().get(0).lease().groupId())
                 .orElseThrow(() -> new Refused(ErrorCode.UNKNOWN_GROUP, "group '" + group + "' was deleted meanwhile"));
         if (isPushed) {
             throw forbidden(identity, group);
@@ -68,5 +69,19 @@ public final class WebhookGuard {
                 ErrorCode.FORBIDDEN,
                 "the key '" + identity.keyId() + "' lacks the scope admin, which is needed because group '" + group
                         + "' delivers its messages to a webhook or a sink");
+    }
+
+    /** False if there is no such group. */
+    private boolean isPushed(String name) {
+        try (MachineView view = state.openView()) {
+            return view.group(name).filter(view::isPushed).isPresent();
+        }
+    }
+
+    /** Empty if the group with this id was deleted. */
+    private Optional<Boolean> isPushed(int groupId) {
+        try (MachineView view = state.openView()) {
+            return view.group(groupId).map(view::isPushed);
+        }
     }
 }
