@@ -1,7 +1,6 @@
 package dev.penstock.cluster;
 
 import dev.penstock.cluster.bench.BackfillBench;
-import java.io.PrintStream;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -38,8 +37,7 @@ final class BenchBackfillCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         common.atLeastOne("--rows and --rate", rows, rate);
-        PrintStream talk = common.talk();
         BackfillBench.Options options = new BackfillBench.Options(rows, rate, common.httpPort, common.postgresPort);
-        return BenchOptions.outcome(talk, () -> new BackfillBench(options, System.out, talk).run());
+        return common.run(new BackfillBench(options, common.talk()));
     }
 }

@@ -1,7 +1,6 @@
 package dev.penstock.cluster;
 
 import dev.penstock.cluster.bench.EnduranceBench;
-import java.io.PrintStream;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -45,8 +44,7 @@ final class BenchEnduranceCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         common.atLeastOne("--entries and --restarts", entries, restarts - 2);
-        PrintStream talk = common.talk();
         EnduranceBench.Options options = new EnduranceBench.Options(entries, restarts, keptEntries, common.httpPort);
-        return BenchOptions.outcome(talk, () -> new EnduranceBench(options, System.out, talk).run());
+        return common.run(new EnduranceBench(options, common.talk()));
     }
 }

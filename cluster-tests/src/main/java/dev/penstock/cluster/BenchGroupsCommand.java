@@ -2,7 +2,6 @@ package dev.penstock.cluster;
 
 import dev.penstock.cluster.bench.BesideGroups;
 import dev.penstock.cluster.bench.GroupsBench;
-import java.io.PrintStream;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -111,7 +110,6 @@ final class BenchGroupsCommand implements Callable<Integer> {
     public Integer call() {
         common.atLeastOne("all numbers", inFlight, groups, rows, rounds, every, matches, rate);
         common.atLeastOne("all numbers", waitingGroups, scanningGroups, oldRows, transactions, seconds);
-        PrintStream talk = common.talk();
         GroupsBench.Options options = new GroupsBench.Options(
                 parts,
                 inFlight,
@@ -124,6 +122,6 @@ final class BenchGroupsCommand implements Callable<Integer> {
                 new BesideGroups.Options(waitingGroups, scanningGroups, oldRows, transactions, seconds),
                 common.httpPort,
                 common.postgresPort);
-        return BenchOptions.outcome(talk, () -> new GroupsBench(options, System.out, talk).run());
+        return common.run(new GroupsBench(options, common.talk()));
     }
 }

@@ -1,10 +1,14 @@
 package dev.penstock.cluster;
 
-import dev.penstock.client.PenstockException;
-import dev.penstock.cluster.postgres.DemoDatabase;
-import java.io.IOException;
+import dev.penstock.cluster.api.Json;
+import dev.penstock.cluster.bench.Benchmark;
+import dev.penstock.cluster.bench.Report;
 import java.io.PrintStream;
-import java.sql.SQLException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Callable;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
@@ -14,6 +18,9 @@ import picocli.CommandLine.Spec;
 
 /** What all benchmarks share: options, and a short message for errors that a user can fix. */
 final class BenchOptions {
+
+    private static final int EXIT_CHECK_FAILED = 8;
+
     @Option(
             names = "--http-port",
             defaultValue = "7821",
@@ -42,23 +49,24 @@ final class BenchOptions {
         }
     }
 
-    /** A measurement, which returns the exit code. */
-    interface Measurement {
-        int run() throws IOException, SQLException, InterruptedException, DemoDatabase.UnusableException;
+    /** Runs a benchmark that has targets and no table, and returns the exit code. */
+    int run(Benchmark benchmark) {
+        return report(() -> List.of(benchmark.run()));
     }
 
-    static int outcome(PrintStream talk, Measurement measurement) {
+    /** Prints one object of JSON, and returns the exit code. The object of several reports has each under its name. */
+    int report(Callable<List<Report>> measurement) {
         try {
-            return measurement.run();
-        } catch (IOException
-                | SQLException
-                | IllegalStateException
-                | PenstockException
-                | DemoDatabase.UnusableException e) {
-            talk.println("penstock bench: " + e.getMessage());
-            return 1;
+            List<Report> reports = measurement.call();
+            Map<String, Object> all = new LinkedHashMap<>(Map.of("bench", "all"));
+            reports.forEach(report -> all.put(report.name(), report.members()));
+            System.out.println(Json.line(reports.size() == 1 ? reports.get(0).members() : all));
+            return reports.stream().anyMatch(Report::checkFailed) ? EXIT_CHECK_FAILED : 0;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+            return 1;
+        } catch (Exception e) {
+            talk().println("penstock bench: " + Objects.requireNonNullElse(e.getMessage(), e));
             return 1;
         }
     }

@@ -1,7 +1,6 @@
 package dev.penstock.cluster;
 
 import dev.penstock.cluster.bench.StreamBench;
-import java.io.PrintStream;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -39,9 +38,8 @@ final class BenchStreamsCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         common.atLeastOne("all numbers", readers, rate, seconds);
-        PrintStream talk = common.talk();
         StreamBench.Options options =
                 new StreamBench.Options(readers, rate, seconds, common.httpPort, common.postgresPort);
-        return BenchOptions.outcome(talk, () -> new StreamBench(options, System.out, talk).run());
+        return common.run(new StreamBench(options, common.talk()));
     }
 }

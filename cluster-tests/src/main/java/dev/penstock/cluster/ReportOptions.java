@@ -1,22 +1,18 @@
 package dev.penstock.cluster;
 
-import dev.penstock.cluster.api.Json;
 import dev.penstock.cluster.bench.Benchmark;
 import dev.penstock.cluster.bench.Report;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Options of the benchmarks that measure in rounds, and their output: a table, plots, and one object of JSON. */
 final class ReportOptions {
-    private static final int EXIT_CHECK_FAILED = 8;
 
     @Option(names = "--rounds", description = "Runs of each kind, in turn, for the median. Default: ${DEFAULT-VALUE}.")
     private int rounds = 3;
@@ -36,18 +32,15 @@ final class ReportOptions {
         return run(List.of(benchmark));
     }
 
-    /** Returns the exit code. The object of several benchmarks has that of each under its name. */
+    /** Returns the exit code. */
     int run(List<Benchmark> benchmarks) {
-        return BenchOptions.outcome(bench.talk(), () -> {
+        return bench.report(() -> {
             createPlotDirectory();
             List<Report> reports = new ArrayList<>();
             for (Benchmark benchmark : benchmarks) {
                 reports.add(shown(benchmark.run()));
             }
-            Map<String, Object> all = new LinkedHashMap<>(Map.of("bench", "all"));
-            reports.forEach(report -> all.put(report.name(), report.members()));
-            System.out.println(Json.line(reports.size() == 1 ? reports.get(0).members() : all));
-            return reports.stream().anyMatch(Report::checkFailed) ? EXIT_CHECK_FAILED : 0;
+            return reports;
         });
     }
 

@@ -2,20 +2,17 @@ package dev.penstock.cluster.bench;
 
 import dev.penstock.client.Backfill;
 import dev.penstock.client.PenstockClient;
-import dev.penstock.cluster.api.Json;
-import dev.penstock.cluster.postgres.DemoDatabase;
+import dev.penstock.cluster.measure.Await;
+import dev.penstock.cluster.measure.Samples;
 import dev.penstock.cluster.process.ManagedProcess;
 import dev.penstock.cluster.rig.ClusterRig;
-import java.io.IOException;
 import java.io.PrintStream;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -26,9 +23,7 @@ import java.util.concurrent.TimeUnit;
  * once more when the leader is killed half way. The rows are older than the slot, which has nothing to catch up with. Confined
  * to one thread.
  */
-public final class BackfillBench {
-    private static final int EXIT_OK = 0;
-    private static final int EXIT_MISSED = 8;
+public final class BackfillBench implements Benchmark {
     private static final long TARGET_MILLIS = 1_000;
     private static final int ROWS_PER_TRANSACTION = 10_000;
     private static final Duration PATIENCE = Duration.ofMinutes(10);
@@ -37,20 +32,18 @@ public final class BackfillBench {
     private static final Duration POLL = Duration.ofMillis(50);
 
     private final Options options;
-    private final PrintStream data;
     private final PrintStream talk;
 
     /** @param liveRate live rows per second */
     public record Options(long rows, int liveRate, int httpPort, int postgresPort) {}
 
-    public BackfillBench(Options options, PrintStream data, PrintStream talk) {
+    public BackfillBench(Options options, PrintStream talk) {
         this.options = options;
-        this.data = data;
         this.talk = talk;
     }
 
-    /** Returns the exit code. */
-    public int run() throws IOException, SQLException, InterruptedException, DemoDatabase.UnusableException {
+    @Override
+    public Report run() throws Exception {
         try (BenchRun run = BenchRun.start(options.httpPort(), options.postgresPort(), talk);
                 ClusterRig rig = run.rig("backfill", List.of())) {
             run.step("writing " + options.rows() + " rows");
@@ -64,11 +57,10 @@ public final class BackfillBench {
         }
     }
 
-    private int measure(BenchRun run, ClusterRig rig) throws SQLException, InterruptedException {
+    private Report measure(BenchRun run, ClusterRig rig) throws Exception {
         PenstockClient client = GroupsBench.client(rig);
-        Map<String, Object> result = new LinkedHashMap<>();
-        result.put("bench", "backfill");
-        result.put("rows", options.rows());
+        Report report = new Report("backfill");
+        report.put("rows", options.rows());
         long from = rig.logEnd();
         try (LiveRows live = new LiveRows(run.postgres().jdbcUrl(), client, options.liveRate())) {
             long begin = System.nanoTime();
@@ -83,42 +75,37 @@ public final class BackfillBench {
             Backfill done = await(client, id, Long.MAX_VALUE);
             double seconds = (System.nanoTime() - begin) / 1e9;
             run.step(String.format(Locale.ROOT, "%s after %.1f s", done.state(), seconds));
-            result.put("rows_per_s", Math.round(options.rows() / seconds));
+            report.put("rows_per_s", Math.round(options.rows() / seconds));
 
             Map<Long, Long> arrivals = live.finish(LAST_ROWS);
-            result.put("live_rows", arrivals.size());
-            boolean met = putDelays(result, arrivals, begin, killed) <= TARGET_MILLIS;
+            report.put("live_rows", arrivals.size());
+            boolean met = putDelays(report, arrivals, begin, killed) <= TARGET_MILLIS;
             long chunk = (done.rows() + done.chunks() - 1) / done.chunks();
-            result.put("rows_of_a_chunk", chunk);
+            report.put("rows_of_a_chunk", chunk);
             long again = fetched(run) - options.rows();
-            result.put("rows_read_again", again);
+            report.put("rows_read_again", again);
             long events = rig.logEnd() - from;
-            result.put("log_events", events);
+            report.put("log_events", events);
             // A few rows more are read where they become longer.
-            return report(result, met && again < 2 * chunk && events == options.rows() + arrivals.size());
+            report.target(met && again < 2 * chunk && events == options.rows() + arrivals.size());
+            return report;
         }
     }
 
     /** Waits until the backfill has read so many rows, or has ended. */
-    private static Backfill await(PenstockClient client, long id, long rows) throws InterruptedException {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
-        Backfill now = client.sources().backfill(ClusterRig.STREAM, id);
-        while (!now.isOver() && now.rows() < rows) {
-            if (System.nanoTime() > deadline) {
-                throw new IllegalStateException(
-                        "the backfill has read " + now.rows() + " rows after " + PATIENCE.toSeconds() + " s");
-            }
-            TimeUnit.NANOSECONDS.sleep(POLL.toNanos());
-            now = client.sources().backfill(ClusterRig.STREAM, id);
-        }
-        return now;
+    private static Backfill await(PenstockClient client, long id, long rows) throws Exception {
+        Await.polling("the backfill reads its rows", PATIENCE, POLL, () -> {
+            Backfill now = client.sources().backfill(ClusterRig.STREAM, id);
+            return now.isOver() || now.rows() >= rows;
+        });
+        return client.sources().backfill(ClusterRig.STREAM, id);
     }
 
     /**
      * Rows of the first seconds stand apart, in which nodes just started are slow in all they do, and those that were written or
      * under way while nobody led. Returns the longest delay of the others, in milliseconds.
      */
-    private static long putDelays(Map<String, Object> result, Map<Long, Long> arrivals, long begin, long killed) {
+    private static long putDelays(Report report, Map<Long, Long> arrivals, long begin, long killed) {
         long led = arrivals.entrySet().stream()
                 .filter(row -> row.getKey() > killed)
                 .mapToLong(Map.Entry::getValue)
@@ -140,18 +127,18 @@ public final class BackfillBench {
         if (live.isEmpty()) {
             throw new IllegalStateException("the backfill was over before the nodes were warm: take more rows");
         }
-        live.sort(null);
-        long most = live.get(live.size() - 1);
-        result.put("live_median_ms", live.get(live.size() / 2));
-        result.put("live_p99_ms", live.get(live.size() * 99 / 100));
-        result.put("live_max_ms", most);
-        result.put("cold_max_ms", cold);
-        result.put("failover_max_ms", failover);
+        Samples delays = new Samples(live.stream().mapToDouble(Long::doubleValue));
+        long most = Math.round(delays.highest());
+        report.put("live_median_ms", Math.round(delays.median()));
+        report.put("live_p99_ms", Math.round(delays.p99()));
+        report.put("live_max_ms", most);
+        report.put("cold_max_ms", cold);
+        report.put("failover_max_ms", failover);
         return most;
     }
 
     /** Rows that Postgres found by the key for whoever asked: its statistics have them a moment after the connection has ended. */
-    private long fetched(BenchRun run) throws SQLException, InterruptedException {
+    private long fetched(BenchRun run) throws Exception {
         String sql =
                 "select coalesce(idx_tup_fetch, 0) from pg_stat_user_tables where relname = '" + Backlog.TABLE + "'";
         long deadline = System.nanoTime() + LAST_ROWS.toNanos();
@@ -170,14 +157,5 @@ public final class BackfillBench {
                 TimeUnit.NANOSECONDS.sleep(POLL.toNanos());
             }
         }
-    }
-
-    private int report(Map<String, Object> result, boolean met) {
-        result.put("met", met);
-        result.put("cores", Runtime.getRuntime().availableProcessors());
-        result.put("java", System.getProperty("java.version"));
-        data.println(Json.line(result));
-        data.flush();
-        return met ? EXIT_OK : EXIT_MISSED;
     }
 }

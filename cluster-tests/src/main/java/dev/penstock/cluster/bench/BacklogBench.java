@@ -4,14 +4,13 @@ import dev.penstock.client.GroupSpec;
 import dev.penstock.client.PenstockClient;
 import dev.penstock.client.ReceiveOptions;
 import dev.penstock.client.StartAt;
-import dev.penstock.cluster.postgres.DemoDatabase;
+import dev.penstock.cluster.measure.Rounds;
 import dev.penstock.cluster.rig.ClusterRig;
-import java.io.IOException;
 import java.io.PrintStream;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
@@ -46,7 +45,7 @@ public final class BacklogBench implements Benchmark {
     }
 
     @Override
-    public Report run() throws IOException, SQLException, InterruptedException, DemoDatabase.UnusableException {
+    public Report run() throws Exception {
         Report report = new Report("backlog");
         report.put("rows", options.rows());
         report.put("groups", options.groups());
@@ -59,30 +58,16 @@ public final class BacklogBench implements Benchmark {
         return report;
     }
 
-    private void besideLargeCluster(BenchRun first, BacklogGroup small, Report report)
-            throws IOException, SQLException, InterruptedException, DemoDatabase.UnusableException {
+    private void besideLargeCluster(BenchRun first, BacklogGroup small, Report report) throws Exception {
         try (BenchRun run = first.another(options.httpPort() + PORT_DISTANCE, options.postgresPort() + PORT_DISTANCE);
                 ClusterRig rig = run.rig("penstock", List.of())) {
             BacklogGroup large = BacklogGroup.start(run, rig, options.rows());
             addGroups(GroupsBench.client(rig));
-            run.step("warming up");
-            for (int i = 0; i < WARM_UP_RUNS; i++) {
-                rate(small);
-                rate(large);
-            }
-            Rounds ofSmall = new Rounds();
-            Rounds ofLarge = new Rounds();
-            for (int round = 1; round <= options.rounds(); round++) {
-                ofSmall.add(run.rate(round, options.rounds(), "small cluster", rate(small)));
-                ofLarge.add(run.rate(round, options.rounds(), "large cluster", rate(large)));
-            }
-            report.compare(
-                    "large",
-                    Figure.beside(
-                            String.format(Locale.ROOT, "SQS, %,d events, %d groups", options.rows(), options.groups()),
-                            ofLarge,
-                            String.format(Locale.ROOT, "%,d events, one group", options.baseRows()),
-                            ofSmall));
+            String ofSmall = String.format(Locale.ROOT, "%,d events, one group", options.baseRows());
+            String ofLarge = String.format(Locale.ROOT, "SQS, %,d events, %d groups", options.rows(), options.groups());
+            Rounds<String> rates = run.measure(
+                    WARM_UP_RUNS, options.rounds(), number -> Map.of(ofSmall, rate(small), ofLarge, rate(large)));
+            report.compare("large", Figure.beside(rates, ofLarge, ofSmall));
         }
     }
 
@@ -98,14 +83,11 @@ public final class BacklogBench implements Benchmark {
         }
     }
 
-    private void duringIngestion(BenchRun run, ClusterRig rig, BacklogGroup group, Report report)
-            throws SQLException, InterruptedException {
-        Rounds alone = new Rounds();
-        Rounds during = new Rounds();
-        Rounds ingested = new Rounds();
+    private void duringIngestion(BenchRun run, ClusterRig rig, BacklogGroup group, Report report) throws Exception {
+
         SourceSlot slot = new SourceSlot(run, rig);
-        for (int round = 1; round <= options.rounds(); round++) {
-            alone.add(run.rate(round, options.rounds(), "without ingestion", rate(group)));
+        Rounds<String> rates = run.measure(0, options.rounds(), round -> {
+            double alone = rate(group);
             long end = rig.logEnd() + options.baseRows();
             slot.pause();
             Backlog.write(run.postgres().jdbcUrl(), round * options.baseRows() + 1, options.baseRows(), 1_000);
@@ -114,12 +96,12 @@ public final class BacklogBench implements Benchmark {
             Clients.Done done = group.overSqs(CONNECTIONS, () -> !ingestion.isDone());
             long begin = System.nanoTime() - done.nanos();
             ingestion.join();
-            ingested.add(options.baseRows() * 1e9 / (System.nanoTime() - begin));
-            during.add(run.rate(round, options.rounds(), "during ingestion", done.perSecond()));
-        }
-        report.compare("during_ingest", Figure.beside("SQS during ingestion", during, "without", alone));
-        report.add(Figure.of("rows into the log meanwhile", Figure.Unit.PER_SECOND, ingested));
-        report.put("ingested_per_s", ingested.rounded());
+            double ingested = options.baseRows() * 1e9 / (System.nanoTime() - begin);
+            return Map.of("without", alone, "SQS during ingestion", done.perSecond(), "ingested", ingested);
+        });
+        report.compare("during_ingest", Figure.beside(rates, "SQS during ingestion", "without"));
+        report.add(Figure.of("rows into the log meanwhile", Figure.Unit.PER_SECOND, rates.of("ingested")));
+        report.put("ingested_per_s", rates.of("ingested").rounded());
     }
 
     private static void awaitLogEnd(ClusterRig rig, long end) {

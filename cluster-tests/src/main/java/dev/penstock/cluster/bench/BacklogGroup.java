@@ -6,8 +6,6 @@ import dev.penstock.client.ReceiveOptions;
 import dev.penstock.client.Received;
 import dev.penstock.client.StartAt;
 import dev.penstock.cluster.rig.ClusterRig;
-import java.io.IOException;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -29,8 +27,7 @@ final class BacklogGroup {
     }
 
     /** Starts the nodes, and writes the rows. */
-    static BacklogGroup start(BenchRun run, ClusterRig rig, long rows)
-            throws IOException, SQLException, InterruptedException {
+    static BacklogGroup start(BenchRun run, ClusterRig rig, long rows) throws Exception {
         run.step("starting three nodes");
         rig.start();
         run.step("writing " + rows + " rows");

@@ -1,5 +1,6 @@
 package dev.penstock.cluster.bench;
 
+import dev.penstock.cluster.measure.Samples;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -34,7 +35,7 @@ record BarPlot(String title, List<Figure> figures) {
                 """, LABEL_WIDTH + BAR_WIDTH + VALUE_WIDTH, y, escaped(title), bars);
     }
 
-    private String bar(int y, String label, Figure.Unit unit, Rounds rounds, String colour) {
+    private String bar(int y, String label, Figure.Unit unit, Samples rounds, String colour) {
         return String.format(
                 Locale.ROOT,
                 """
@@ -60,7 +61,7 @@ record BarPlot(String title, List<Figure> figures) {
         double highest = figures.stream()
                 .flatMap(figure -> Stream.concat(
                         Stream.of(figure.rounds()), figure.reference().map(Figure.Reference::rounds).stream()))
-                .mapToDouble(Rounds::highest)
+                .mapToDouble(Samples::highest)
                 .max()
                 .orElse(0);
         return highest > 0 ? value / highest * BAR_WIDTH : 0;

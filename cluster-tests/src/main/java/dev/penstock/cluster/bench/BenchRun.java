@@ -1,5 +1,6 @@
 package dev.penstock.cluster.bench;
 
+import dev.penstock.cluster.measure.Rounds;
 import dev.penstock.cluster.postgres.BinariesPlace;
 import dev.penstock.cluster.postgres.DemoDatabase;
 import dev.penstock.cluster.postgres.EmbeddedServer;
@@ -133,14 +134,18 @@ final class BenchRun implements AutoCloseable {
         }
     }
 
-    /** Shows a rate, and returns it. */
-    double rate(int round, int rounds, String what, double perSecond) {
-        step(round, rounds, what + ": " + Figure.Unit.PER_SECOND.text(perSecond));
-        return perSecond;
-    }
-
-    void step(int round, int rounds, String text) {
-        step("round " + round + " of " + rounds + ", " + text);
+    /** Runs this many rounds to warm up, and then this many that count, whose values it shows. */
+    <K> Rounds<K> measure(int warmUps, int rounds, Rounds.Round<K> round) throws Exception {
+        if (warmUps > 0) {
+            step("warming up");
+        }
+        Rounds.warmUp(number -> number <= warmUps, round);
+        return Rounds.measure(rounds, number -> {
+            Map<K, Double> values = round.run(number);
+            values.forEach((what, value) ->
+                    step(String.format(Locale.ROOT, "round %d of %d, %s: %,.1f", number, rounds, what, value)));
+            return values;
+        });
     }
 
     void step(String text) {

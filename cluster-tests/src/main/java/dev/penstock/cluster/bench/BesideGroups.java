@@ -5,13 +5,11 @@ import dev.penstock.client.PenstockClient;
 import dev.penstock.client.ReceiveOptions;
 import dev.penstock.client.Received;
 import dev.penstock.client.StartAt;
+import dev.penstock.cluster.measure.Samples;
 import dev.penstock.cluster.rig.ClusterRig;
-import java.sql.SQLException;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -52,18 +50,20 @@ public final class BesideGroups {
         this.options = options;
     }
 
-    GroupsBench.Outcome waiting() throws SQLException, InterruptedException {
-        return measure(
+    void waiting(Report report) throws Exception {
+        measure(
+                report,
                 "waiting",
                 options.waiting(),
                 i -> GroupSpec.named("waiting-" + i).on(ClusterRig.STREAM).ofTables(List.of("public.other_" + i)));
     }
 
-    GroupsBench.Outcome scanning() throws SQLException, InterruptedException {
+    void scanning(Report report) throws Exception {
         long end = rig.logEnd() + options.rows();
         Backlog.write(run.postgres().jdbcUrl(), options.rows(), 100);
         rig.awaitLogEnd(end, PATIENCE);
-        return measure(
+        measure(
+                report,
                 "scanning",
                 options.scanning(),
                 i -> GroupSpec.named("scanning-" + i)
@@ -76,8 +76,7 @@ public final class BesideGroups {
         GroupSpec of(int number);
     }
 
-    private GroupsBench.Outcome measure(String name, int groups, Others others)
-            throws SQLException, InterruptedException {
+    private void measure(Report report, String name, int groups, Others others) throws Exception {
         run.execute(LiveRows.CREATE);
         run.execute("alter publication " + rig.names().publication() + " add table " + LiveRows.TABLE);
         run.step(name + ": one group alone");
@@ -104,18 +103,17 @@ public final class BesideGroups {
                 beside.medianMillis,
                 alone.leaderCpuSeconds,
                 beside.leaderCpuSeconds));
-        Map<String, Object> figures = new LinkedHashMap<>();
-        figures.put(name + "_groups", groups);
-        put(figures, name + "_none", alone);
-        put(figures, name, beside);
-        figures.put(name + "_failed_receives", failed.get());
-        return new GroupsBench.Outcome(beside.medianMillis <= TARGET_MEDIAN_MILLIS, figures);
+        report.put(name + "_groups", groups);
+        put(report, name + "_none", alone);
+        put(report, name, beside);
+        report.put(name + "_failed_receives", failed.get());
+        report.target(beside.medianMillis <= TARGET_MEDIAN_MILLIS);
     }
 
-    private static void put(Map<String, Object> figures, String name, Measured measured) {
-        figures.put(name + "_median_ms", measured.medianMillis);
-        figures.put(name + "_p99_ms", measured.p99Millis);
-        figures.put(name + "_leader_cpu_s", Math.round(measured.leaderCpuSeconds * 10) / 10.0);
+    private static void put(Report report, String name, Measured measured) {
+        report.put(name + "_median_ms", measured.medianMillis);
+        report.put(name + "_p99_ms", measured.p99Millis);
+        report.put(name + "_leader_cpu_s", Math.round(measured.leaderCpuSeconds * 10) / 10.0);
     }
 
     /** Sends one receive after the other until the end. */
@@ -136,21 +134,12 @@ public final class BesideGroups {
     private Measured live(Duration duration) throws InterruptedException {
         long pid = rig.process(rig.leader()).pid();
         try (LiveRows live = new LiveRows(run.postgres().jdbcUrl(), client, options.rate())) {
-            Duration before = cpu(pid);
+            Duration before = ProcessorTime.of(pid);
             TimeUnit.NANOSECONDS.sleep(duration.toNanos());
-            Duration used = cpu(pid).minus(before);
-            List<Long> millis = live.finish(PATIENCE).entrySet().stream()
-                    .map(row -> TimeUnit.NANOSECONDS.toMillis(row.getValue() - row.getKey()))
-                    .sorted()
-                    .toList();
-            return new Measured(
-                    millis.get(millis.size() / 2), millis.get(millis.size() * 99 / 100), used.toMillis() / 1000.0);
+            Duration used = ProcessorTime.of(pid).minus(before);
+            Samples millis = new Samples(live.finish(PATIENCE).entrySet().stream()
+                    .mapToDouble(row -> TimeUnit.NANOSECONDS.toMillis(row.getValue() - row.getKey())));
+            return new Measured(Math.round(millis.median()), Math.round(millis.p99()), used.toMillis() / 1000.0);
         }
-    }
-
-    private static Duration cpu(long pid) {
-        return ProcessHandle.of(pid)
-                .flatMap(process -> process.info().totalCpuDuration())
-                .orElse(Duration.ZERO);
     }
 }

@@ -1,13 +1,11 @@
 package dev.penstock.cluster.bench;
 
-import dev.penstock.cluster.postgres.DemoDatabase;
+import dev.penstock.cluster.measure.Rounds;
 import dev.penstock.cluster.rig.ClusterRig;
-import java.io.IOException;
 import java.io.PrintStream;
-import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -34,7 +32,7 @@ public final class DeliveryBench implements Benchmark {
     }
 
     /** One kind of consumers; the members have their median rate, and the processor time of their last round. */
-    private record Kind(String what, String rateMember, String cpuMember, Consumers consumers, Rounds rates) {}
+    private record Kind(String what, String rateMember, String cpuMember, Consumers consumers) {}
 
     public DeliveryBench(Options options, PrintStream talk) {
         this.options = options;
@@ -42,7 +40,7 @@ public final class DeliveryBench implements Benchmark {
     }
 
     @Override
-    public Report run() throws IOException, SQLException, InterruptedException, DemoDatabase.UnusableException {
+    public Report run() throws Exception {
         Report report = new Report("delivery");
         try (BenchRun run = BenchRun.start(options.httpPort(), options.postgresPort(), talk);
                 ClusterRig rig = run.rig("penstock", List.of())) {
@@ -51,20 +49,14 @@ public final class DeliveryBench implements Benchmark {
             options.connections().forEach(connections -> kinds.add(sqs(group, connections)));
             Kind api = httpApi(group);
             kinds.add(api);
-            run.step("warming up");
-            for (Kind kind : kinds) {
-                kind.consumers().run();
-            }
-            for (int round = 1; round <= options.rounds(); round++) {
-                for (Kind kind : kinds) {
-                    run.step(round, options.rounds(), measure(rig, kind, report));
-                }
-            }
+            Rounds<String> rates = run.measure(1, options.rounds(), number -> round(rig, kinds, report));
+            kinds.forEach(kind -> report.put(
+                    kind.rateMember(), Math.round(rates.of(kind.what()).median())));
             for (Kind kind : kinds.subList(0, kinds.size() - 1)) {
-                report.add(Figure.of(kind.what(), Figure.Unit.PER_SECOND, kind.rates()));
+                report.add(Figure.of(kind.what(), Figure.Unit.PER_SECOND, rates.of(kind.what())));
             }
             Kind usual = kinds.get(Math.max(0, options.connections().indexOf(USUAL_CONNECTIONS)));
-            Figure beside = report.add(Figure.beside(api.what(), api.rates(), usual.what(), usual.rates()));
+            Figure beside = report.add(Figure.beside(rates, api.what(), usual.what()));
             report.put("native_ratio", beside.ratio());
             ResidentMemory.put(rig, report);
         }
@@ -76,8 +68,7 @@ public final class DeliveryBench implements Benchmark {
                 "SQS, " + connections + " connections",
                 "sqs_messages_per_s_" + connections,
                 "sqs_cpu_us_per_message_" + connections,
-                () -> group.overSqs(connections, BacklogGroup.lasting(options.seconds())),
-                new Rounds());
+                () -> group.overSqs(connections, BacklogGroup.lasting(options.seconds())));
     }
 
     private Kind httpApi(BacklogGroup group) {
@@ -85,23 +76,18 @@ public final class DeliveryBench implements Benchmark {
                 "HTTP API, " + BacklogGroup.NATIVE_CONSUMERS + " consumers of " + BacklogGroup.NATIVE_BATCH,
                 "native_messages_per_s",
                 "native_cpu_us_per_message",
-                () -> group.overHttpApi(BacklogGroup.lasting(options.seconds())),
-                new Rounds());
+                () -> group.overHttpApi(BacklogGroup.lasting(options.seconds())));
     }
 
-    /** Returns how the round went. */
-    private static String measure(ClusterRig rig, Kind kind, Report report) throws InterruptedException {
-        ProcessorTime before = ProcessorTime.of(rig);
-        Clients.Done done = kind.consumers().run();
-        Map<String, Long> cpuMicros = ProcessorTime.of(rig).perMessage(before, done.messages());
-        kind.rates().add(done.perSecond());
-        report.put(kind.rateMember(), Math.round(kind.rates().median()));
-        report.put(kind.cpuMember(), cpuMicros);
-        return String.format(
-                Locale.ROOT,
-                "%s: %,.0f messages/s, µs of processor time for each: %s",
-                kind.what(),
-                done.perSecond(),
-                cpuMicros);
+    private static Map<String, Double> round(ClusterRig rig, List<Kind> kinds, Report report)
+            throws InterruptedException {
+        Map<String, Double> rates = new LinkedHashMap<>();
+        for (Kind kind : kinds) {
+            ProcessorTime before = ProcessorTime.of(rig);
+            Clients.Done done = kind.consumers().run();
+            report.put(kind.cpuMember(), ProcessorTime.of(rig).perMessage(before, done.messages()));
+            rates.put(kind.what(), done.perSecond());
+        }
+        return rates;
     }
 }

@@ -2,7 +2,6 @@ package dev.penstock.cluster.bench;
 
 import dev.penstock.cluster.api.BrokerApi;
 import dev.penstock.cluster.api.ClientBrokerApi;
-import dev.penstock.cluster.api.Json;
 import dev.penstock.cluster.process.BrokerProgram;
 import dev.penstock.cluster.process.LocalCluster;
 import dev.penstock.cluster.process.ManagedProcess;
@@ -27,9 +26,7 @@ import java.util.function.ToLongFunction;
  * days in minutes ({@code penstock soak}); again and again it ends, by SIGKILL and in order in turn, and starts on what it has.
  * Confined to one thread.
  */
-public final class EnduranceBench {
-    private static final int EXIT_OK = 0;
-    private static final int EXIT_AGED = 8;
+public final class EnduranceBench implements Benchmark {
     private static final String TOKEN_ID = "ENDURANCE";
     private static final String SECRET = "0123456789abcdef0123456789abcdef";
     private static final Duration START_TARGET = Duration.ofSeconds(15);
@@ -42,7 +39,6 @@ public final class EnduranceBench {
     private static final long MEBIBYTE = 1 << 20;
 
     private final Options options;
-    private final PrintStream data;
     private final PrintStream talk;
     private final List<Sample> samples = new ArrayList<>();
 
@@ -57,14 +53,13 @@ public final class EnduranceBench {
 
     private record Sample(long startMillis, NodeFootprint footprint) {}
 
-    public EnduranceBench(Options options, PrintStream data, PrintStream talk) {
+    public EnduranceBench(Options options, PrintStream talk) {
         this.options = options;
-        this.data = data;
         this.talk = talk;
     }
 
-    /** Returns the exit code. */
-    public int run() throws IOException, InterruptedException {
+    @Override
+    public Report run() throws IOException, InterruptedException {
         Path scratch = Files.createTempDirectory("penstock-bench-");
         String failure = "";
         try (Watchdog watchdog = Watchdog.start()) {
@@ -206,15 +201,14 @@ public final class EnduranceBench {
         return new Curve(name, slack, samples.stream().mapToLong(value).boxed().toList());
     }
 
-    private int report(String failure) {
-        Map<String, Object> result = new LinkedHashMap<>();
-        result.put("bench", "endurance");
-        result.put("entries", options.entries());
-        result.put("restarts", options.restarts());
+    private Report report(String failure) {
+        Report report = new Report("endurance");
+        report.put("entries", options.entries());
+        report.put("restarts", options.restarts());
         boolean met = failure.isEmpty();
         Map<String, Object> flat = new LinkedHashMap<>();
         for (Curve curve : curves()) {
-            result.put(curve.name(), curve.values());
+            report.put(curve.name(), curve.values());
             flat.put(curve.name(), curve.isFlat());
             met &= curve.isFlat();
             talk.printf(
@@ -223,14 +217,10 @@ public final class EnduranceBench {
         }
         long longestStart = curves().get(0).highest();
         met &= longestStart <= START_TARGET.toMillis();
-        result.put("flat", flat);
-        result.put("longest_start_ms", longestStart);
-        result.put("failure", failure.lines().findFirst().orElse(""));
-        result.put("met", met);
-        result.put("cores", Runtime.getRuntime().availableProcessors());
-        result.put("java", System.getProperty("java.version"));
-        data.println(Json.line(result));
-        data.flush();
-        return met ? EXIT_OK : EXIT_AGED;
+        report.put("flat", flat);
+        report.put("longest_start_ms", longestStart);
+        report.put("failure", failure.lines().findFirst().orElse(""));
+        report.target(met);
+        return report;
     }
 }

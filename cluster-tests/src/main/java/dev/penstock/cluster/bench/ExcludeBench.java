@@ -4,8 +4,8 @@ import dev.penstock.client.GroupSpec;
 import dev.penstock.client.GroupUpdate;
 import dev.penstock.client.PenstockClient;
 import dev.penstock.client.StartAt;
+import dev.penstock.cluster.measure.Rounds;
 import dev.penstock.cluster.rig.ClusterRig;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +32,7 @@ final class ExcludeBench {
         this.client = GroupsBench.client(rig);
     }
 
-    void measure(Report report) throws SQLException, InterruptedException {
+    void measure(Report report) throws Exception {
         if (rig.logEnd() == 0) {
             SinksBench.writeRound(run, rig, options);
             rig.awaitLogEnd(options.rows(), PATIENCE);
@@ -41,18 +41,12 @@ final class ExcludeBench {
         client.createGroup(GroupSpec.named(EXCLUDING)
                 .on(ClusterRig.STREAM)
                 .with(GroupUpdate.none().withSettings(Map.of("transform", TRANSFORM))));
-        run.step("warming up");
-        rate(PLAIN, report);
-        rate(EXCLUDING, report);
-        Rounds plain = new Rounds();
-        Rounds excluding = new Rounds();
-        for (int round = 1; round <= options.rounds(); round++) {
-            plain.add(run.rate(round, options.rounds(), "without a transform", rate(PLAIN, report)));
-            excluding.add(run.rate(round, options.rounds(), "with exclude", rate(EXCLUDING, report)));
-        }
+        Rounds<String> rates = run.measure(
+                1, options.rounds(), number -> Map.of(PLAIN, rate(PLAIN, report), EXCLUDING, rate(EXCLUDING, report)));
         client.deleteGroup(PLAIN);
         client.deleteGroup(EXCLUDING);
-        report.compare("exclude", Figure.beside("group with exclude", excluding, "group without", plain));
+        report.compare(
+                "exclude", Figure.beside("group with exclude", rates.of(EXCLUDING), "group without", rates.of(PLAIN)));
     }
 
     private double rate(String group, Report report) throws InterruptedException {

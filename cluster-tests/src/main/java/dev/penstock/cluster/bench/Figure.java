@@ -1,10 +1,12 @@
 package dev.penstock.cluster.bench;
 
+import dev.penstock.cluster.measure.Rounds;
+import dev.penstock.cluster.measure.Samples;
 import java.util.Locale;
 import java.util.Optional;
 
 /** A line of a report: what was measured in several rounds, and what was measured in turn with it. */
-record Figure(String what, Unit unit, Rounds rounds, Optional<Reference> reference) {
+record Figure(String what, Unit unit, Samples rounds, Optional<Reference> reference) {
 
     enum Unit {
         PER_SECOND("%,.0f/s"),
@@ -21,13 +23,17 @@ record Figure(String what, Unit unit, Rounds rounds, Optional<Reference> referen
         }
     }
 
-    record Reference(String name, Rounds rounds) {}
+    record Reference(String name, Samples rounds) {}
 
-    static Figure of(String what, Unit unit, Rounds rounds) {
+    static Figure of(String what, Unit unit, Samples rounds) {
         return new Figure(what, unit, rounds, Optional.empty());
     }
 
-    static Figure beside(String what, Rounds rates, String reference, Rounds itsRates) {
+    static Figure beside(Rounds<String> rates, String what, String reference) {
+        return beside(what, rates.of(what), reference, rates.of(reference));
+    }
+
+    static Figure beside(String what, Samples rates, String reference, Samples itsRates) {
         return new Figure(what, Unit.PER_SECOND, rates, Optional.of(new Reference(reference, itsRates)));
     }
 

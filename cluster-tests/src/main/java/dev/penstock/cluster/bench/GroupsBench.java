@@ -2,30 +2,22 @@ package dev.penstock.cluster.bench;
 
 import dev.penstock.client.ClientOptions;
 import dev.penstock.client.PenstockClient;
-import dev.penstock.cluster.api.Json;
-import dev.penstock.cluster.postgres.DemoDatabase;
 import dev.penstock.cluster.rig.ClusterRig;
-import java.io.IOException;
 import java.io.PrintStream;
 import java.net.URI;
-import java.sql.SQLException;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Locale;
 import java.util.Set;
 
 /** What many groups, many leases and a rare match cost: parts, each on a cluster of its own. Confined to one thread. */
-public final class GroupsBench {
-    private static final int EXIT_OK = 0;
-    private static final int EXIT_MISSED = 8;
+public final class GroupsBench implements Benchmark {
     private static final Duration RETRY_FOR = Duration.ofSeconds(60);
 
     /** Limit of connections: each waiting group has one, and all come from this machine. */
     private static final List<String> MANY_CONNECTIONS = List.of("limits:", "  connections_per_address: 2000");
 
     private final Options options;
-    private final PrintStream data;
     private final PrintStream talk;
 
     /** What can be measured. */
@@ -67,82 +59,46 @@ public final class GroupsBench {
             int httpPort,
             int postgresPort) {}
 
-    /** @param met whether all targets were met */
-    record Outcome(boolean met, Map<String, Object> figures) {}
-
-    public GroupsBench(Options options, PrintStream data, PrintStream talk) {
+    public GroupsBench(Options options, PrintStream talk) {
         this.options = options;
-        this.data = data;
         this.talk = talk;
     }
 
-    /** Returns the exit code. */
-    public int run() throws IOException, SQLException, InterruptedException, DemoDatabase.UnusableException {
-        Map<String, Object> result = new LinkedHashMap<>();
-        result.put("bench", "groups");
-        boolean met = true;
+    @Override
+    public Report run() throws Exception {
+        Report report = new Report("groups");
+
         try (BenchRun run = BenchRun.start(options.httpPort(), options.postgresPort(), talk)) {
             for (Part part : Part.values()) {
                 if (options.parts().contains(part)) {
-                    Outcome outcome = measure(run, part);
-                    result.putAll(outcome.figures());
-                    met &= outcome.met();
+                    measure(run, part, report);
                 }
             }
         }
-        result.put("met", met);
-        result.put("cores", Runtime.getRuntime().availableProcessors());
-        result.put("java", System.getProperty("java.version"));
-        data.println(Json.line(result));
-        data.flush();
-        return met ? EXIT_OK : EXIT_MISSED;
+
+        return report;
     }
 
-    private Outcome measure(BenchRun run, Part part)
-            throws IOException, SQLException, InterruptedException, DemoDatabase.UnusableException {
+    private void measure(BenchRun run, Part part, Report report) throws Exception {
         run.execute("drop table if exists " + Backlog.TABLE + ", " + LiveRows.TABLE);
-        return switch (part) {
-            case LEASES -> {
-                // Soon, so that the bench need not wait for it.
-                List<String> snapshots = List.of("storage:", "  snapshot_interval: 2s");
-                try (ClusterRig rig = started(run, "leases", snapshots)) {
-                    yield new ManyLeases(run, rig, options.inFlight()).measure();
-                }
-            }
-            case IDLE -> {
-                try (ClusterRig rig = started(run, "idle", List.of())) {
-                    yield new IdleGroups(run, rig, options).measure();
-                }
-            }
-            case RARE -> {
-                try (ClusterRig rig = started(run, "rare", List.of())) {
-                    yield new RareMatch(run, rig, options).measure();
-                }
-            }
-            case WAITING -> {
-                try (ClusterRig rig = started(run, "waiting", MANY_CONNECTIONS)) {
-                    yield new BesideGroups(run, rig, options.beside()).waiting();
-                }
-            }
-            case SCANNING -> {
-                try (ClusterRig rig = started(run, "scanning", MANY_CONNECTIONS)) {
-                    yield new BesideGroups(run, rig, options.beside()).scanning();
-                }
-            }
+        List<String> configuration = switch (part) {
+            // The benchmark waits for snapshots.
+            case LEASES -> List.of("storage:", "  snapshot_interval: 2s");
+            case IDLE, RARE -> List.of();
+            case WAITING, SCANNING -> MANY_CONNECTIONS;
         };
-    }
-
-    private static ClusterRig started(BenchRun run, String name, List<String> extra)
-            throws IOException, SQLException, InterruptedException, DemoDatabase.UnusableException {
+        String name = part.name().toLowerCase(Locale.ROOT);
         run.step(name + ": starting three nodes");
-        ClusterRig rig = run.rig(name, extra);
-        try {
+        try (ClusterRig rig = run.rig(name, configuration)) {
             rig.start();
-        } catch (IOException | InterruptedException | RuntimeException e) {
-            rig.close();
-            throw e;
+            switch (part) {
+                case LEASES -> new ManyLeases(run, rig, options.inFlight()).measure(report);
+                case IDLE -> new IdleGroups(run, rig, options).measure(report);
+                case RARE -> new RareMatch(run, rig, options).measure(report);
+                case WAITING -> new BesideGroups(run, rig, options.beside()).waiting(report);
+                case SCANNING -> new BesideGroups(run, rig, options.beside()).scanning(report);
+            }
         }
-        return rig;
     }
 
     /** A client of all nodes that waits for a leader. */

@@ -4,15 +4,11 @@ import dev.penstock.client.GroupSpec;
 import dev.penstock.client.PenstockClient;
 import dev.penstock.client.ReceiveOptions;
 import dev.penstock.client.Received;
+import dev.penstock.cluster.measure.Rounds;
 import dev.penstock.cluster.rig.ClusterRig;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.EnumMap;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
@@ -45,43 +41,35 @@ final class IdleGroups {
         this.options = options;
     }
 
-    GroupsBench.Outcome measure() throws SQLException, InterruptedException {
-        run.step("idle: warming up");
-        ingest();
-        ingest();
-        Map<Kind, List<Double>> rates = new EnumMap<>(Kind.class);
-        Arrays.stream(Kind.values()).forEach(kind -> rates.put(kind, new ArrayList<>()));
-        for (int round = 0; round < options.rounds(); round++) {
-            for (Kind kind : Kind.values()) {
-                double rate = measure(kind);
-                run.step(String.format(Locale.ROOT, "idle: %s: %.0f events/s", kind, rate));
-                rates.getOrDefault(kind, List.of()).add(rate);
-            }
-        }
-        Map<String, Object> figures = new LinkedHashMap<>();
-        double none = median(rates, Kind.NONE);
-        double idle = median(rates, Kind.IDLE);
-        double waiting = median(rates, Kind.WAITING);
-        figures.put("idle_groups", options.idleGroups());
-        figures.put("events_per_s_without_groups", Math.round(none));
-        figures.put("events_per_s_with_idle_groups", Math.round(idle));
-        figures.put("events_per_s_with_waiting_groups", Math.round(waiting));
-        figures.put("idle_loss", loss(none, idle));
-        figures.put("waiting_loss", loss(none, waiting));
-        return new GroupsBench.Outcome(loss(none, idle) <= TARGET_LOSS, figures);
+    void measure(Report report) throws Exception {
+        run.measure(2, 0, number -> Map.of(Kind.NONE, ingest()));
+        Rounds<Kind> rates = run.measure(
+                0,
+                options.rounds(),
+                number -> Map.of(
+                        Kind.NONE,
+                        measure(Kind.NONE),
+                        Kind.IDLE,
+                        measure(Kind.IDLE),
+                        Kind.WAITING,
+                        measure(Kind.WAITING)));
+        double none = rates.of(Kind.NONE).median();
+        double idle = rates.of(Kind.IDLE).median();
+        double waiting = rates.of(Kind.WAITING).median();
+        report.put("idle_groups", options.idleGroups());
+        report.put("events_per_s_without_groups", Math.round(none));
+        report.put("events_per_s_with_idle_groups", Math.round(idle));
+        report.put("events_per_s_with_waiting_groups", Math.round(waiting));
+        report.put("idle_loss", loss(none, idle));
+        report.put("waiting_loss", loss(none, waiting));
+        report.target(loss(none, idle) <= TARGET_LOSS);
     }
 
     private static double loss(double without, double with) {
         return Math.round((1 - with / without) * 1000) / 1000.0;
     }
 
-    private static double median(Map<Kind, List<Double>> rates, Kind kind) {
-        List<Double> sorted =
-                rates.getOrDefault(kind, List.of()).stream().sorted().toList();
-        return sorted.get(sorted.size() / 2);
-    }
-
-    private double measure(Kind kind) throws SQLException, InterruptedException {
+    private double measure(Kind kind) throws Exception {
         int groups = kind == Kind.NONE ? 0 : options.idleGroups();
         for (int i = 0; i < groups; i++) {
             client.createGroup(
@@ -102,7 +90,7 @@ final class IdleGroups {
         return rate;
     }
 
-    private double ingest() throws SQLException, InterruptedException {
+    private double ingest() throws Exception {
         long end = rig.logEnd() + options.rows();
         Backlog.writeOnce(run.postgres().jdbcUrl(), nextId, options.rows());
         nextId += options.rows();

@@ -1,13 +1,14 @@
 package dev.penstock.cluster.bench;
 
+import dev.penstock.cluster.measure.Rounds;
 import dev.penstock.cluster.postgres.BareReader;
-import dev.penstock.cluster.postgres.DemoDatabase;
 import dev.penstock.cluster.rig.ClusterRig;
-import java.io.IOException;
 import java.io.PrintStream;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * How fast a backlog gets from a slot into the log of three nodes that have warmed up, beside how fast a bare reader drains
@@ -17,15 +18,14 @@ import java.util.List;
 public final class IngestBench implements Benchmark {
     private static final String SLOT_BEFORE = "bench_before";
     private static final String SLOT_AFTER = "bench_after";
+    private static final String NODES = "into the log, on the disks of a quorum";
+    private static final String READER = "bare reader";
     private static final String PEER = "Debezium Engine";
     private static final String PEER_SLOT = "bench_peer";
     private static final Duration DRAIN_PATIENCE = Duration.ofMinutes(10);
 
     private final Options options;
     private final PrintStream talk;
-    private final Rounds nodes = new Rounds();
-    private final Rounds reader = new Rounds();
-    private final Rounds peer = new Rounds();
 
     /** @param peers also by the Debezium Engine, which makes JSON of each change and stores nothing */
     public record Options(
@@ -37,7 +37,7 @@ public final class IngestBench implements Benchmark {
     }
 
     @Override
-    public Report run() throws IOException, SQLException, InterruptedException, DemoDatabase.UnusableException {
+    public Report run() throws Exception {
         if (options.peers()) {
             Peer.jar();
         }
@@ -47,7 +47,7 @@ public final class IngestBench implements Benchmark {
         }
     }
 
-    private Report measure(BenchRun run, ClusterRig rig) throws IOException, SQLException, InterruptedException {
+    private Report measure(BenchRun run, ClusterRig rig) throws Exception {
         run.step("starting three nodes");
         rig.start();
         run.step("warming up with " + options.rows() + " rows");
@@ -55,15 +55,12 @@ public final class IngestBench implements Benchmark {
         Backlog.write(run.postgres().jdbcUrl(), 1, options.rows(), options.rowsPerTransaction());
         rig.awaitLogEnd(end, DRAIN_PATIENCE);
         Report report = new Report("ingest");
-        for (int round = 1; round <= options.rounds(); round++) {
-            measure(run, rig, round, report);
-        }
+        Rounds<String> rates = run.measure(0, options.rounds(), round -> measure(run, rig, round, report));
         ResidentMemory.put(rig, report);
-        return completed(report);
+        return completed(report, rates);
     }
 
-    private void measure(BenchRun run, ClusterRig rig, int round, Report report)
-            throws IOException, SQLException, InterruptedException {
+    private Map<String, Double> measure(BenchRun run, ClusterRig rig, int round, Report report) throws Exception {
         long from = rig.logEnd();
         SourceSlot slot = new SourceSlot(run, rig);
         slot.pause();
@@ -77,17 +74,18 @@ public final class IngestBench implements Benchmark {
                 run.postgres().jdbcUrl(), round * options.rows() + 1, options.rows(), options.rowsPerTransaction());
 
         BareReader.Result before = drain(run, rig, SLOT_BEFORE);
+        Map<String, Double> rates = new LinkedHashMap<>();
         if (options.peers()) {
-            peer.add(run.rate(round, options.rounds(), PEER, debezium(run, rig)));
+            rates.put(PEER, debezium(run, rig));
         }
         slot.resume();
         long begin = System.nanoTime();
         rig.awaitLogEnd(from + options.rows(), DRAIN_PATIENCE);
-        nodes.add(run.rate(round, options.rounds(), "three nodes", options.rows() * 1e9 / (System.nanoTime() - begin)));
+        rates.put(NODES, options.rows() * 1e9 / (System.nanoTime() - begin));
         rig.awaitReady();
         long events = rig.logEnd() - from;
         BareReader.Result both = before.plus(drain(run, rig, SLOT_AFTER));
-        reader.add(run.rate(round, options.rounds(), "bare reader", both.rowsPerSecond()));
+        rates.put(READER, both.rowsPerSecond());
 
         report.put("wire_bytes_per_row", both.bytes() / both.rows());
         report.put("log_events", events);
@@ -95,6 +93,7 @@ public final class IngestBench implements Benchmark {
             run.step("the log holds " + events + " events of " + options.rows() + " rows");
             report.failCheck();
         }
+        return rates;
     }
 
     private static void createSlot(BenchRun run, String slot) throws SQLException {
@@ -116,7 +115,7 @@ public final class IngestBench implements Benchmark {
     }
 
     /** Returns its events a second. */
-    private double debezium(BenchRun run, ClusterRig rig) throws IOException, SQLException, InterruptedException {
+    private double debezium(BenchRun run, ClusterRig rig) throws Exception {
         List<String> arguments =
                 List.of(run.postgres().jdbcUrl(), PEER_SLOT, rig.names().publication(), Long.toString(options.rows()));
         String line;
@@ -127,23 +126,21 @@ public final class IngestBench implements Benchmark {
         return options.rows() * 1e9 / Long.parseLong(line.substring(line.lastIndexOf(' ') + 1));
     }
 
-    private Report completed(Report report) {
-        String what = "into the log, on the disks of a quorum";
+    private Report completed(Report report, Rounds<String> rates) {
         report.put("rows", options.rows());
         report.put("rows_per_transaction", options.rowsPerTransaction());
-        report.put("events_per_s", Math.round(nodes.median()));
-        report.put("reader_events_per_s", Math.round(reader.median()));
-        report.put(
-                "ratio",
-                report.add(Figure.beside(what, nodes, "bare reader", reader)).ratio());
+        report.put("events_per_s", Math.round(rates.of(NODES).median()));
+        report.put("reader_events_per_s", Math.round(rates.of(READER).median()));
+        report.put("ratio", report.add(Figure.beside(rates, NODES, READER)).ratio());
         if (options.peers()) {
-            report.put("peer_events_per_s", Math.round(peer.median()));
+            report.put("peer_events_per_s", Math.round(rates.of(PEER).median()));
             report.put(
-                    "peer_ratio",
-                    report.add(Figure.beside(what, nodes, PEER, peer)).ratio());
+                    "peer_ratio", report.add(Figure.beside(rates, NODES, PEER)).ratio());
         }
-        report.put("seconds", Math.round(options.rows() * 1e3 / nodes.median()) / 1000.0);
-        report.put("reader_seconds", Math.round(options.rows() * 1e3 / reader.median()) / 1000.0);
+        report.put("seconds", Math.round(options.rows() * 1e3 / rates.of(NODES).median()) / 1000.0);
+        report.put(
+                "reader_seconds",
+                Math.round(options.rows() * 1e3 / rates.of(READER).median()) / 1000.0);
         return report;
     }
 }

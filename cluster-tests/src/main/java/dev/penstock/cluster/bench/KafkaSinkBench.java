@@ -2,14 +2,14 @@ package dev.penstock.cluster.bench;
 
 import dev.penstock.client.GroupSpec;
 import dev.penstock.client.PenstockClient;
+import dev.penstock.cluster.measure.Await;
+import dev.penstock.cluster.measure.Rounds;
 import dev.penstock.cluster.process.KafkaProcess;
 import dev.penstock.cluster.rig.ClusterRig;
 import java.io.IOException;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Measures how fast a backlog gets from Postgres into Kafka, beside Debezium, which reads the same WAL and writes to the same
@@ -20,7 +20,7 @@ final class KafkaSinkBench {
     private static final String PEER = "Debezium";
     private static final String PEER_SLOT = "bench_debezium";
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
-    private static final long POLL_MILLIS = 20;
+    private static final Duration POLL = Duration.ofMillis(20);
 
     private final BenchRun run;
     private final ClusterRig rig;
@@ -50,7 +50,7 @@ final class KafkaSinkBench {
         }
     }
 
-    void measure(Report report) throws IOException, SQLException, InterruptedException {
+    void measure(Report report) throws Exception {
         int rounds = options.rounds();
         int port = options.postgresPort() + 2;
         run.step("starting Kafka");
@@ -63,20 +63,17 @@ final class KafkaSinkBench {
             long end = rig.logEnd() + rows;
             SinksBench.writeRound(run, rig, options);
             awaitWritten(end);
-            Rounds own = new Rounds();
-            Rounds peer = new Rounds();
-            for (int round = 1; round <= rounds; round++) {
+            Rounds<String> rates = run.measure(0, rounds, round -> {
                 slot.pause();
                 run.execute("select pg_create_logical_replication_slot('" + PEER_SLOT + "', 'pgoutput')");
                 SinksBench.writeRound(run, rig, options);
-                peer.add(run.rate(round, rounds, PEER, debezium(kafka)));
-                end += rows;
+                double ofPeer = debezium(kafka);
                 slot.resume();
                 long beginNanos = System.nanoTime();
-                awaitWritten(end);
-                own.add(run.rate(round, rounds, "Kafka sink", rows * 1e9 / (System.nanoTime() - beginNanos)));
-            }
-            report.compare("kafka", Figure.beside("Kafka sink", own, PEER, peer));
+                awaitWritten(end + round * rows);
+                return Map.of("Kafka sink", rows * 1e9 / (System.nanoTime() - beginNanos), PEER, ofPeer);
+            });
+            report.compare("kafka", Figure.beside(rates, "Kafka sink", PEER));
             if (client.group(SINK).deadLetters() > 0) {
                 report.failCheck();
             }
@@ -85,19 +82,16 @@ final class KafkaSinkBench {
     }
 
     /** The sink acknowledges only what Kafka has committed. */
-    private void awaitWritten(long end) throws IOException, InterruptedException {
-        long deadline = System.nanoTime() + TIMEOUT.toNanos();
-        while (Long.parseLong(client.group(SINK).floor()) < end) {
-            if (System.nanoTime() > deadline) {
-                throw new IOException(
-                        "the sink has not written all rows: " + client.sinks().show(SINK));
-            }
-            TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
-        }
+    private void awaitWritten(long end) throws Exception {
+        Await.polling(
+                "the sink writes all rows",
+                TIMEOUT,
+                POLL,
+                () -> Long.parseLong(client.group(SINK).floor()) >= end);
     }
 
     /** Returns its events a second. Its JVM is new in each round, so the first half of the rows only warms it up. */
-    private double debezium(KafkaProcess kafka) throws IOException, SQLException, InterruptedException {
+    private double debezium(KafkaProcess kafka) throws Exception {
         long measured = rows - rows / 2;
         List<String> arguments = List.of(
                 run.postgres().jdbcUrl(),

@@ -1,15 +1,13 @@
 package dev.penstock.cluster.bench;
 
 import dev.penstock.client.PenstockClient;
-import dev.penstock.cluster.postgres.DemoDatabase;
+import dev.penstock.cluster.measure.Rounds;
 import dev.penstock.cluster.rig.ClusterRig;
-import java.io.IOException;
 import java.io.PrintStream;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
@@ -34,7 +32,7 @@ public final class LatencyBench implements Benchmark {
     }
 
     @Override
-    public Report run() throws IOException, SQLException, InterruptedException, DemoDatabase.UnusableException {
+    public Report run() throws Exception {
         Report report = new Report("latency");
         try (BenchRun run = BenchRun.start(options.httpPort(), options.postgresPort(), talk);
                 ClusterRig rig = run.rig("penstock", List.of())) {
@@ -46,13 +44,14 @@ public final class LatencyBench implements Benchmark {
             run.step("warming up");
             measure(run, client, Collections.max(options.rates()), WARM_UP);
             List<Delays> all = options.rates().stream().map(Delays::new).toList();
-            for (int round = 1; round <= options.rounds(); round++) {
+            Rounds<String> rounds = run.measure(0, options.rounds(), number -> {
+                Map<String, Double> millis = new LinkedHashMap<>();
                 for (Delays delays : all) {
-                    Histogram micros = measure(run, client, delays.rate, Duration.ofSeconds(options.seconds()));
-                    run.step(round, options.rounds(), delays.add(micros));
+                    millis.putAll(delays.add(measure(run, client, delays.rate, Duration.ofSeconds(options.seconds()))));
                 }
-            }
-            all.forEach(delays -> delays.report(report));
+                return millis;
+            });
+            all.forEach(delays -> delays.report(report, rounds));
         }
         return report;
     }
@@ -80,26 +79,25 @@ public final class LatencyBench implements Benchmark {
     private static final class Delays {
         private final int rate;
         private final Histogram all = new Histogram(SIGNIFICANT_DIGITS);
-        private final Rounds medians = new Rounds();
-        private final Rounds p99s = new Rounds();
 
         Delays(int rate) {
             this.rate = rate;
         }
 
-        /** Returns how the round went. */
-        String add(Histogram micros) {
-            double median = micros.getValueAtPercentile(50) / 1000.0;
-            double p99 = micros.getValueAtPercentile(99) / 1000.0;
+        /** Returns the percentiles of one round in milliseconds. */
+        Map<String, Double> add(Histogram micros) {
             all.add(micros);
-            medians.add(median);
-            p99s.add(p99);
-            return String.format(Locale.ROOT, "%d rows/s: median %.1f ms, p99 %.1f ms", rate, median, p99);
+            return Map.of(
+                    name(50), micros.getValueAtPercentile(50) / 1e3, name(99), micros.getValueAtPercentile(99) / 1e3);
         }
 
-        void report(Report report) {
-            report.add(Figure.of(rate + " rows/s, p50", Figure.Unit.MILLISECONDS, medians));
-            report.add(Figure.of(rate + " rows/s, p99", Figure.Unit.MILLISECONDS, p99s));
+        private String name(int percentile) {
+            return rate + " rows/s, p" + percentile;
+        }
+
+        void report(Report report, Rounds<String> rounds) {
+            report.add(Figure.of(name(50), Figure.Unit.MILLISECONDS, rounds.of(name(50))));
+            report.add(Figure.of(name(99), Figure.Unit.MILLISECONDS, rounds.of(name(99))));
             report.put("rows_" + rate, all.getTotalCount());
             report.put("median_us_" + rate, all.getValueAtPercentile(50));
             report.put("p99_us_" + rate, all.getValueAtPercentile(99));

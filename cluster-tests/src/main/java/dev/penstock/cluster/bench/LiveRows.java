@@ -9,7 +9,6 @@ import dev.penstock.cluster.rig.ClusterRig;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -56,7 +55,7 @@ final class LiveRows implements AutoCloseable {
         this.receiving = threads.submit(this::receive);
     }
 
-    private int write() throws SQLException, InterruptedException {
+    private int write() throws Exception {
         try (Connection connection = DriverManager.getConnection(jdbcUrl);
                 PreparedStatement insert = connection.prepareStatement("insert into " + TABLE + " values (?)")) {
             long begin = System.nanoTime();

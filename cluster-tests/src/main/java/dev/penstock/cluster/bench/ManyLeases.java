@@ -6,23 +6,21 @@ import dev.penstock.client.PenstockClient;
 import dev.penstock.client.ReceiveOptions;
 import dev.penstock.client.Received;
 import dev.penstock.client.StartAt;
+import dev.penstock.cluster.measure.Await;
 import dev.penstock.cluster.process.ManagedProcess;
 import dev.penstock.cluster.process.NodeSpec;
 import dev.penstock.cluster.rig.ClusterRig;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Leases a million messages and more, looks at the nodes' heaps, waits for a checkpoint on every node, kills all of them, and
@@ -54,7 +52,7 @@ final class ManyLeases {
         this.groups = (inFlight + PER_GROUP - 1) / PER_GROUP;
     }
 
-    GroupsBench.Outcome measure() throws IOException, SQLException, InterruptedException {
+    void measure(Report report) throws Exception {
         int rows = Math.min(inFlight, PER_GROUP);
         run.step("leases: writing " + rows + " rows, " + groups + " groups on them");
         long end = rig.logEnd() + rows;
@@ -81,7 +79,17 @@ final class ManyLeases {
         run.step("leases: " + kept + " leases are there; heaps: " + mebibytes(after) + " MiB; settling all");
         int again = deliveredAgain();
         long settled = settle(receipts);
-        return outcome(before, with, after, seconds, kept, again, settled);
+        long most = Math.max(Collections.max(with), Collections.max(after));
+        report.put("leases", inFlight);
+        report.put("lease_groups", groups);
+        report.put("leases_per_s", Math.round(inFlight / seconds));
+        report.put("heap_before_mib", mebibytes(before));
+        report.put("heap_with_leases_mib", mebibytes(with));
+        report.put("heap_after_restart_mib", mebibytes(after));
+        report.put("leases_after_restart", kept);
+        report.put("delivered_again", again);
+        report.put("settled", settled);
+        report.target(most <= TARGET_BYTES && kept == inFlight && again == 0 && settled == inFlight);
     }
 
     private List<List<String>> lease() throws InterruptedException {
@@ -137,21 +145,17 @@ final class ManyLeases {
     }
 
     /** Waits until every node has taken a snapshot that began after this call. */
-    private void awaitSnapshots(String receipt) throws IOException, InterruptedException {
+    private void awaitSnapshots(String receipt) throws Exception {
         // The one that may be on its way now began too early.
         List<Long> goals = new ArrayList<>();
         for (NodeSpec spec : rig.cluster().specs()) {
             goals.add(snapshots(spec) + 2);
         }
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
-        while (!reached(goals)) {
-            if (System.nanoTime() > deadline) {
-                throw new IllegalStateException("no snapshots within " + PATIENCE.toSeconds() + " s");
-            }
+        Await.polling("all nodes take snapshots", PATIENCE, POLL, () -> {
             // A snapshot is taken only where something changed.
             client.extend("leases-0", List.of(receipt), LEASE);
-            TimeUnit.NANOSECONDS.sleep(POLL.toNanos());
-        }
+            return reached(goals);
+        });
     }
 
     private boolean reached(List<Long> goals) throws IOException {
@@ -214,25 +218,5 @@ final class ManyLeases {
                     .count();
         }
         return settled;
-    }
-
-    private GroupsBench.Outcome outcome(
-            List<Long> before, List<Long> with, List<Long> after, double seconds, long kept, int again, long settled) {
-        long most = 0;
-        for (int i = 0; i < before.size(); i++) {
-            most = Math.max(most, Math.max(with.get(i), after.get(i)));
-        }
-        Map<String, Object> figures = new LinkedHashMap<>();
-        figures.put("leases", inFlight);
-        figures.put("lease_groups", groups);
-        figures.put("leases_per_s", Math.round(inFlight / seconds));
-        figures.put("heap_before_mib", mebibytes(before));
-        figures.put("heap_with_leases_mib", mebibytes(with));
-        figures.put("heap_after_restart_mib", mebibytes(after));
-        figures.put("leases_after_restart", kept);
-        figures.put("delivered_again", again);
-        figures.put("settled", settled);
-        boolean met = most <= TARGET_BYTES && kept == inFlight && again == 0 && settled == inFlight;
-        return new GroupsBench.Outcome(met, figures);
     }
 }

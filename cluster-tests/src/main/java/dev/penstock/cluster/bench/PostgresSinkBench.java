@@ -2,17 +2,16 @@ package dev.penstock.cluster.bench;
 
 import dev.penstock.client.GroupSpec;
 import dev.penstock.client.PenstockClient;
+import dev.penstock.cluster.measure.Await;
+import dev.penstock.cluster.measure.Rounds;
 import dev.penstock.cluster.rig.ClusterRig;
-import java.io.IOException;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 
 /**
  * How fast a backlog gets from a slot through three nodes into a second Postgres, beside a logical subscription of that
@@ -23,7 +22,7 @@ final class PostgresSinkBench {
     private static final String SUBSCRIPTION = "bench_subscription";
     private static final String PEER = "logical subscription";
     private static final Duration PATIENCE = Duration.ofMinutes(10);
-    private static final long POLL_MILLIS = 20;
+    private static final Duration POLL = Duration.ofMillis(20);
 
     private final BenchRun run;
     private final ClusterRig rig;
@@ -35,10 +34,9 @@ final class PostgresSinkBench {
         this.options = options;
     }
 
-    void measure(Report report) throws IOException, SQLException, InterruptedException {
+    void measure(Report report) throws Exception {
         PenstockClient client = GroupsBench.client(rig);
-        Rounds sink = new Rounds();
-        Rounds peer = new Rounds();
+
         try (BenchRun destination = run.another(options.httpPort(), options.postgresPort() + 1)) {
             destination.execute(Backlog.CREATE.get(0));
             client.sinks()
@@ -46,18 +44,13 @@ final class PostgresSinkBench {
                             GroupSpec.named(SINK).on(ClusterRig.STREAM),
                             "postgres",
                             Map.of("database", destination.postgres().url()));
-            run.step("warming up");
-            measureRound(destination, new Rounds(), new Rounds(), report);
-            for (int round = 1; round <= options.rounds(); round++) {
-                run.step(round, options.rounds(), measureRound(destination, sink, peer, report));
-            }
+            Rounds<String> rates = run.measure(1, options.rounds(), number -> measureRound(destination, report));
+            report.compare("postgres", Figure.beside(rates, "Postgres sink", PEER));
             client.sinks().delete(SINK);
         }
-        report.compare("postgres", Figure.beside("Postgres sink", sink, PEER, peer));
     }
 
-    private String measureRound(BenchRun destination, Rounds sink, Rounds peer, Report report)
-            throws SQLException, InterruptedException {
+    private Map<String, Double> measureRound(BenchRun destination, Report report) throws Exception {
         SourceSlot slot = new SourceSlot(run, rig);
         slot.pause();
         long last = rig.logEnd() + options.rows();
@@ -71,15 +64,11 @@ final class PostgresSinkBench {
         double ofPeer = rateUntil(last, destination, report);
         destination.execute("drop subscription " + SUBSCRIPTION);
         slot.resume();
-        double ofSink = rateUntil(last, destination, report);
-
-        peer.add(ofPeer);
-        sink.add(ofSink);
-        return String.format(Locale.ROOT, "Postgres sink: %,.0f/s, %s: %,.0f/s", ofSink, PEER, ofPeer);
+        return Map.of("Postgres sink", rateUntil(last, destination, report), PEER, ofPeer);
     }
 
     /** Waits for the row with the last key, checks the others, and empties the table. */
-    private double rateUntil(long last, BenchRun destination, Report report) throws SQLException, InterruptedException {
+    private double rateUntil(long last, BenchRun destination, Report report) throws Exception {
         long begin = System.nanoTime();
         await(destination, "select true from " + Backlog.TABLE + " where id = " + last);
         double rate = options.rows() * 1e9 / (System.nanoTime() - begin);
@@ -92,17 +81,12 @@ final class PostgresSinkBench {
     }
 
     /** Keeps one connection, because a new one for each look would take time from what is measured. */
-    private static void await(BenchRun server, String query) throws SQLException, InterruptedException {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+    private static void await(BenchRun server, String query) throws Exception {
+
         try (Connection connection =
                         DriverManager.getConnection(server.postgres().jdbcUrl());
                 PreparedStatement statement = connection.prepareStatement(query)) {
-            while (!isTrue(statement)) {
-                if (System.nanoTime() > deadline) {
-                    throw new IllegalStateException("not true after " + PATIENCE.toMinutes() + " minutes: " + query);
-                }
-                TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
-            }
+            Await.polling("this is true: " + query, PATIENCE, POLL, () -> isTrue(statement));
         }
     }
 

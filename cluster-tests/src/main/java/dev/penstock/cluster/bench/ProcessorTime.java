@@ -17,7 +17,7 @@ record ProcessorTime(Map<String, Duration> used) {
         return new ProcessorTime(used);
     }
 
-    private static Duration of(long pid) {
+    static Duration of(long pid) {
         return ProcessHandle.of(pid)
                 .flatMap(process -> process.info().totalCpuDuration())
                 .orElse(Duration.ZERO);

@@ -1,13 +1,13 @@
 package dev.penstock.cluster.bench;
 
-import dev.penstock.cluster.postgres.DemoDatabase;
+import dev.penstock.cluster.measure.Rounds;
 import dev.penstock.cluster.rig.ClusterRig;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
-import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -57,7 +57,7 @@ public final class QueueBench implements Benchmark {
     }
 
     @Override
-    public Report run() throws IOException, SQLException, InterruptedException, DemoDatabase.UnusableException {
+    public Report run() throws Exception {
         Peer.jar();
         Report report = new Report("queue");
         report.put("rounds", options.rounds());
@@ -72,38 +72,38 @@ public final class QueueBench implements Benchmark {
             SqsQueue ours = SqsQueue.create(
                     rig.node(rig.leader()).url(), rig.plan().key().token(), name);
             SqsQueue theirs = SqsQueue.create("http://127.0.0.1:" + peerPort(), "none", name);
-            run.step("warming up");
-            for (int i = 0; i < WARM_UP_ROUNDS; i++) {
-                for (SqsQueue queue : List.of(ours, theirs)) {
-                    fill(queue);
-                    empty(
-                            queue,
-                            options.connections().get(i % options.connections().size()));
-                }
-            }
+            List<Integer> connections = options.connections();
+            run.measure(WARM_UP_ROUNDS, 0, number -> round(ours, theirs, connections.get(number % connections.size())));
             measure(run, ours, theirs, report);
             ResidentMemory.put(rig, report);
         }
         return report;
     }
 
-    private void measure(BenchRun run, SqsQueue ours, SqsQueue theirs, Report report) throws InterruptedException {
-        Rounds sends = new Rounds();
-        Rounds peerSends = new Rounds();
+    private void measure(BenchRun run, SqsQueue ours, SqsQueue theirs, Report report) throws Exception {
+        Rounds<String> all = new Rounds<>(new ArrayList<>());
         for (int connections : options.connections()) {
             String what = "receive 10 and delete them, " + connections + " connections";
-            Rounds receives = new Rounds();
-            Rounds peerReceives = new Rounds();
-            for (int round = 1; round <= options.rounds(); round++) {
-                sends.add(fill(ours));
-                peerSends.add(fill(theirs));
-                receives.add(run.rate(round, options.rounds(), what, empty(ours, connections)));
-                peerReceives.add(run.rate(round, options.rounds(), PEER, empty(theirs, connections)));
-            }
-            report.compare("receive_" + connections, Figure.beside(what, receives, PEER, peerReceives));
+            Rounds<String> rates = run.measure(0, options.rounds(), number -> round(ours, theirs, connections));
+            report.compare(
+                    "receive_" + connections,
+                    Figure.beside(what, rates.of("receive"), PEER, rates.of("peer's receive")));
+            all.results().addAll(rates.results());
         }
-        report.compare(
-                "send_" + SENDERS, Figure.beside("send 10, " + SENDERS + " connections", sends, PEER, peerSends));
+        String what = "send 10, " + SENDERS + " connections";
+        report.compare("send_" + SENDERS, Figure.beside(what, all.of("send"), PEER, all.of("peer's send")));
+    }
+
+    private Map<String, Double> round(SqsQueue ours, SqsQueue theirs, int connections) throws InterruptedException {
+        return Map.of(
+                "send",
+                fill(ours),
+                "peer's send",
+                fill(theirs),
+                "receive",
+                empty(ours, connections),
+                "peer's receive",
+                empty(theirs, connections));
     }
 
     private int peerPort() {

@@ -5,16 +5,14 @@ import dev.penstock.client.Message;
 import dev.penstock.client.PenstockClient;
 import dev.penstock.client.ReceiveOptions;
 import dev.penstock.client.Received;
+import dev.penstock.cluster.measure.Samples;
 import dev.penstock.cluster.rig.ClusterRig;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -46,7 +44,7 @@ final class RareMatch {
         this.options = options;
     }
 
-    GroupsBench.Outcome measure() throws SQLException, InterruptedException {
+    void measure(Report report) throws Exception {
         client.createGroup(GroupSpec.named(GROUP)
                 .on(ClusterRig.STREAM)
                 .ofTables(List.of("public." + Backlog.TABLE))
@@ -54,30 +52,27 @@ final class RareMatch {
         Thread consumer = new Thread(this::receive, "rare-consumer");
         consumer.setDaemon(true);
         consumer.start();
-        List<Double> millis = new ArrayList<>();
+        Samples millis;
         double rate;
         try (Connection connection = DriverManager.getConnection(run.postgres().jdbcUrl());
                 Statement statement = connection.createStatement()) {
             beginNanos = System.nanoTime();
-            for (int i = 0; i < options.matches(); i++) {
-                millis.add(next(statement));
-                run.step(String.format(Locale.ROOT, "rare: match %d after %.0f ms", i + 1, millis.get(i)));
-            }
+            String what = "milliseconds until a match arrives";
+            millis = run.measure(0, options.matches(), number -> Map.of(what, next(statement)))
+                    .of(what);
             rate = (nextId - 1) * 1e9 / (System.nanoTime() - beginNanos);
         } finally {
             stop.set(true);
             // The nodes are stopped next.
             consumer.join();
         }
-        List<Double> sorted = millis.stream().sorted().toList();
-        double most = sorted.get(sorted.size() - 1);
-        Map<String, Object> figures = new LinkedHashMap<>();
-        figures.put("rare_every", options.every());
-        figures.put("rare_matches", sorted.size());
-        figures.put("rare_rows_per_s", Math.round(rate));
-        figures.put("rare_median_ms", Math.round(sorted.get(sorted.size() / 2)));
-        figures.put("rare_max_ms", Math.round(most));
-        return new GroupsBench.Outcome(most <= TARGET_MILLIS, figures);
+        double most = millis.highest();
+        report.put("rare_every", options.every());
+        report.put("rare_matches", options.matches());
+        report.put("rare_rows_per_s", Math.round(rate));
+        report.put("rare_median_ms", Math.round(millis.median()));
+        report.put("rare_max_ms", Math.round(most));
+        report.target(most <= TARGET_MILLIS);
     }
 
     private void receive() {
@@ -96,7 +91,7 @@ final class RareMatch {
     }
 
     /** Writes up to and with the next row that matches, and goes on writing until it has arrived. */
-    private double next(Statement statement) throws SQLException, InterruptedException {
+    private double next(Statement statement) throws Exception {
         long rare = nextId + options.every() - 1;
         while (nextId < rare) {
             int rows = (int) Math.min(ROWS_PER_TRANSACTION, rare - nextId);

@@ -1,5 +1,6 @@
 package dev.penstock.cluster.bench;
 
+import dev.penstock.cluster.measure.Samples;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -39,6 +40,12 @@ public final class Report {
     /** The cluster did not do what it was asked to: the figures say nothing. */
     void failCheck() {
         checkFailed = true;
+    }
+
+    /** Records whether a target was met. The member {@code met} says whether all were. */
+    void target(boolean isMet) {
+        checkFailed |= !isMet;
+        put("met", !checkFailed);
     }
 
     public boolean checkFailed() {
@@ -86,7 +93,7 @@ public final class Report {
                 .orElse(List.of(figure.what(), own, "", "", ""));
     }
 
-    private static String spread(Figure.Unit unit, Rounds rounds) {
+    private static String spread(Figure.Unit unit, Samples rounds) {
         return unit.text(rounds.median()) + " (" + unit.text(rounds.lowest()) + " to " + unit.text(rounds.highest())
                 + ")";
     }

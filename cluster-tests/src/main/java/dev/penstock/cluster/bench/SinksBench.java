@@ -1,10 +1,7 @@
 package dev.penstock.cluster.bench;
 
-import dev.penstock.cluster.postgres.DemoDatabase;
 import dev.penstock.cluster.rig.ClusterRig;
-import java.io.IOException;
 import java.io.PrintStream;
-import java.sql.SQLException;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -31,7 +28,7 @@ public final class SinksBench implements Benchmark {
     }
 
     @Override
-    public Report run() throws IOException, SQLException, InterruptedException, DemoDatabase.UnusableException {
+    public Report run() throws Exception {
         if (options.parts().contains(Part.KAFKA)) {
             KafkaSinkBench.requirePrograms();
         }
@@ -54,7 +51,7 @@ public final class SinksBench implements Benchmark {
     }
 
     /** Writes the rows of one round. All parts insert and nothing else, so the length of the log gives the next key. */
-    static void writeRound(BenchRun run, ClusterRig rig, Options options) throws SQLException, InterruptedException {
+    static void writeRound(BenchRun run, ClusterRig rig, Options options) throws Exception {
         run.step("writing " + options.rows() + " rows, " + options.rowsPerTransaction() + " in a transaction");
         Backlog.write(run.postgres().jdbcUrl(), rig.logEnd() + 1, options.rows(), options.rowsPerTransaction());
     }

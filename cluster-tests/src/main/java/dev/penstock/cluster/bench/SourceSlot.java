@@ -1,9 +1,10 @@
 package dev.penstock.cluster.bench;
 
+import dev.penstock.cluster.measure.Await;
 import dev.penstock.cluster.rig.ClusterRig;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Callable;
 
 /** The slot of a rig's source, which is paused while a backlog is written. */
 record SourceSlot(BenchRun run, ClusterRig rig) {
@@ -11,7 +12,7 @@ record SourceSlot(BenchRun run, ClusterRig rig) {
     private static final Duration POLL = Duration.ofMillis(5);
 
     /** Decoding restarts at a checkpoint that the nodes have confirmed: let it not be before the rows that they have. */
-    void pause() throws SQLException, InterruptedException {
+    void pause() throws Exception {
         run.execute("drop table if exists read_until; create table read_until as select pg_current_wal_lsn() as lsn");
         // A checkpoint is no candidate while an earlier one is not confirmed yet.
         await("the slot restarts behind the rows so far", () -> {
@@ -22,7 +23,7 @@ record SourceSlot(BenchRun run, ClusterRig rig) {
         await("the nodes have left their slot", () -> is("not active"));
     }
 
-    void resume() throws SQLException, InterruptedException {
+    void resume() throws Exception {
         GroupsBench.client(rig).sources().resume(ClusterRig.STREAM);
         await("the nodes read their slot", () -> is("active"));
     }
@@ -32,17 +33,7 @@ record SourceSlot(BenchRun run, ClusterRig rig) {
                 + rig.names().slot() + "'");
     }
 
-    private interface Look {
-        boolean isTrue() throws SQLException;
-    }
-
-    private static void await(String what, Look look) throws SQLException, InterruptedException {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
-        while (!look.isTrue()) {
-            if (System.nanoTime() > deadline) {
-                throw new IllegalStateException("not after " + PATIENCE.toSeconds() + " s: " + what);
-            }
-            TimeUnit.NANOSECONDS.sleep(POLL.toNanos());
-        }
+    private static void await(String what, Callable<Boolean> condition) throws Exception {
+        Await.polling(what, PATIENCE, POLL, condition);
     }
 }

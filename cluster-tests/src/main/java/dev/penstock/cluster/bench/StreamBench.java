@@ -1,26 +1,22 @@
 package dev.penstock.cluster.bench;
 
 import dev.penstock.client.PenstockClient;
-import dev.penstock.cluster.api.Json;
-import dev.penstock.cluster.postgres.DemoDatabase;
+import dev.penstock.cluster.measure.Samples;
 import dev.penstock.cluster.rig.ClusterRig;
-import java.io.IOException;
 import java.io.PrintStream;
 import java.net.URI;
-import java.sql.SQLException;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.DoubleStream;
 
 /**
  * How long a row takes from its commit to the sockets of many live streams on one node, and what they take of its memory. One
  * more reader does not read at all. Confined to one thread.
  */
-public final class StreamBench {
-    private static final int EXIT_MISSED = 8;
+public final class StreamBench implements Benchmark {
     private static final long TARGET_MICROS = 1_000_000;
     private static final long TARGET_MIB = 200;
     private static final String CONNECTIONS = "limits: { connections: 100000, connections_per_address: 100000 }";
@@ -28,20 +24,18 @@ public final class StreamBench {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     private final Options options;
-    private final PrintStream data;
     private final PrintStream talk;
 
     /** @param rate rows per second, each in a transaction of its own */
     public record Options(int readers, int rate, int seconds, int httpPort, int postgresPort) {}
 
-    public StreamBench(Options options, PrintStream data, PrintStream talk) {
+    public StreamBench(Options options, PrintStream talk) {
         this.options = options;
-        this.data = data;
         this.talk = talk;
     }
 
-    /** Returns the exit code. */
-    public int run() throws IOException, SQLException, InterruptedException, DemoDatabase.UnusableException {
+    @Override
+    public Report run() throws Exception {
         try (BenchRun run = BenchRun.start(options.httpPort(), options.postgresPort(), talk);
                 ClusterRig rig = run.rig("penstock", List.of(CONNECTIONS))) {
             run.step("starting three nodes");
@@ -73,15 +67,15 @@ public final class StreamBench {
         }
     }
 
-    private int report(BenchRun run, StreamReaders readers, Map<Long, Long> committed, long bytes) {
-        List<Long> micros = readers.arrivals().stream()
+    private Report report(BenchRun run, StreamReaders readers, Map<Long, Long> committed, long bytes) {
+        double[] micros = readers.arrivals().stream()
                 .filter(arrival -> committed.containsKey(arrival.writtenNanos()))
                 .map(arrival -> arrival.arrivedNanos() - committed.getOrDefault(arrival.writtenNanos(), 0L))
-                .map(nanos -> TimeUnit.NANOSECONDS.toMicros(Math.max(0, nanos)))
-                .sorted()
-                .toList();
-        long median = micros.isEmpty() ? Long.MAX_VALUE : micros.get(micros.size() / 2);
-        long p99 = micros.isEmpty() ? Long.MAX_VALUE : micros.get(micros.size() * 99 / 100);
+                .mapToDouble(nanos -> TimeUnit.NANOSECONDS.toMicros(Math.max(0, nanos)))
+                .toArray();
+        Samples delays = new Samples(micros.length == 0 ? DoubleStream.of(Double.MAX_VALUE) : DoubleStream.of(micros));
+        long median = Math.round(delays.median());
+        long p99 = Math.round(delays.p99());
         run.step(String.format(
                 Locale.ROOT,
                 "%d rows, %d streams: median %.1f ms, p99 %.1f ms, %d MiB more memory, %d streams ended",
@@ -91,17 +85,17 @@ public final class StreamBench {
                 p99 / 1000.0,
                 bytes >> 20,
                 readers.ended()));
-        Map<String, Object> result = new LinkedHashMap<>();
-        result.put("bench", "streams");
-        result.put("streams", options.readers());
-        result.put("rows", committed.size());
-        result.put("arrivals", micros.size());
-        result.put("median_us", median);
-        result.put("p99_us", p99);
-        result.put("more_memory_mib", bytes >> 20);
-        result.put("ended", readers.ended());
-        data.println(Json.line(result));
-        data.flush();
-        return p99 > TARGET_MICROS || bytes >> 20 > TARGET_MIB || readers.ended() > 0 ? EXIT_MISSED : 0;
+        Report report = new Report("streams");
+        report.put("streams", options.readers());
+        report.put("rows", committed.size());
+        report.put("arrivals", micros.length);
+        report.put("median_us", median);
+        report.put("p99_us", p99);
+        report.put("more_memory_mib", bytes >> 20);
+        report.put("ended", readers.ended());
+        if (p99 > TARGET_MICROS || bytes >> 20 > TARGET_MIB || readers.ended() > 0) {
+            report.failCheck();
+        }
+        return report;
     }
 }

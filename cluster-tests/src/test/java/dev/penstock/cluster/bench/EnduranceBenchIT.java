@@ -4,9 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -21,12 +18,11 @@ class EnduranceBenchIT {
 
     @Test
     void shouldNotGrowWithTheAgeOfANode() throws Exception {
-        ByteArrayOutputStream data = new ByteArrayOutputStream();
 
         EnduranceBench.Options options = new EnduranceBench.Options(60_000, 6, 5_000, HTTP_PORT);
-        new EnduranceBench(options, new PrintStream(data, true, StandardCharsets.UTF_8), System.err).run();
+        Report report = new EnduranceBench(options, System.err).run();
 
-        JsonNode result = new ObjectMapper().readTree(data.toByteArray());
+        JsonNode result = new ObjectMapper().valueToTree(report.members());
         assertThat(result.path("failure").asText()).isEmpty();
         for (String curve : List.of("table_files", "descriptors", "log_files", "retained_entries")) {
             assertThat(result.path("flat").path(curve).asBoolean())

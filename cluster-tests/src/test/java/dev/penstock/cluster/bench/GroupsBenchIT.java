@@ -2,11 +2,9 @@ package dev.penstock.cluster.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.penstock.cluster.api.Json;
 import dev.penstock.cluster.bench.GroupsBench.Part;
 import dev.penstock.cluster.process.FreePorts;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.util.Set;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -33,12 +31,10 @@ class GroupsBenchIT {
                 new BesideGroups.Options(1, 1, 1, 1, 1),
                 HTTP_PORT,
                 FreePorts.one());
-        ByteArrayOutputStream data = new ByteArrayOutputStream();
-        PrintStream out = new PrintStream(data, true, StandardCharsets.UTF_8);
 
-        new GroupsBench(options, out, System.err).run();
+        Report report = new GroupsBench(options, System.err).run();
 
-        assertThat(data.toString(StandardCharsets.UTF_8))
+        assertThat(Json.line(report.members()))
                 .contains("\"leases_after_restart\":3000", "\"delivered_again\":0", "\"settled\":3000")
                 .contains("\"rare_matches\":2", "\"rare_max_ms\":");
     }

@@ -2,8 +2,10 @@ package dev.penstock.cluster.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.penstock.cluster.measure.Samples;
 import java.io.StringReader;
 import java.util.List;
+import java.util.stream.DoubleStream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
 import org.w3c.dom.Document;
@@ -13,12 +15,8 @@ import org.xml.sax.InputSource;
 class ReportTest {
     private final Report report = new Report("queue");
 
-    private static Rounds rounds(double... values) {
-        Rounds rounds = new Rounds();
-        for (double value : values) {
-            rounds.add(value);
-        }
-        return rounds;
+    private static Samples rounds(double... values) {
+        return new Samples(DoubleStream.of(values));
     }
 
     @Test

@@ -18,9 +18,9 @@ public final class Changes {
         Postgres postgres = broker.source();
         postgres.execute("create table " + TABLE + " (id bigint primary key, body text not null)");
         try (Connection connection = postgres.connect();
-                Rounds rounds = new Rounds(
+                Backlogs rounds = new Backlogs(
                         Work.CHANGES, broker, broker.capture(TABLE), backlog(postgres, connection), results)) {
-            Rounds.warmUp(List.of(rounds), timing.warmupSeconds() * 0.6);
+            Backlogs.warmUp(List.of(rounds), timing.warmupSeconds() * 0.6);
             rounds.measure(timing);
             new Latency(postgres, TABLE, rounds).measure(timing.latencySeconds(), results);
         } finally {

@@ -1,6 +1,6 @@
 package dev.penstock.peers.measure;
 
-import dev.penstock.peers.process.Usage;
+import dev.penstock.cluster.measure.Usage;
 import dev.penstock.peers.report.Figure;
 import java.util.HashMap;
 import java.util.List;

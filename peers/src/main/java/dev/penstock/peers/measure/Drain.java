@@ -11,23 +11,23 @@ public final class Drain {
 
     /** Returns the rate with batches of ten. */
     public static double measure(Broker broker, Timing timing, Results results) throws Exception {
-        List<Rounds> kinds = new ArrayList<>();
+        List<Backlogs> kinds = new ArrayList<>();
         try {
             for (Work work : List.of(Work.BY_10, Work.BY_500)) {
                 if (work.batch <= broker.largestBatch()) {
-                    kinds.add(new Rounds(work, broker, work.id, broker.createQueue(work.id, work.batch), results));
+                    kinds.add(new Backlogs(work, broker, work.id, broker.createQueue(work.id, work.batch), results));
                 }
             }
-            Rounds.warmUp(kinds, timing.warmupSeconds() * (broker.runsOnJvm() ? 1 : 0.25));
+            Backlogs.warmUp(kinds, timing.warmupSeconds() * (broker.runsOnJvm() ? 1 : 0.25));
             List<Double> rates = new ArrayList<>();
             while (!kinds.isEmpty()) {
-                try (Rounds kind = kinds.remove(0)) {
+                try (Backlogs kind = kinds.remove(0)) {
                     rates.add(kind.measure(timing));
                 }
             }
             return rates.get(0);
         } finally {
-            kinds.forEach(Rounds::close);
+            kinds.forEach(Backlogs::close);
         }
     }
 }

@@ -1,6 +1,6 @@
 package dev.penstock.peers.measure;
 
-import dev.penstock.peers.process.Await;
+import dev.penstock.cluster.measure.Await;
 import dev.penstock.peers.report.Figure;
 import dev.penstock.peers.report.Results;
 import java.util.concurrent.TimeUnit;

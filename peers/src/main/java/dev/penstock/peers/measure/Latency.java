@@ -1,5 +1,6 @@
 package dev.penstock.peers.measure;
 
+import dev.penstock.cluster.measure.Samples;
 import dev.penstock.peers.process.Postgres;
 import dev.penstock.peers.report.Figure;
 import dev.penstock.peers.report.Results;
@@ -25,11 +26,11 @@ final class Latency {
 
     private final Postgres postgres;
     private final String table;
-    private final Rounds rounds;
+    private final Backlogs rounds;
 
     private record Outcome(Samples millis, double rowsPerSecond) {}
 
-    Latency(Postgres postgres, String table, Rounds rounds) {
+    Latency(Postgres postgres, String table, Backlogs rounds) {
         this.postgres = postgres;
         this.table = table;
         this.rounds = rounds;

@@ -1,5 +1,6 @@
 package dev.penstock.peers.process;
 
+import dev.penstock.cluster.measure.Await;
 import dev.penstock.cluster.postgres.BinariesPlace;
 import dev.penstock.cluster.postgres.DemoDatabase;
 import dev.penstock.cluster.postgres.EmbeddedServer;

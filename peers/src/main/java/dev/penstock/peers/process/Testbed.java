@@ -1,5 +1,7 @@
 package dev.penstock.peers.process;
 
+import dev.penstock.cluster.measure.Await;
+import dev.penstock.cluster.measure.Usage;
 import dev.penstock.cluster.process.ManagedProcess;
 import dev.penstock.cluster.process.Ports;
 import dev.penstock.cluster.process.Watchdog;

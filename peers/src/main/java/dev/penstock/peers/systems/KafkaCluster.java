@@ -1,10 +1,10 @@
 package dev.penstock.peers.systems;
 
+import dev.penstock.cluster.measure.Await;
 import dev.penstock.peers.measure.Bodies;
 import dev.penstock.peers.measure.Broker;
 import dev.penstock.peers.measure.Receiver;
 import dev.penstock.peers.measure.Supply;
-import dev.penstock.peers.process.Await;
 import dev.penstock.peers.process.Postgres;
 import dev.penstock.peers.process.Testbed;
 import java.io.IOException;

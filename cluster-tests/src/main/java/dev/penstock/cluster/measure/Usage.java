@@ -1,4 +1,4 @@
-package dev.penstock.peers.process;
+package dev.penstock.cluster.measure;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,14 +25,22 @@ public final class Usage {
         return cpuMicrosIn(read(ProcessHandle.current(), "stat"));
     }
 
+    /** Returns a figure of the process's status, such as VmRSS, or zero if the system does not tell it. */
+    public static long statusBytes(long pid, String name) {
+        return kibibytes(ProcessHandle.of(pid).stream(), "status", name) << 10;
+    }
+
     /** The proportional set size, which is the resident memory with each shared page counted once. */
     public static double residentMebibytes(List<ProcessHandle> roots) {
-        long kibibytes = withDescendants(roots)
-                .flatMap(process -> read(process, "smaps_rollup").lines())
-                .filter(line -> line.startsWith("Pss:"))
+        return kibibytes(withDescendants(roots), "smaps_rollup", "Pss") / 1024.0;
+    }
+
+    private static long kibibytes(Stream<ProcessHandle> processes, String file, String name) {
+        return processes
+                .flatMap(process -> read(process, file).lines())
+                .filter(line -> line.startsWith(name + ":"))
                 .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
                 .sum();
-        return kibibytes / 1024.0;
     }
 
     static long cpuMicrosIn(String stat) {
@@ -44,7 +52,7 @@ public final class Usage {
                         .sum();
     }
 
-    static Stream<ProcessHandle> withDescendants(List<ProcessHandle> roots) {
+    public static Stream<ProcessHandle> withDescendants(List<ProcessHandle> roots) {
         return roots.stream().flatMap(root -> Stream.concat(Stream.of(root), root.descendants()));
     }
 

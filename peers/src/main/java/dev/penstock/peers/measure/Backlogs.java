@@ -1,21 +1,21 @@
 package dev.penstock.peers.measure;
 
-import dev.penstock.peers.process.Await;
+import dev.penstock.cluster.measure.Await;
+import dev.penstock.cluster.measure.Rounds;
+import dev.penstock.cluster.measure.Samples;
 import dev.penstock.peers.report.Figure;
 import dev.penstock.peers.report.Results;
 import dev.penstock.peers.report.Work;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.OptionalLong;
 
 /**
- * Rounds of one kind of work. In each, a backlog is made while nobody receives, and then drained against the clock. Its size
+ * The backlogs of one kind of work. In each round, a backlog is made while nobody receives, and then drained against the clock. Its size
  * follows from the rate of the round before, so that slow and fast systems take equally long. Confined to one thread.
  */
-final class Rounds implements AutoCloseable {
+final class Backlogs implements AutoCloseable {
     private static final int MAX_MESSAGES = 400_000;
 
     /** Well below the time for which a walsender may be suspended. */
@@ -30,7 +30,7 @@ final class Rounds implements AutoCloseable {
     private long nextId;
     private double rate;
 
-    Rounds(Work work, Broker broker, String queue, Supply supply, Results results) throws Exception {
+    Backlogs(Work work, Broker broker, String queue, Supply supply, Results results) throws Exception {
         this.work = work;
         this.broker = broker;
         this.queue = queue;
@@ -43,14 +43,14 @@ final class Rounds implements AutoCloseable {
      * Runs unmeasured rounds of one or two kinds. Two of three are of the first kind, because small batches take longest to get
      * warm. The first round of each kind, in which the consumers join, is not part of the time.
      */
-    static void warmUp(List<Rounds> kinds, double seconds) throws Exception {
-        for (Rounds kind : kinds) {
+    static void warmUp(List<Backlogs> kinds, double seconds) throws Exception {
+        for (Backlogs kind : kinds) {
             kind.round("first", 0);
         }
         long end = System.nanoTime() + (long) (seconds * 1e9);
-        for (int i = 0; System.nanoTime() < end; i++) {
-            kinds.get(i % 3 < 2 ? 0 : kinds.size() - 1).round("warm-up", Math.min(2, seconds / 4));
-        }
+        Rounds.warmUp(
+                number -> System.nanoTime() < end,
+                number -> kinds.get(number % 3 > 0 ? 0 : kinds.size() - 1).round("warm-up", Math.min(2, seconds / 4)));
     }
 
     /** Reports the figures, and returns the rate. */
@@ -58,10 +58,7 @@ final class Rounds implements AutoCloseable {
         round("run-in", 0.5);
         long firstId = nextId;
         OptionalLong stored = broker.storedBytes(queue);
-        List<Map<Figure, Double>> rounds = new ArrayList<>();
-        for (int i = 0; i < timing.rounds(); i++) {
-            rounds.add(round("measured", timing.roundSeconds()));
-        }
+        Rounds<Figure> rounds = Rounds.measure(timing.rounds(), number -> round("measured", timing.roundSeconds()));
         checkAllAcknowledged();
 
         double messages = (double) (nextId - firstId);
@@ -69,17 +66,13 @@ final class Rounds implements AutoCloseable {
             results.put(
                     Figure.STORED.of(work), (broker.storedBytes(queue).orElseThrow() - stored.getAsLong()) / messages);
         }
-        for (Figure figure : rounds.get(0).keySet()) {
-            Samples samples = samples(rounds, figure);
-            results.put(figure.of(work), figure.equals(Figure.MEMORY) ? samples.max() : samples.median());
+        for (Figure figure : rounds.results().get(0).keySet()) {
+            Samples samples = rounds.of(figure);
+            results.put(figure.of(work), figure.equals(Figure.MEMORY) ? samples.highest() : samples.median());
         }
-        Samples rates = samples(rounds, Figure.RATE);
+        Samples rates = rounds.of(Figure.RATE);
         results.put(Figure.SPREAD.of(work), rates.spreadPercent());
         return rates.median();
-    }
-
-    private static Samples samples(List<Map<Figure, Double>> rounds, Figure figure) {
-        return new Samples(rounds.stream().mapToDouble(round -> Objects.requireNonNull(round.get(figure))));
     }
 
     void checkAllAcknowledged() throws InterruptedException {

@@ -1,13 +1,11 @@
-package dev.penstock.peers.measure;
+package dev.penstock.cluster.measure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("peers")
 class SamplesTest {
 
     @Test

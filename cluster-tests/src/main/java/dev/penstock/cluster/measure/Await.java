@@ -1,5 +1,6 @@
-package dev.penstock.peers.process;
+package dev.penstock.cluster.measure;
 
+import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 
@@ -24,5 +25,17 @@ public final class Await {
             TimeUnit.MILLISECONDS.sleep(pauseMillis);
         }
         throw new IllegalStateException("expected within " + timeoutSeconds + " s that " + what, last);
+    }
+
+    /** Polls at a steady interval, for a wait that is being timed. An exception of the condition ends it. */
+    public static void polling(String what, Duration timeout, Duration interval, Callable<Boolean> condition)
+            throws Exception {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        while (!condition.call()) {
+            if (System.nanoTime() > deadline) {
+                throw new IllegalStateException("expected within " + timeout.toSeconds() + " s that " + what);
+            }
+            TimeUnit.NANOSECONDS.sleep(interval.toNanos());
+        }
     }
 }

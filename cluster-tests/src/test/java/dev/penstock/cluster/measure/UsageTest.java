@@ -1,11 +1,9 @@
-package dev.penstock.peers.process;
+package dev.penstock.cluster.measure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("peers")
 class UsageTest {
 
     @Test
