@@ -16,7 +16,7 @@ import dev.penstock.broker.features.groups.api.ReceiveResponses;
 import dev.penstock.broker.features.groups.api.StatsApi;
 import dev.penstock.broker.features.keys.api.AuditApi;
 import dev.penstock.broker.features.keys.api.ClusterKeyUses;
-import dev.penstock.broker.features.keys.api.KeyRoutes;
+import dev.penstock.broker.features.keys.api.KeyApi;
 import dev.penstock.broker.features.members.MemberAddresses;
 import dev.penstock.broker.features.members.MemberUrls;
 import dev.penstock.broker.features.members.api.MemberRoutes;
@@ -28,6 +28,7 @@ import dev.penstock.broker.http.auth.Authenticator;
 import dev.penstock.broker.http.auth.KeyCatchUp;
 import dev.penstock.broker.http.auth.KeyLookup;
 import dev.penstock.broker.http.auth.StreamTokens;
+import dev.penstock.broker.http.openapi.OpenApiRoutes;
 import dev.penstock.broker.http.peer.PeerServer;
 import dev.penstock.broker.http.route.CorsRules;
 import dev.penstock.broker.http.route.LeaderCall;
@@ -196,7 +197,7 @@ final class NodeHttp implements AutoCloseable {
         routes.add(StatsApi.route(services.sampler.history(), groups, services.ports, readers, Clock.systemUTC()));
         ClusterKeyUses uses = new ClusterKeyUses(
                 services.keyRing.uses(), services.ports, network.peers()::others, network.client(), network.handlers());
-        routes.addAll(KeyRoutes.of(services.keys, NodeSettings.keys(config), uses, readers));
+        routes.addAll(new KeyApi(services.keys, NodeSettings.keys(config), uses, readers).routes());
         routes.addAll(WebhookRoutes.of(
                 groups, services.backfills, services.webhooks.service(), services.webhooks.sinks(), readers, stream));
         routes.addAll(SinkRoutes.of(
@@ -211,7 +212,7 @@ final class NodeHttp implements AutoCloseable {
         network.handlers().add(Cursors.PATH, cursors::respond);
         routes.addAll(
                 PulseRoutes.of(services.events::read, services.ports, readers, cursors, network.counters(), stream));
-        return routes;
+        return OpenApiRoutes.addedTo(routes, readers);
     }
 
     private static ResourceSections resourceSections(NodeConfig config, NodeServices services, DefaultStream stream) {

@@ -30,7 +30,7 @@ import dev.penstock.broker.features.groups.stats.Sampler;
 import dev.penstock.broker.features.keys.KeyService;
 import dev.penstock.broker.features.keys.api.AuditApi;
 import dev.penstock.broker.features.keys.api.ClusterKeyUses;
-import dev.penstock.broker.features.keys.api.KeyRoutes;
+import dev.penstock.broker.features.keys.api.KeyApi;
 import dev.penstock.broker.features.members.api.MemberRoutes;
 import dev.penstock.broker.features.sources.BackfillService;
 import dev.penstock.broker.features.sources.ClusterSources;
@@ -48,6 +48,7 @@ import dev.penstock.broker.http.auth.KeyLookup;
 import dev.penstock.broker.http.auth.KeyRing;
 import dev.penstock.broker.http.auth.Permission;
 import dev.penstock.broker.http.auth.StreamTokens;
+import dev.penstock.broker.http.openapi.OpenApiRoutes;
 import dev.penstock.broker.http.peer.PeerClient;
 import dev.penstock.broker.http.peer.PeerHandlers;
 import dev.penstock.broker.http.peer.PeerKeys;
@@ -314,8 +315,12 @@ public final class TestNode implements AutoCloseable {
                 BackupRoutes.of(exports, Optional::empty, () -> CompletableFuture.completedFuture(false), readers));
         routes.add(StatsApi.route(sampler.history(), service, stored, readers, groups.clock));
         KeyRing ring = new KeyRing(keyLog, masterKey, System::nanoTime);
-        routes.addAll(KeyRoutes.of(
-                keys, KEYS, new ClusterKeyUses(ring.uses(), keyLog, () -> peers, peerClient, peerHandlers), readers));
+        routes.addAll(new KeyApi(
+                        keys,
+                        KEYS,
+                        new ClusterKeyUses(ring.uses(), keyLog, () -> peers, peerClient, peerHandlers),
+                        readers)
+                .routes());
         routes.addAll(WebhookRoutes.of(webhooks.groups, backfills, webhooks.service, webhooks.sinks, readers, main));
         ServedSinks sinks = new ServedSinks(service, stored, masterKey, groups.sinkTypes);
         routes.addAll(new ResourceSections(
@@ -351,7 +356,7 @@ public final class TestNode implements AutoCloseable {
                 counters,
                 service.clock());
         router = new Router(
-                routes.stream()
+                OpenApiRoutes.addedTo(routes, readers).stream()
                         .map(new ViewFilter(new WebhookGuard(service.appliedState()))::around)
                         .map(this::observed)
                         .toList(),
@@ -392,17 +397,7 @@ public final class TestNode implements AutoCloseable {
             Ignored.outcome(response.whenComplete((done, failure) -> pending.decrementAndGet()));
             return response;
         };
-        return new Route(
-                route.name(),
-                route.method(),
-                route.path(),
-                route.access(),
-                route.placement(),
-                route.repeat(),
-                route.body(),
-                route.named(),
-                route.form(),
-                handler);
+        return route.handledBy(handler);
     }
 
     /** Filters evaluate real events. */

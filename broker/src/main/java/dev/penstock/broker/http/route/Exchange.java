@@ -165,6 +165,15 @@ public final class Exchange {
         }
     }
 
+    /** Returns the decoded values of all names in the route's path. */
+    Map<String, String> parameters() {
+        synchronized (parameters) {
+            Map<String, String> decoded = new HashMap<>(parameters);
+            decoded.replaceAll((name, value) -> PercentCoding.decode(value));
+            return decoded;
+        }
+    }
+
     /** @param values as sent, percent-encoded */
     void parameters(Map<String, String> values) {
         synchronized (parameters) {

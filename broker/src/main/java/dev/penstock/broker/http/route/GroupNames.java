@@ -1,6 +1,7 @@
 package dev.penstock.broker.http.route;
 
 import dev.penstock.broker.http.HttpFailure;
+import dev.penstock.broker.http.bind.Codecs;
 import dev.penstock.storage.model.GroupName;
 import java.util.regex.Pattern;
 
@@ -8,6 +9,20 @@ import java.util.regex.Pattern;
 public final class GroupNames {
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_-]{1,75}");
+
+    /** The codec of the name of a group, a webhook or a sink. */
+    public static final class OfGroup extends Codecs.Text {
+        OfGroup() {
+            super("([A-Za-z0-9_-]{1,80}|[A-Za-z0-9_-]{1,75}[.](fifo|standard))", GroupNames::checkedGroup);
+        }
+    }
+
+    /** The codec of the name of a stream. */
+    public static final class OfStream extends Codecs.Text {
+        OfStream() {
+            super(NAME.pattern(), name -> checked(name, "stream"));
+        }
+    }
 
     private GroupNames() {}
 

@@ -1,16 +1,53 @@
 package dev.penstock.broker.http.route;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.broker.base.ports.ErrorCode;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.Response;
+import dev.penstock.broker.http.bind.As;
+import dev.penstock.broker.http.bind.Codec;
+import dev.penstock.broker.http.bind.Codecs;
+import dev.penstock.broker.http.bind.Doc;
+import dev.penstock.broker.http.bind.Schemas;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Errors of the native API: {@code application/problem+json}. Stateless. */
 public final class ProblemForm implements ErrorForm {
 
     public static final String CONTENT_TYPE = "application/problem+json";
+
+    /** Describes what {@link #render} writes. */
+    record Problem(
+            String type,
+            String title,
+            int status,
+            @Doc("The error, for programs.") @As(Code.class) ErrorCode code,
+
+            @Doc("A message for people: what was expected, what was found, and what to do.")
+            String detail,
+
+            @Doc("The id of the request, as in the log of the node.")
+            String requestId,
+
+            @Doc("Only with METHOD_NOT_ALLOWED.") Optional<String> allow,
+
+            @Doc("Only with OFFSET_TRIMMED and OFFSET_ABANDONED.") @As(Codecs.Offset.class)
+            Optional<Long> earliest,
+
+            @Doc("Only with OFFSET_TRIMMED and OFFSET_ABANDONED.") @As(Codecs.Offset.class)
+            Optional<Long> latest) {}
+
+    static final class Code implements Codec<ErrorCode> {
+        @Override
+        public ObjectNode schema(Schemas schemas) {
+            return Schemas.words(
+                    Stream.of(ErrorCode.values()).map(ErrorCode::name).toList());
+        }
+    }
 
     @Override
     public Response render(HttpFailure failure, String requestId) {

@@ -2,6 +2,7 @@ package dev.penstock.broker.http.route;
 
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * A line of the table of routes: requests, their access rule, the node that handles them, and the handler. Immutable.
@@ -20,7 +21,8 @@ public record Route(
         Body body,
         Wait named,
         ErrorForm form,
-        RouteHandler handler) {
+        RouteHandler handler,
+        Optional<Contract> contract) {
 
     /** The node that handles a request. */
     public enum Placement {
@@ -60,7 +62,7 @@ public record Route(
         long millis(Exchange exchange);
     }
 
-    /** Starts a route of the native API. A rule has to be named: there is no default. */
+    /** Starts a route that OpenAPI cannot describe, such as a WebSocket. All others start at {@link Api}. */
     public static Route of(String method, String path, Access access, ErrorForm form, RouteHandler handler) {
         return new Route(
                 method + " " + path,
@@ -72,7 +74,8 @@ public record Route(
                 Body.ORDINARY,
                 Wait.NOT_NAMED,
                 form,
-                handler);
+                handler,
+                Optional.empty());
     }
 
     /** Starts a route that is known by its {@code X-Amz-Target}, whatever the path. */
@@ -87,33 +90,56 @@ public record Route(
                 Body.ORDINARY,
                 Wait.NOT_NAMED,
                 form,
-                handler);
+                handler,
+                Optional.empty());
     }
 
     public Route onLeader(Repeat mayRepeat) {
-        return new Route(name, method, path, access, Placement.LEADER, mayRepeat, body, named, form, handler);
+        return new Route(name, method, path, access, Placement.LEADER, mayRepeat, body, named, form, handler, contract);
     }
 
     /** For changes by which every node decides on later requests. */
     public Route onLeaderThenHere(Repeat mayRepeat) {
-        return new Route(name, method, path, access, Placement.LEADER_THEN_HERE, mayRepeat, body, named, form, handler);
+        return new Route(
+                name,
+                method,
+                path,
+                access,
+                Placement.LEADER_THEN_HERE,
+                mayRepeat,
+                body,
+                named,
+                form,
+                handler,
+                contract);
     }
 
     /** For reads: a node that lags would not know the client's last change. */
     public Route onLeaderIfAny() {
-        return new Route(name, method, path, access, Placement.LEADER_IF_ANY, Repeat.SAFE, body, named, form, handler);
+        return new Route(
+                name, method, path, access, Placement.LEADER_IF_ANY, Repeat.SAFE, body, named, form, handler, contract);
     }
 
     public Route withBatchBody() {
-        return new Route(name, method, path, access, placement, repeat, Body.BATCH, named, form, handler);
+        return new Route(name, method, path, access, placement, repeat, Body.BATCH, named, form, handler, contract);
     }
 
     public Route waiting(Wait wait) {
-        return new Route(name, method, path, access, placement, repeat, body, wait, form, handler);
+        return new Route(name, method, path, access, placement, repeat, body, wait, form, handler, contract);
     }
 
     public Route handledBy(RouteHandler other) {
-        return new Route(name, method, path, access, placement, repeat, body, named, form, other);
+        return new Route(name, method, path, access, placement, repeat, body, named, form, other, contract);
+    }
+
+    /** Puts a step before the handler, and before the request is bound. */
+    public Route around(UnaryOperator<RouteHandler> step) {
+        return handledBy(step.apply(handler));
+    }
+
+    Route describedBy(Contract declared) {
+        return new Route(
+                name, method, path, access, placement, repeat, body, named, form, handler, Optional.of(declared));
     }
 
     /** Only what hands out events lets a request wait for them. */

@@ -32,7 +32,7 @@ record Shape(Map<String, Shape> safe, Set<String> unsafe, Predicate<String> exem
     /** A text, a number or a flag. If an object takes its place, none of its members is safe. */
     static final Shape SCALAR = new Shape(Map.of(), Set.of(), name -> false, object -> {});
 
-    private static final String ANY_NAME = "*";
+    static final String ANY_NAME = "*";
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
     /** @param scalars their names, separated by white space */

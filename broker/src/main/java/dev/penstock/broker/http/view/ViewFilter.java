@@ -13,9 +13,11 @@ import dev.penstock.broker.http.route.WebhookGuard;
 import dev.penstock.storage.model.ForeignText;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Gives keys with the scope {@code view} or {@code monitor} only the members that are declared safe. A member is safe if it
@@ -69,6 +71,9 @@ public final class ViewFilter {
 
     private final WebhookGuard guard;
 
+    /** The shape of a route is found when it is first needed. */
+    private final Map<String, Shape> shapes = new ConcurrentHashMap<>();
+
     public ViewFilter(WebhookGuard guard) {
         this.guard = guard;
     }
@@ -79,8 +84,7 @@ public final class ViewFilter {
         if (!letsIn || SAFE_ROUTES.contains(route.name())) {
             return route;
         }
-        Shape declared = SHAPES.get(route.name());
-        if (declared == null) {
+        if (route.contract().isEmpty() && !SHAPES.containsKey(route.name())) {
             throw new IllegalArgumentException("the route '" + route.name()
                     + "' lets in the scope view or monitor, so ViewFilter must declare its safe members");
         }
@@ -88,6 +92,9 @@ public final class ViewFilter {
             if (seesAll(route.name(), exchange)) {
                 return route.handler().handle(exchange);
             }
+            Shape declared = shapes.computeIfAbsent(
+                    route.name(),
+                    name -> route.contract().map(DeclaredShapes::of).orElseGet(() -> SHAPES.get(name)));
             Shape shape = route.name().equals(GROUPS) ? withOwnGroups(declared, exchange.identity()) : declared;
             return route.handler()
                     .handle(exchange)
@@ -110,7 +117,9 @@ public final class ViewFilter {
     }
 
     private static Shape withOwnGroups(Shape list, Identity identity) {
-        return list.with("groups", ConsumerShapes.GROUP.unlessNamed(group -> identity.may(Scope.CONSUME, group)));
+        return list.with(
+                "groups",
+                Objects.requireNonNull(list.member("groups")).unlessNamed(group -> identity.may(Scope.CONSUME, group)));
     }
 
     private static Response filtered(Response response, Shape shape) {

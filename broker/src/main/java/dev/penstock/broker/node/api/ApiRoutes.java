@@ -71,7 +71,6 @@ public final class ApiRoutes {
     private static final long LONG_STREAM_MILLIS = 30_000;
 
     private static final String LISTS_COVERED = "the list leaves out what the key does not cover";
-    private static final String SAME_FOR_ALL = "a document of the program, the same for everybody";
 
     private static final String PROMETHEUS = "text/plain; version=0.0.4; charset=utf-8";
 
@@ -127,7 +126,6 @@ public final class ApiRoutes {
         FilterCheck check = ports.backfills().filterCheck();
         FreshPublication fresh = new FreshPublication(check, ports.defaultStream());
         TestFilter testFilter = new TestFilter(ports.filters(), check, readers, ports.defaultStream());
-        OpenApiDocument document = new OpenApiDocument(readers);
         return List.of(
                 route(
                                 "POST",
@@ -360,9 +358,6 @@ public final class ApiRoutes {
                                 form,
                                 new FinalizeUpgrade(ports.upgrade()))
                         .onLeader(Repeat.SAFE),
-                // The document has no secrets, but describes the server: any key may read it.
-                route("GET", "/openapi.yaml", Access.any(SAME_FOR_ALL, Scope.values()), form, document::asYaml),
-                route("GET", "/openapi.json", Access.any(SAME_FOR_ALL, Scope.values()), form, document::asJson),
                 route("GET", "/", Access.open(), form, FrontPage::show),
                 // With a key its header names the leader: clients ask it of nodes that they do not know yet.
                 route("GET", "/health/live", Access.openInPart(), form, health.live()),

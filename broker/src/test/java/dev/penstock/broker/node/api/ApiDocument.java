@@ -3,12 +3,12 @@ package dev.penstock.broker.node.api;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.networknt.schema.Error;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
+import dev.penstock.broker.http.TestNode;
+import dev.penstock.broker.http.openapi.OpenApi;
 import java.io.IOException;
-import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -45,8 +45,9 @@ public final class ApiDocument {
     }
 
     public static ApiDocument read() throws IOException {
-        try (InputStream file = ApiDocument.class.getResourceAsStream("api/openapi.yaml")) {
-            return new ApiDocument(new ObjectMapper(new YAMLFactory()).readTree(file));
+        try (TestNode node = TestNode.start()) {
+            return new ApiDocument(
+                    JSON.readTree(OpenApi.of(node.router.routes()).toString()));
         }
     }
 

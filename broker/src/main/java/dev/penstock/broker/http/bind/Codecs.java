@@ -1,0 +1,83 @@
+package dev.penstock.broker.http.bind;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.broker.base.config.Sizes;
+import dev.penstock.broker.engine.events.Offsets;
+import dev.penstock.broker.http.OffsetInput;
+import java.io.IOException;
+import java.util.function.UnaryOperator;
+
+/** The codecs that several features use. */
+public final class Codecs {
+
+    private Codecs() {}
+
+    /** An offset as clients see it. It is written with 16 digits, and also read unpadded or as a number. */
+    public static final class Offset implements Codec<Long> {
+        @Override
+        public ObjectNode schema(Schemas schemas) {
+            return schemas.isRequest()
+                    ? schemas.textOr("integer", "OffsetInput", "An offset, padded or not.")
+                    : Schemas.type("string").put("pattern", "^[0-9]{16,19}$");
+        }
+
+        @Override
+        public Long read(JsonNode json, String name) {
+            Scalars.require(
+                    json.isTextual() || json.isIntegralNumber(), "an offset such as \"0000000000004711\"", name);
+            return OffsetInput.parse(json.asText());
+        }
+
+        @Override
+        public void write(Long offset, JsonGenerator out) throws IOException {
+            out.writeString(Offsets.format(offset));
+        }
+    }
+
+    /** A number of bytes, which is also read from text such as {@code 20GiB}. */
+    public static final class Size implements Codec<Long> {
+        @Override
+        public ObjectNode schema(Schemas schemas) {
+            return schemas.isRequest()
+                    ? schemas.textOr("integer", "SizeInput", "Bytes, or text such as `20GiB`.")
+                    : schemas.of(long.class);
+        }
+
+        @Override
+        public Long read(JsonNode json, String name) {
+            try {
+                return Sizes.parseBytes(json.asText());
+            } catch (IllegalArgumentException e) {
+                throw Scalars.expected("a size such as \"20GiB\", or a number of bytes", name);
+            }
+        }
+    }
+
+    /** A string with a rule of its own. */
+    public abstract static class Text implements Codec<String> {
+        private final String pattern;
+        private final UnaryOperator<String> check;
+
+        /**
+         * @param pattern describes the rule to clients; may be empty
+         * @param check returns the text to use, or throws {@code HttpFailure}
+         */
+        protected Text(String pattern, UnaryOperator<String> check) {
+            this.pattern = pattern;
+            this.check = check;
+        }
+
+        @Override
+        public ObjectNode schema(Schemas schemas) {
+            ObjectNode schema = Schemas.type("string");
+            return pattern.isEmpty() ? schema : schema.put("pattern", "^" + pattern + "$");
+        }
+
+        @Override
+        public String read(JsonNode json, String name) {
+            return check.apply(Scalars.text(json, name));
+        }
+    }
+}

@@ -1,0 +1,4 @@
+package dev.penstock.broker.http.bind;
+
+/** Parameters or a body without any member. */
+public record None() {}

@@ -1,0 +1,46 @@
+package dev.penstock.broker.http.route;
+
+import dev.penstock.broker.http.Response;
+import dev.penstock.broker.http.bind.None;
+import dev.penstock.broker.http.bind.RecordWriter;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * A response whose body is a record.
+ *
+ * @param head the status and the headers
+ */
+public record Reply<R>(Response head, R body) {
+
+    public static <R> Reply<R> ok(R body) {
+        return of(200, body);
+    }
+
+    public static <R> Reply<R> of(int status, R body) {
+        return new Reply<>(Response.empty(status), body);
+    }
+
+    public static Reply<None> noContent() {
+        return of(204, new None());
+    }
+
+    public Reply<R> with(String header, String value) {
+        return new Reply<>(head.with(header, value), body);
+    }
+
+    public Reply<R> withLogIndex(long logIndex) {
+        return new Reply<>(head.withLogIndex(logIndex), body);
+    }
+
+    public CompletableFuture<Reply<R>> now() {
+        return CompletableFuture.completedFuture(this);
+    }
+
+    /** Writes the body on the calling thread. */
+    public Response toResponse() {
+        return body instanceof None
+                ? head
+                : Response.of(head.status(), Response.JSON, RecordWriter.pieces(body))
+                        .with(head.headers());
+    }
+}
