@@ -18,6 +18,7 @@ import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.QueueConfig;
 import dev.penstock.storage.model.SourcePosition;
+import dev.penstock.storage.model.TableVersion;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -145,15 +147,16 @@ public final class EventRenderer {
         EventBody body = columns.rewrite(subject, storedBody(event.batch(), event.index()));
         byte[] key = write(event, body, Objects.requireNonNull(ACTIONS.get(action(event))));
         byte[] json = out.raw(END).take();
+        Optional<TableVersion> version = columns.shown(subject, event.version());
         // SQS delivers a message to a queue as it was sent.
         boolean isSent = subject.kind() == EventSubject.Type.MESSAGE && QueueConfig.isPrefix(subject.name());
-        byte[] message = isSent || !shaping.isShaped() ? json : shaping.message(json, context(event));
-        return rendered(event, json, body.hidesKey() ? NOTHING : key, message, columns.rules(subject));
+        byte[] message = isSent || !shaping.isShaped() ? json : shaping.message(json, context(event, version));
+        return rendered(event, json, body.hidesKey() ? NOTHING : key, message, columns.rules(subject), version);
     }
 
-    private MessageContext context(GroupEvent event) {
+    private MessageContext context(GroupEvent event, Optional<TableVersion> version) {
         return new MessageContext(
-                group, event.batch().columns().position(event.index()).epoch());
+                group, event.batch().columns().position(event.index()).epoch(), version);
     }
 
     /** For a list, which shows a message without its event if the transform fails. */
@@ -173,7 +176,7 @@ public final class EventRenderer {
             write(event, NO_VALUES, ERROR_ACTION);
             String error = "},\"error\":{\"code\":\"TRANSFORM_FAILED\",\"detail\":" + quoted(failed.reason());
             byte[] json = out.raw(utf8(error)).raw(END).take();
-            return rendered(event, json, NOTHING, json, List.of());
+            return rendered(event, json, NOTHING, json, List.of(), Optional.empty());
         }
     }
 
@@ -253,11 +256,16 @@ public final class EventRenderer {
 
     /** The metadata without the JSON: nothing of the event's body is read. */
     public static RenderedEvent metadata(GroupEvent event) {
-        return rendered(event, NOTHING, NOTHING, NOTHING, List.of());
+        return rendered(event, NOTHING, NOTHING, NOTHING, List.of(), Optional.empty());
     }
 
     private static RenderedEvent rendered(
-            GroupEvent event, byte[] json, byte[] key, byte[] body, List<TableRules> rules) {
+            GroupEvent event,
+            byte[] json,
+            byte[] key,
+            byte[] body,
+            List<TableRules> rules,
+            Optional<TableVersion> version) {
         LogBatch batch = event.batch();
         int i = event.index();
         EventBatch.Columns columns = batch.columns();
@@ -276,7 +284,8 @@ public final class EventRenderer {
                 columns.commitMicros(i),
                 key,
                 body,
-                rules);
+                rules,
+                version);
     }
 
     /** RFC 3339, with microseconds. */

@@ -3,6 +3,7 @@ package dev.penstock.broker.engine.events;
 import dev.penstock.broker.expressions.transforms.TableRules;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.Lsn;
+import dev.penstock.storage.model.TableVersion;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -21,6 +22,7 @@ import java.util.UUID;
  * @param body the message that the reader gets: one JSON value, and the same array as {@code json} unless a transform has
  *     a format or a body
  * @param rules the rules for columns that were applied, in their order
+ * @param version of the event's table as these rules show it; empty if the event was stored without one
  */
 public record RenderedEvent(
         long offset,
@@ -34,7 +36,8 @@ public record RenderedEvent(
         long commitMicros,
         byte[] key,
         byte[] body,
-        List<TableRules> rules) {
+        List<TableRules> rules,
+        Optional<TableVersion> version) {
 
     /** Makes an event of the first epoch that is not transformed. */
     public RenderedEvent(
@@ -47,7 +50,20 @@ public record RenderedEvent(
             Lsn commitLsn,
             long commitMicros,
             byte[] key) {
-        this(offset, id, json, action, schema, table, 1, commitLsn, commitMicros, key, json, List.of());
+        this(
+                offset,
+                id,
+                json,
+                action,
+                schema,
+                table,
+                1,
+                commitLsn,
+                commitMicros,
+                key,
+                json,
+                List.of(),
+                Optional.empty());
     }
 
     /** Makes an event without a key. */

@@ -2,9 +2,11 @@ package dev.penstock.broker.expressions.transforms;
 
 import dev.penstock.storage.model.EventSubject;
 import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.model.TableVersion;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Applies the column rules of some transforms, one after the other, to the events of any table. One thread. */
@@ -26,6 +28,15 @@ public final class ColumnRewriter {
     /** Returns the rules that apply to the subject, in their order. Logical messages and gaps have none. */
     public List<TableRules> rules(EventSubject subject) {
         return of(subject).rules();
+    }
+
+    /** Returns the version of the subject's table as the rules show it. */
+    public Optional<TableVersion> shown(EventSubject subject, Optional<TableVersion> stored) {
+        Optional<TableVersion> version = stored;
+        for (TableRules rules : rules(subject)) {
+            version = version.map(rules::shown);
+        }
+        return version;
     }
 
     /** Returns the body itself if no rule applies. Throws {@link TransformFailed}. */

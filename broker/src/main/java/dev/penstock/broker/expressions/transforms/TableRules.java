@@ -1,7 +1,10 @@
 package dev.penstock.broker.expressions.transforms;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import dev.penstock.storage.model.ColumnType;
+import dev.penstock.storage.model.TableColumn;
 import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.model.TableVersion;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -23,6 +26,8 @@ public final class TableRules {
     static final int NO_SLOT = -1;
 
     private static final byte[] NO_NEW_NAME = new byte[0];
+    private static final TableColumn.OldRows MASKED_ROWS =
+            new TableColumn.OldRows(TableColumn.OldRows.Kind.VALUE, MASK);
 
     enum Value {
         SHOWN,
@@ -92,6 +97,37 @@ public final class TableRules {
     /** Returns whether the column appears with the text {@link #MASK} in place of its value. */
     public boolean masks(String name) {
         return column(name).value() == Value.MASKED;
+    }
+
+    /**
+     * Returns the version as a reader sees it. Columns keep their ids, and a masked one is text. A key of which a column is
+     * hidden is empty, because the rest does not identify a row.
+     */
+    public TableVersion shown(TableVersion version) {
+        return version.withColumns(
+                version.columns().stream()
+                        .flatMap(column -> shown(column).stream())
+                        .toList(),
+                shownKey(version.key()),
+                version.replicaIdentity() == TableVersion.ReplicaIdentity.FULL
+                        ? shownNames(version.identityColumns())
+                        : shownKey(version.identityColumns()));
+    }
+
+    private Optional<TableColumn> shown(TableColumn column) {
+        return shownName(column.name())
+                .map(name -> masks(column.name())
+                        ? new TableColumn(column.id(), name, ColumnType.TEXT, false, column.mayBe(), MASKED_ROWS)
+                        : new TableColumn(
+                                column.id(), name, column.type(), column.notNull(), column.mayBe(), column.oldRows()));
+    }
+
+    private List<String> shownKey(List<String> names) {
+        return names.stream().allMatch(name -> column(name).value() == Value.SHOWN) ? shownNames(names) : List.of();
+    }
+
+    private List<String> shownNames(List<String> names) {
+        return names.stream().flatMap(name -> shownName(name).stream()).toList();
     }
 
     /** Returns why an event with these columns cannot be transformed. */

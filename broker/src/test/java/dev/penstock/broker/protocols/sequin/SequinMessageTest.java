@@ -44,7 +44,8 @@ class SequinMessageTest {
                 1_790_000_000_123_456L,
                 new byte[0],
                 bytes,
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 
     private static String message(RenderedEvent event) {
