@@ -36,12 +36,22 @@ public final class Pieces extends OutputStream {
     /** Each call makes a piece, so the caller should have a buffer. Throws {@link TooLarge}. */
     @Override
     public void write(byte[] bytes, int from, int length) {
-        size += length;
-        if (size > maxBytes) {
-            throw new TooLarge(maxBytes);
-        }
+        grow(length);
         for (int at = from; at < from + length; at += MAX_PIECE_BYTES) {
             pieces.add(Arrays.copyOfRange(bytes, at, Math.min(from + length, at + MAX_PIECE_BYTES)));
+        }
+    }
+
+    /** Adds an array that nobody changes any more, without copying it. Throws {@link TooLarge}. */
+    public void share(byte[] bytes) {
+        grow(bytes.length);
+        pieces.add(bytes);
+    }
+
+    private void grow(int bytes) {
+        size += bytes;
+        if (size > maxBytes) {
+            throw new TooLarge(maxBytes);
         }
     }
 

@@ -7,7 +7,9 @@ import dev.penstock.broker.base.config.Sizes;
 import dev.penstock.broker.engine.events.Offsets;
 import dev.penstock.broker.http.OffsetInput;
 import java.io.IOException;
+import java.util.OptionalLong;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** The codecs that several features use. */
 public final class Codecs {
@@ -16,6 +18,11 @@ public final class Codecs {
 
     /** An offset as clients see it. It is written with 16 digits, and also read unpadded or as a number. */
     public static final class Offset implements Codec<Long> {
+
+        public static @Nullable Long orNull(OptionalLong offset) {
+            return offset.isPresent() ? offset.getAsLong() : null;
+        }
+
         @Override
         public ObjectNode schema(Schemas schemas) {
             return schemas.isRequest()

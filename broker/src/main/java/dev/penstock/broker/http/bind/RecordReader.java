@@ -35,6 +35,11 @@ public final class RecordReader {
         return type.cast(value(ValueForm.of(type), RecordMember.codecOf(type), json, name));
     }
 
+    /** Reads the record's members of an object, and ignores its other members. */
+    public static <T> T readPart(Class<T> type, JsonNode object) {
+        return create(type, object, "");
+    }
+
     /** Reads the query, and those parameters of the path that the record names. A list has commas between its items. */
     public static <T> T parameters(Class<T> type, Request request, Map<String, String> path) {
         List<RecordMember> members = flattened(type).toList();

@@ -23,7 +23,6 @@ import dev.penstock.broker.http.Pieces;
 import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.model.Lsn;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -169,7 +168,12 @@ public final class RecordWriter {
                 // The generator takes raw values only as text, so the bytes go past it.
                 out.writeRawValue("");
                 out.flush();
-                ((OutputStream) out.getOutputTarget()).write(json.bytes(), json.from(), json.length());
+                Pieces body = (Pieces) out.getOutputTarget();
+                if (json.length() == json.bytes().length) {
+                    body.share(json.bytes());
+                } else {
+                    body.write(json.bytes(), json.from(), json.length());
+                }
             } else if (isUnwrapped && value != null) {
                 provider.findValueSerializer(value.getClass(), null)
                         .unwrappingSerializer(NameTransformer.NOP)

@@ -1,6 +1,7 @@
 package dev.penstock.broker.http.route;
 
 import dev.penstock.broker.http.HttpFailure;
+import dev.penstock.broker.http.bind.As;
 import dev.penstock.broker.http.bind.Codecs;
 import dev.penstock.storage.model.GroupName;
 import java.util.regex.Pattern;
@@ -23,6 +24,12 @@ public final class GroupNames {
             super(NAME.pattern(), name -> checked(name, "stream"));
         }
     }
+
+    /** The parameters of a route that has only {@code {group}} in its path. */
+    public record GroupPath(@As(OfGroup.class) String group) {}
+
+    /** The parameters of a route that has only {@code {stream}} in its path. */
+    public record StreamPath(@As(OfStream.class) String stream) {}
 
     private GroupNames() {}
 

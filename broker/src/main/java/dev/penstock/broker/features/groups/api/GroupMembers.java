@@ -7,6 +7,7 @@ import dev.penstock.broker.engine.settings.SettingCodec;
 import dev.penstock.broker.engine.settings.SettingValues;
 import dev.penstock.broker.features.streams.api.FilterMembers;
 import dev.penstock.broker.http.JsonMembers;
+import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
@@ -23,13 +24,24 @@ public final class GroupMembers {
 
     private GroupMembers() {}
 
-    /** @param known the group as it is now, if it exists */
     public static GroupChange read(JsonMembers members, SettingCodec codec, String name, Optional<GroupState> known) {
-        SettingValues values = SettingValues.read(GroupSettings.ALL, members);
+        return change(
+                SettingValues.read(GroupSettings.ALL, members),
+                members.any("filter").map(json -> FilterMembers.of(members)),
+                codec,
+                name,
+                known);
+    }
+
+    /** @param known the group as it is now, if it exists */
+    public static GroupChange change(
+            SettingValues values,
+            Optional<EventFilter> filter,
+            SettingCodec codec,
+            String name,
+            Optional<GroupState> known) {
         GroupChange.Builder change = GroupSettings.releasedChange(values);
-        if (members.any("filter").isPresent()) {
-            change.filter(FilterMembers.of(members));
-        }
+        filter.ifPresent(change::filter);
         TaggedFields stored = known.map(group -> group.config().settings()).orElse(TaggedFields.NONE);
         return change.build().withSettings(codec.change(values, GroupSettings.owner(name), stored));
     }

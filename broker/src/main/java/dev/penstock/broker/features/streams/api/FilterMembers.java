@@ -1,40 +1,79 @@
 package dev.penstock.broker.features.streams.api;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.JsonMembers;
 import dev.penstock.broker.http.Request;
+import dev.penstock.broker.http.bind.Codec;
+import dev.penstock.broker.http.bind.Doc;
+import dev.penstock.broker.http.bind.Like;
+import dev.penstock.broker.http.bind.Range;
+import dev.penstock.broker.http.bind.RecordReader;
+import dev.penstock.broker.http.bind.RecordWriter;
+import dev.penstock.broker.http.bind.Safe;
+import dev.penstock.broker.http.bind.Schemas;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.TableFilter;
 import dev.penstock.storage.model.TableName;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The member {@code filter} of a body. */
-public final class FilterMembers {
+/** The codec of a filter, and its form in a query. */
+public final class FilterMembers implements Codec<EventFilter> {
 
     private static final int MAX_ENTRIES = 1_000;
 
     /** Two names of 63 bytes, even if all of these are double quotes. */
     private static final int MAX_TABLE_CHARACTERS = 260;
 
-    private FilterMembers() {}
+    @Doc("Selects events. A member that is missing does not narrow the selection.")
+    public record Filter(
+            @Safe
+            @Doc(
+                    "Each is `schema.table` or a pattern such as `tenant_*.orders`. A name with a dot or a `*` needs double quotes.")
+            @JsonInclude(NON_EMPTY)
+            @Range(max = MAX_ENTRIES)
+            List<String> tables,
+
+            @Safe @Like(Action.class) @JsonInclude(NON_EMPTY) @Range(max = MAX_ENTRIES)
+            List<String> actions,
+
+            @Doc("An expression over the values of the event, of at most 4,096 characters.")
+            Optional<String> where) {}
+
+    @Override
+    public ObjectNode schema(Schemas schemas) {
+        return schemas.of(Filter.class);
+    }
+
+    @Override
+    public EventFilter read(JsonNode json, String name) {
+        Filter filter = RecordReader.read(Filter.class, json, name);
+        return checked(filter.tables(), filter.actions(), filter.where().orElse(""));
+    }
+
+    @Override
+    public void write(EventFilter filter, JsonGenerator out) throws IOException {
+        Optional<String> where = Optional.of(filter.where()).filter(text -> !text.isEmpty());
+        RecordWriter.write(out, new Filter(filter.tables(), filter.actions(), where));
+    }
 
     public static EventFilter of(JsonMembers body) {
-        JsonMembers filter = body.object("filter").orElse(null);
-        if (filter == null) {
-            return EventFilter.ALL;
-        }
-        EventFilter found = checked(
-                filter.texts("tables", MAX_ENTRIES),
-                filter.texts("actions", MAX_ENTRIES),
-                filter.text("where").orElse(""));
-        filter.end();
-        return found;
+        return body.any("filter")
+                .map(json -> new FilterMembers().read(json, "filter"))
+                .orElse(EventFilter.ALL);
     }
 
     /** Reads it from a query, where commas separate tables and actions. */

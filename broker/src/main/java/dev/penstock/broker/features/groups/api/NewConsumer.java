@@ -1,0 +1,65 @@
+package dev.penstock.broker.features.groups.api;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.penstock.broker.engine.settings.SettingCodec;
+import dev.penstock.broker.engine.settings.SettingValues;
+import dev.penstock.broker.features.streams.api.FilterMembers;
+import dev.penstock.broker.features.streams.api.KeyColumnsMember;
+import dev.penstock.broker.features.streams.api.StartPositions;
+import dev.penstock.broker.http.bind.As;
+import dev.penstock.broker.http.bind.Default;
+import dev.penstock.broker.http.bind.Doc;
+import dev.penstock.broker.http.route.GroupNames;
+import dev.penstock.storage.model.EventFilter;
+import dev.penstock.storage.model.GroupChange;
+import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.GroupConfig.Ordering;
+import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.StartPosition;
+import java.util.Optional;
+import java.util.Set;
+
+/** The unwrapped members that the creation of a group, a webhook or a sink has beside its name and its settings. */
+public record NewConsumer(
+        @Doc("By default, the stream of the default source.") @As(GroupNames.OfStream.class)
+        Optional<String> stream,
+
+        @Default("latest") @As(StartPositions.class) StartPosition start,
+
+        @Doc("With `key`, a change of a row is delivered after the earlier ones were acknowledged.")
+        Optional<Ordering> ordering,
+
+        @JsonUnwrapped KeyColumnsMember keyColumns,
+        @As(FilterMembers.class) Optional<EventFilter> filter,
+
+        @Doc(
+                "Copies the existing rows of its tables into the stream, as events with the action `read` for every group that selects them.")
+        @Default("false")
+        boolean backfill,
+
+        @Doc("Like `backfill`, but no other group or live stream gets the rows.") @Default("false")
+        boolean exclusiveBackfill) {
+
+    public GroupBackfill.Wanted wantedBackfill() {
+        if (exclusiveBackfill) {
+            return GroupBackfill.Wanted.EXCLUSIVE;
+        }
+        return backfill ? GroupBackfill.Wanted.SHARED : GroupBackfill.Wanted.NONE;
+    }
+
+    /** @param known the group if it exists, so that a repeated request has the same result */
+    public GroupConfig config(SettingValues settings, SettingCodec codec, String name, Optional<GroupState> known) {
+        GroupChange change = GroupMembers.change(settings, filter, codec, name, known);
+        Optional<GroupConfig> before = known.map(GroupState::config);
+        // An earlier release created groups of the mode rows without an order, and the same request must still find
+        // them.
+        Ordering usual = change.mode().equals(Optional.of(GroupConfig.Mode.ROWS))
+                ? before.map(GroupConfig::ordering).orElse(Ordering.KEY)
+                : Ordering.NONE;
+        return change.applyTo(new GroupConfig.Builder()
+                .ordering(ordering.orElse(usual))
+                .keyColumns(keyColumns.stored(
+                        before.map(config -> config.keyColumns().keySet()).orElse(Set.of())))
+                .build());
+    }
+}

@@ -1,0 +1,88 @@
+package dev.penstock.broker.features.streams.api;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.broker.http.bind.As;
+import dev.penstock.broker.http.bind.Codec;
+import dev.penstock.broker.http.bind.Codecs;
+import dev.penstock.broker.http.bind.Doc;
+import dev.penstock.broker.http.bind.Schemas;
+import dev.penstock.broker.http.bind.Words;
+import dev.penstock.storage.json.JsonSlice;
+import dev.penstock.storage.model.Action;
+import dev.penstock.storage.model.Lsn;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Describes an event to clients. The engine's {@code EventRenderer} writes it without creating this record. */
+@Doc("A change of a row, or another entry of a stream.")
+public record Event(
+        @Doc("A ULID. As a UUID it is the MessageId in SQS.")
+        String id,
+
+        @As(Codecs.Offset.class) long offset,
+        Action action,
+
+        @Doc(
+                "The published columns of the row. A delete has only those of the replica identity, and a truncate has null. A message has `prefix`, `content` and `transactional`, and a gap `from_lsn`, `to_lsn` and `reason`.")
+        @Nullable
+        ObjectNode record,
+
+        @Doc("The old values of changed columns, where they are known.")
+        ObjectNode changes,
+
+        @Doc("The TOAST columns that did not change and are not in the record.")
+        List<String> unchanged,
+
+        EventMetadata metadata,
+        Optional<PreviewCut> cut,
+
+        @Doc("Only in a search, if its expression has failed on the event.")
+        Optional<String> filterError,
+
+        Optional<TransformError> error) {
+
+    record EventMetadata(
+            String stream,
+            String database,
+            @Nullable String schema,
+            @Nullable String table,
+
+            @Doc(
+                    "The primary key of the new row, or of a deleted row. Unless the replica identity is the default, its columns come from the catalog, so an older change can have those of a newer primary key.")
+            @Nullable
+            ObjectNode key,
+
+            Lsn commitLsn,
+            long commitOrdinal,
+            Instant commitTimestamp,
+            @Nullable Long xid,
+
+            @Doc("The columns whose value is the text of Postgres, because it could not be read as its type.")
+            Optional<List<String>> unparsed,
+
+            @Doc("The changed columns whose old value is not in `changes`, because the event would exceed 16 MiB.")
+            Optional<List<String>> changesOmitted) {}
+
+    @Doc("Only in a preview that differs from the event. Each value that was cut is a string that ends in `…`.")
+    record PreviewCut(@Doc("The size of the whole event.") int bytes, List<String> columns) {}
+
+    @Doc("Only if a reader's transform has failed on the event. The action is then `error`, and the record is null.")
+    record TransformError(@Words("TRANSFORM_FAILED") String code, String detail) {}
+
+    /** The codec of an event in whose place a transform may put any JSON value. It also stands for a whole body. */
+    @As(OrMessage.class)
+    public static final class OrMessage implements Codec<JsonSlice> {
+        @Override
+        public ObjectNode schema(Schemas schemas) {
+            return schemas.named(
+                    "EventOrMessage",
+                    () -> Schemas.anyOf(List.of(schemas.of(Event.class), schemas.of(JsonNode.class)))
+                            .put(
+                                    "description",
+                                    "An event, or any JSON value if a transform has a `format` or a `body`."));
+        }
+    }
+}
