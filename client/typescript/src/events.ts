@@ -30,6 +30,10 @@ export interface Metadata {
     xid: number | null;
     unparsed?: string[];
     changes_omitted?: string[];
+    /** What the application wrote as the context of the transaction, such as who made the change. */
+    context?: Row;
+    /** Why the application's context was refused. */
+    context_error?: 'not_json' | 'not_an_object' | 'too_large' | 'unsupported_value';
 }
 
 /** A change, as the HTTP API describes it. Test `action` to know what `record` is. */

@@ -15,6 +15,8 @@ export interface Transform {
     format?: 'native' | 'row' | 'cloudevents' | 'debezium' | 'sequin';
     /** An expression that builds the whole message. */
     body?: string;
+    /** Show the context of transactions, hide it, or show only these members. A token hides it by default. */
+    context?: boolean | readonly string[];
     /** Allow tables and columns that do not exist yet. */
     allow_unknown?: boolean;
 }

@@ -89,7 +89,7 @@ declare namespace Api {
         id: string; offset: string; action: string; record: Row | null; changes: Row; unchanged: string[];
         metadata: {
             stream: string; schema: string | null; table: string | null; key: Row | null; commit_lsn: string;
-            commit_timestamp: string; xid: number | null;
+            commit_timestamp: string; xid: number | null; context?: Row; context_error?: string;
         };
         cut?: { bytes: number; columns: string[] }; withheld?: boolean; filter_error?: string;
     }
@@ -116,6 +116,7 @@ declare namespace Api {
     interface Transform {
         include?: Record<string, string[]>; exclude?: Record<string, string[]>; mask?: Record<string, string[]>;
         rename?: Record<string, Record<string, string>>; format?: string; body?: string; allow_unknown?: boolean;
+        context?: boolean | string[];
     }
     interface TransformTest extends Warned { results: { offset: string; input: Json; output?: Json; error?: string }[] }
 

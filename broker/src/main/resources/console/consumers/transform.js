@@ -29,7 +29,7 @@ const ruleRow = (rule, number, tables, replace) => fieldRow(
 
 /** @type {Component<{stream: string, fields: Fields, onChange: (fields: Fields) => void}>} */
 export const TransformFields = component(({stream, fields, onChange}) => {
-    const {rules, format, body} = fields;
+    const {rules, format, body, context = true} = fields;
     const tables = useTableNames(stream);
     return [
         rules.map((rule, index) =>
@@ -40,6 +40,8 @@ export const TransformFields = component(({stream, fields, onChange}) => {
             h('span.hint', 'A rule hides, masks or renames it for this group. The stream keeps it.')),
         rules.length > 0 && checkbox('Allow tables and columns that do not exist yet', fields.allowsUnknown,
             (allowsUnknown) => onChange({...fields, allowsUnknown})),
+        checkbox(`Hide the context of transactions${Array.isArray(context) ? `, except ${context.join(', ')}` : ''}`, context !== true,
+            (hidden) => onChange({...fields, context: hidden ? false : undefined})),
         Select({label: 'Message', value: format, onChange: (word) => onChange({...fields, format: word}), options: [
             ['native', 'The whole event'], ['row', 'The bare row'], ['cloudevents', 'A CloudEvent'], ['debezium', 'As Debezium writes it'],
             ['sequin', 'As Sequin writes it'], ['body', 'Built by an expression'],

@@ -11,7 +11,7 @@ import {component, h} from '../ui/h.js';
 import {card, disclosure, facts, loaded, PageHead} from '../ui/layout.js';
 import {pager} from '../ui/table.js';
 import {isolated, mono, Time} from '../ui/text.js';
-import {actionTag, cutNotice, Download, eventTable, record} from './parts.js';
+import {actionTag, contextOf, cutNotice, Download, eventTable, hasContext, record} from './parts.js';
 import {Trace} from './trace.js';
 
 /** Postgres sends the old values only with REPLICA IDENTITY FULL. The row's history can have them anyway. @param {Api.Event} event */
@@ -49,6 +49,7 @@ const origin = ({id, offset: at, metadata}) => card({title: 'Origin'}, facts([
     ['Id', mono(id)],
     ['Commit LSN', mono(metadata.commit_lsn)],
     metadata.xid !== null && ['Transaction id', mono(String(metadata.xid))],
+    hasContext(metadata) && ['Context', contextOf(metadata, 2_000)],
 ]));
 
 /** @type {Component<{route: Route, event: Api.Event}>} */

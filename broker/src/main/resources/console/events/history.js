@@ -14,7 +14,7 @@ import {Field, fieldRow, form} from '../ui/form.js';
 import {component, h} from '../ui/h.js';
 import {card, disclosure, empty, loaded, PageHead, problem, searching} from '../ui/layout.js';
 import {isolated, muted, nameLink, Time} from '../ui/text.js';
-import {actionTag, change, eventLink, useTableNames, value, WithStream} from './parts.js';
+import {actionTag, change, contextOf, eventLink, hasContext, useTableNames, value, WithStream} from './parts.js';
 import {Trace} from './trace.js';
 
 const AT_ONCE = 25;
@@ -61,6 +61,7 @@ const timeline = (versions, chosen) => h('ol.timeline', versions.map((version) =
         h('div.actions', actionTag(action), muted(Time({at: metadata.commit_timestamp})), eventLink(metadata.stream, at),
             h('button.link', {'type': 'button', 'aria-pressed': offset(at) === chosen, 'aria-label': `Trace event ${offset(at)}`,
                 'onClick': () => amend({version: offset(at)})}, 'Trace')),
+        hasContext(metadata) && h('p.hint', 'Context: ', contextOf(metadata, 200)),
         contents(version));
 }));
 

@@ -123,3 +123,9 @@ const published = (data) => data?.tables.filter((other) => other.published);
 
 /** @param {string} stream */
 export const useTableNames = (stream) => useTables(stream)?.map(({name}) => name);
+
+/** @param {Api.Event['metadata']} metadata */
+export const hasContext = (metadata) => 'context' in metadata || 'context_error' in metadata;
+
+/** The context of the event's transaction, or why it was refused. @param {Api.Event['metadata']} metadata @param {number} characters */
+export const contextOf = ({context, context_error: error}, characters) => (context ? value(context, characters) : `refused (${error})`);

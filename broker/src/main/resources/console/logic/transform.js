@@ -4,7 +4,7 @@ import {counted, listed} from './format.js';
 /** @typedef {{kind: 'exclude' | 'mask' | 'rename' | 'include', table: string, column: string, to: string}} Rule */
 /**
  * `format` is `body` if the expression builds the message.
- * @typedef {{rules: Rule[], format: string, body: string, allowsUnknown: boolean}} TransformFields
+ * @typedef {{rules: Rule[], format: string, body: string, allowsUnknown: boolean, context?: boolean | string[]}} TransformFields
  */
 
 const LISTS = /** @type {const} */ (['exclude', 'mask', 'include']);
@@ -17,7 +17,7 @@ export function fieldsOf(transform) {
         Object.entries(names).map(([column, to]) => ({kind: /** @type {const} */ ('rename'), table, column, to})));
     return {
         rules: [...named, ...renamed], format: transform?.body ? 'body' : transform?.format ?? 'native', body: transform?.body ?? '',
-        allowsUnknown: transform?.allow_unknown ?? false,
+        allowsUnknown: transform?.allow_unknown ?? false, context: transform?.context,
     };
 }
 
@@ -34,28 +34,36 @@ function byTable(rules, kind, value) {
  * Undefined if it changes nothing. A line without a column is left out, but for an include, which then shows no column.
  * @param {TransformFields} fields @returns {Api.Transform | undefined}
  */
-export function transformOf({rules, format, body, allowsUnknown}) {
+export function transformOf({rules, format, body, allowsUnknown, context}) {
     const complete = rules.filter(({kind, column}) => column !== '' || kind === 'include')
         .map((rule) => ({...rule, table: rule.table.trim() || '*.*'}));
+    /** @type {unknown[][]} */
     const members = [
         ...LISTS.map((kind) => [kind, byTable(complete, kind, (own) => own.map(({column}) => column).filter(Boolean))]),
         ['rename', byTable(complete, 'rename', (own) => Object.fromEntries(own.map(({column, to}) => [column, to])))],
         format === 'body' ? ['body', body.trim()] : ['format', format !== 'native' && format],
     ].filter(([, value]) => value);
+    if (context !== undefined) {
+        members.push(['context', context]);
+    }
     return members.length > 0 ? {...Object.fromEntries(members), ...(allowsUnknown && {allow_unknown: true})} : undefined;
 }
 
 const VERBS = {exclude: 'hides', mask: 'masks', rename: 'renames', include: 'selects'};
 
+/** @param {boolean | string[]} rule */
+const contextText = (rule) =>
+    (Array.isArray(rule) ? `shows only ${listed(rule)} of the context` : `${rule ? 'shows' : 'hides'} the context`);
+
 /** @param {Api.Transform} transform */
 export function transformText(transform) {
-    const {rules, format} = fieldsOf(transform);
+    const {rules, format, context} = fieldsOf(transform);
     const columns = Object.entries(VERBS).flatMap(([kind, verb]) => {
         const names = [...new Set(rules.filter((rule) => rule.kind === kind).map(({column}) => column || 'no column'))];
         return names.length > 0 ? [`${verb} ${names.length > 3 ? counted(names.length, 'column') : listed(names)}`] : [];
     });
     const shape = format === 'native' ? [] : [format === 'body' ? 'builds the message with an expression' : `writes the format ${format}`];
-    return [...columns, ...shape].join('; ');
+    return [...columns, ...(context === undefined ? [] : [contextText(context)]), ...shape].join('; ');
 }
 
 /** The format of the group's messages, or `body`. Those of a queue are never transformed. @param {Api.Group} group */

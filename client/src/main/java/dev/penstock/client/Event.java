@@ -129,6 +129,16 @@ public record Event(ObjectNode json) {
         return Instant.parse(metadata().path("commit_timestamp").asText());
     }
 
+    /** Returns the object that the application wrote as the context of the transaction, or a missing node. */
+    public JsonNode context() {
+        return metadata().path("context");
+    }
+
+    /** Returns why the application's context was refused, such as {@code too_large}. It is empty if none was. */
+    public String contextError() {
+        return metadata().path("context_error").asText("");
+    }
+
     /** JSON of a part of an event, such as its row. Jackson's {@code toString} is limited to 1,000 levels. */
     public static String text(JsonNode part) {
         return part.isMissingNode() ? "" : Json.text(part);

@@ -61,6 +61,16 @@ public record Transform(@JsonValue ObjectNode json) {
         return changed(copy -> copy.put("body", expression).remove("format"));
     }
 
+    /** Shows or hides the context of transactions. By default a token hides it, and all other readers get it. */
+    public Transform context(boolean shown) {
+        return changed(copy -> copy.put("context", shown));
+    }
+
+    /** Shows only these members of the context of transactions. It replaces the rule for the context. */
+    public Transform contextMembers(String... members) {
+        return changed(copy -> List.of(members).forEach(copy.putArray("context")::add));
+    }
+
     /** Allows names of tables and columns that do not exist yet. */
     public Transform allowingUnknown() {
         return changed(copy -> copy.put("allow_unknown", true));

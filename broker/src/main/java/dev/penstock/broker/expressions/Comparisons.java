@@ -34,13 +34,13 @@ record Comparisons(SourceText source) {
         Part other = exchanged ? left : right;
         Comparison comparison = comparison(one, other, left, right);
         return new Part(
-                new Expression.Compared(
+                Expression.OfContext.deciding(new Expression.Compared(
                         exchanged ? op.flipped() : op,
                         one.expression(),
                         other.expression(),
                         comparison,
                         place(one),
-                        place(other)),
+                        place(other))),
                 left.from(),
                 right.to());
     }
@@ -70,7 +70,10 @@ record Comparisons(SourceText source) {
             comparisons.add(comparison(left, value, value, value));
             literals.add(literal(value));
         }
-        return new Part(new Expression.In(left.expression(), literals, comparisons, place(left)), left.from(), to);
+        return new Part(
+                Expression.OfContext.deciding(new Expression.In(left.expression(), literals, comparisons, place(left))),
+                left.from(),
+                to);
     }
 
     Part inArray(Part left, Expression.Member array, Part arrayPart) {
@@ -81,7 +84,8 @@ record Comparisons(SourceText source) {
             Comparison comparison =
                     Comparison.of(ValueType.ANY, left.expression().kind(), literal(left));
             return new Part(
-                    new Expression.InArray(left.expression(), array, comparison, place(left)),
+                    Expression.OfContext.deciding(
+                            new Expression.InArray(left.expression(), array, comparison, place(left))),
                     left.from(),
                     arrayPart.to());
         } catch (Comparison.NotComparable never) {
@@ -146,8 +150,7 @@ record Comparisons(SourceText source) {
                     "expected a single value, but this is "
                             + part.expression().kind().words());
         }
-        if (part.expression() instanceof Expression.Member member
-                && member.path().isEmpty()) {
+        if (part.expression() instanceof Expression.Member member && member.isWhole()) {
             throw source.refused(
                     part.from(),
                     part.to(),

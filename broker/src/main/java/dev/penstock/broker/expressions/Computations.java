@@ -131,8 +131,7 @@ record Computations(SourceText source, Purpose purpose) {
     }
 
     private static boolean isWholeRow(Part part) {
-        return part.expression() instanceof Expression.Member member
-                && member.path().isEmpty();
+        return part.expression() instanceof Expression.Member member && member.isWhole();
     }
 
     private static boolean isText(Expression part) {

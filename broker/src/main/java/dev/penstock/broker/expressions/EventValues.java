@@ -21,6 +21,9 @@ sealed interface EventValues {
         /** Each fragment follows its length. */
         @Override
         public JsonSlice fragment(Fragment fragment) {
+            if (fragment.isOfContext()) {
+                return context(fragment);
+            }
             byte[] bodies = event.bodies().get();
             int at = event.columns().bodyStart(event.index());
             for (int i = 0; i < fragment.place(); i++) {
@@ -36,7 +39,17 @@ sealed interface EventValues {
 
         @Override
         public int bytes() {
-            return event.columns().bodyLength(event.index());
+            return event.columns().valueBytes(event.index());
+        }
+
+        private JsonSlice context(Fragment fragment) {
+            int length = event.columns().contexts().length(event.index());
+            if (length == 0) {
+                return JsonSlice.ABSENT;
+            }
+            JsonSlice stored =
+                    new JsonSlice(event.bodies().get(), event.columns().contextStart(event.index()), length);
+            return stored.isObject() == (fragment == Fragment.CONTEXT) ? stored : JsonSlice.ABSENT;
         }
 
         private static int intAt(byte[] bytes, int at) {
@@ -65,6 +78,8 @@ sealed interface EventValues {
                 case UNCHANGED -> member("unchanged");
                 case KEY -> ofMetadata("key");
                 case EVENT -> json;
+                case CONTEXT -> metadata().getOrDefault("context", JsonSlice.ABSENT);
+                case CONTEXT_ERROR -> metadata().getOrDefault("context_error", JsonSlice.ABSENT);
             };
         }
 
@@ -95,10 +110,14 @@ sealed interface EventValues {
         }
 
         private JsonSlice ofMetadata(String name) {
+            return metadata().getOrDefault(name, JsonSlice.NULL);
+        }
+
+        private Map<String, JsonSlice> metadata() {
             if (metadata == null) {
                 metadata = member("metadata").members();
             }
-            return metadata.getOrDefault(name, JsonSlice.NULL);
+            return metadata;
         }
     }
 }

@@ -32,7 +32,7 @@ sealed interface Expression
         }
     }
 
-    /** A member of the record, the changes or the key. */
+    /** A member of the record, the changes, the key or the context. */
     record Member(Fragment fragment, List<MemberTree.Step> path, int slot, String place) implements Expression {
 
         public Member {
@@ -63,6 +63,11 @@ sealed interface Expression
             return ValueType.ANY;
         }
 
+        /** Whether it is a whole row or context, and so no single value. */
+        boolean isWhole() {
+            return path.isEmpty() && fragment != Fragment.CONTEXT_ERROR;
+        }
+
         /** The column of the row that it is in. */
         Optional<String> column() {
             return fragment == Fragment.RECORD ? rowColumn() : Optional.empty();
@@ -70,7 +75,10 @@ sealed interface Expression
 
         /** The column that it is in, of the row, the changes or the key. */
         Optional<String> rowColumn() {
-            return fragment != Fragment.EVENT && !path.isEmpty() && path.get(0) instanceof MemberTree.Step.Name name
+            return fragment != Fragment.EVENT
+                            && !fragment.isOfContext()
+                            && !path.isEmpty()
+                            && path.get(0) instanceof MemberTree.Step.Name name
                     ? Optional.of(name.name())
                     : Optional.empty();
         }
@@ -179,6 +187,31 @@ sealed interface Expression
                 }
             }
             return Value.Bool.of(value.isMissing() == wantsNull);
+        }
+    }
+
+    /**
+     * A test of a member of the context, which is true or false even if the member is missing. Most changes have no context, so with
+     * SQL's rule for null the filter {@code metadata.context.job != 'import'} would leave out all of them.
+     */
+    record OfContext(Expression test, Member member, Value.Bool whenMissing) implements Condition {
+
+        /** Returns the test itself if it has no such operand, or if it compares by order. */
+        static Expression deciding(Expression test) {
+            Op op = test instanceof Compared compared ? compared.op() : Op.EQUAL;
+            for (Expression operand : ShapeEvaluation.operands(test)) {
+                if (op.isEquality()
+                        && operand instanceof Member member
+                        && member.fragment().isOfContext()) {
+                    return new OfContext(test, member, Value.Bool.of(op == Op.NOT_EQUAL));
+                }
+            }
+            return test;
+        }
+
+        @Override
+        public Value on(Evaluation evaluation) {
+            return member.on(evaluation).isMissing() ? whenMissing : test.on(evaluation);
         }
     }
 

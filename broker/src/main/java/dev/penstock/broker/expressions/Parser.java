@@ -227,7 +227,10 @@ final class Parser {
         new Comparisons(source).checkText(left);
         try {
             LikePattern compiled = new LikePattern(pattern.text());
-            return new Part(new Expression.Like(left.expression(), compiled, place(left)), left.from(), pattern.to());
+            return new Part(
+                    Expression.OfContext.deciding(new Expression.Like(left.expression(), compiled, place(left))),
+                    left.from(),
+                    pattern.to());
         } catch (IllegalArgumentException wrong) {
             throw source.refused(pattern.from(), pattern.to(), String.valueOf(wrong.getMessage()));
         }
@@ -352,7 +355,7 @@ final class Parser {
         tokens.expect(")", "expected ) for the ( at column " + source.column(open.from()));
         if (has) {
             if (argument.expression() instanceof Expression.Member member
-                    && !member.path().isEmpty()) {
+                    && (!member.path().isEmpty() || member.fragment().isOfContext())) {
                 member.column().ifPresent(optional::add);
                 return new Part(new Expression.Has(member), name.from(), tokens.end());
             }
@@ -427,8 +430,8 @@ final class Parser {
         Part argument = tokens.nested(name, this::expression);
         new Comparisons(source).checkText(argument);
         tokens.expect(")", "expected ) after the text of " + name.text());
-        Expression test =
-                new Expression.TextTest(method, of.expression(), argument.expression(), place(of), place(argument));
+        Expression test = Expression.OfContext.deciding(
+                new Expression.TextTest(method, of.expression(), argument.expression(), place(of), place(argument)));
         return new Part(test, of.from(), tokens.end());
     }
 
@@ -437,7 +440,7 @@ final class Parser {
         Expression expression = part.expression();
         return switch (expression.kind()) {
             case BOOL -> expression;
-            case ANY -> new Expression.Truth(expression, place(part));
+            case ANY -> Expression.OfContext.deciding(new Expression.Truth(expression, place(part)));
             default ->
                 throw source.refused(
                         part.from(),

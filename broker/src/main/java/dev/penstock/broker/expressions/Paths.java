@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 
 /** Resolves the names in an expression. Stateless but for the text that it shows. */
 final class Paths {
@@ -13,6 +14,8 @@ final class Paths {
     private static final List<String> ROOTS = List.of("record", "changes", "metadata", "action");
     private static final List<String> ROOTS_OF_VALUES =
             List.of("record", "changes", "metadata", "action", "id", "offset", "unchanged", "event");
+    private static final Map<String, Fragment> IN_METADATA =
+            Map.of("key", Fragment.KEY, "context", Fragment.CONTEXT, "context_error", Fragment.CONTEXT_ERROR);
     private static final int MAX_INDEX_DIGITS = 6;
 
     private final SourceText source;
@@ -66,15 +69,16 @@ final class Paths {
     private Expression metadata(
             Token root, List<MemberTree.Step> steps, int to, Map<Fragment, MemberTree> members, int nextSlot) {
         List<String> known = new ArrayList<>(MetadataMember.words());
-        known.add("key");
+        known.addAll(new TreeSet<>(IN_METADATA.keySet()));
         if (steps.isEmpty() && purpose == Purpose.VALUE) {
             return ofEvent(root, members, nextSlot);
         }
         if (steps.isEmpty() || !(steps.get(0) instanceof MemberTree.Step.Name first)) {
             throw source.refused(root.from(), to, "expected a member of metadata: " + String.join(", ", known));
         }
-        if (first.name().equals("key")) {
-            return member(Fragment.KEY, root, steps.subList(1, steps.size()), to, members, nextSlot);
+        Fragment fragment = IN_METADATA.get(first.name());
+        if (fragment != null) {
+            return member(fragment, root, steps.subList(1, steps.size()), to, members, nextSlot);
         }
         Optional<MetadataMember> member = MetadataMember.named(first.name());
         if (member.isEmpty()) {

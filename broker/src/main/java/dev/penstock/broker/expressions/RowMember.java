@@ -24,6 +24,7 @@ public record RowMember(Part part, String column) {
             case CHANGES -> Part.CHANGES;
             case KEY -> Part.KEY;
             case RECORD, UNCHANGED, EVENT -> Part.RECORD;
+            case CONTEXT, CONTEXT_ERROR -> throw new IllegalArgumentException("expected a member of a row");
         };
         boolean named = !member.path().isEmpty() && member.path().get(0) instanceof MemberTree.Step.Name;
         return new RowMember(part, named ? ((MemberTree.Step.Name) member.path().get(0)).name() : "");

@@ -120,7 +120,9 @@ record ShapeEvaluation(EventShape shape) {
             return literal.value();
         }
         if (operand instanceof Expression.Member member) {
-            return shape.mayHave().test(RowMember.of(member)) ? null : Value.Missing.ABSENT;
+            return member.fragment().isOfContext() || shape.mayHave().test(RowMember.of(member))
+                    ? null
+                    : Value.Missing.ABSENT;
         }
         if (operand instanceof Expression.CastTo cast) {
             return isMissing(value(cast.of())) ? Value.Missing.NULL : null;
@@ -149,7 +151,7 @@ record ShapeEvaluation(EventShape shape) {
 
     /** Collects the members that the result depends on. Conditions that the shape decides are left out. */
     void addMembers(Expression part, Set<RowMember> members) {
-        if (part instanceof Expression.Member member) {
+        if (part instanceof Expression.Member member && !member.fragment().isOfContext()) {
             members.add(RowMember.of(member));
         } else if (part instanceof Computed.Choice) {
             addChosen(operands(part), members);
@@ -188,6 +190,8 @@ record ShapeEvaluation(EventShape shape) {
             return List.of(compared.left(), compared.right());
         } else if (part instanceof Expression.NullTest test) {
             return List.of(test.of());
+        } else if (part instanceof Expression.OfContext ofContext) {
+            return List.of(ofContext.test());
         } else if (part instanceof Expression.Has has) {
             return List.of(has.member());
         } else if (part instanceof Expression.In in) {

@@ -90,6 +90,11 @@ public final class ValueExpression {
         }
     }
 
+    /** Whether the expression names the context of a transaction, which nodes of an earlier feature level cannot read. */
+    public boolean readsContext() {
+        return members.keySet().stream().anyMatch(Fragment::isOfContext);
+    }
+
     public String source() {
         return source.text();
     }

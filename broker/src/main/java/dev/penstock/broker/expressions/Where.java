@@ -123,6 +123,11 @@ public final class Where {
         return quotedNames;
     }
 
+    /** Whether the expression names the context of a transaction, which nodes of an earlier feature level cannot read. */
+    public boolean readsContext() {
+        return members.keySet().stream().anyMatch(Fragment::isOfContext);
+    }
+
     public AskedNames askedNames() {
         return AskedNames.in(expression);
     }

@@ -14,8 +14,8 @@ public interface ChangeFeed {
         /** The server has left changes out, because the publication did not exist when they were made. */
         UNPUBLISHED,
         /**
-         * pgoutput message above the size limit: only its beginning is known, and the stream cannot be read any
-         * further.
+         * pgoutput message above the size limit: only its beginning is known, and the next poll discards
+         * the rest.
          */
         OVERSIZED
     }

@@ -19,6 +19,7 @@ import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.EventSubject;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourcePosition;
+import dev.penstock.storage.model.TransactionContext;
 import java.nio.charset.StandardCharsets;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
@@ -49,6 +50,7 @@ final class ChangeAssembler {
     private final JsonBytes out;
     private final BatchAssembler batches;
     private final Backfills backfills;
+    private final CurrentContext context;
     private final Interval types = new Interval();
     private final Interval unparsedTypes = new Interval();
     private boolean inTransaction;
@@ -70,7 +72,8 @@ final class ChangeAssembler {
             RelationCache relations,
             JsonBytes out,
             BatchAssembler batches,
-            Backfills backfills) {
+            Backfills backfills,
+            CurrentContext context) {
         this.slot = slot;
         this.epoch = epoch;
         this.known = known;
@@ -80,6 +83,7 @@ final class ChangeAssembler {
         this.out = out;
         this.batches = batches;
         this.backfills = backfills;
+        this.context = context;
     }
 
     boolean inTransaction() {
@@ -131,8 +135,19 @@ final class ChangeAssembler {
         }
     }
 
+    /** Passes over a context that is too large to be read. Any other message of that size stops the source. */
+    void acceptOversized(ChangeFeed feed) throws SourceFault {
+        String prefix = PgOutputDecoder.prefixOf(feed.bytes(), feed.start(), feed.end())
+                .filter(TransactionContext::isPrefix)
+                .orElseThrow(() -> refuse(feed));
+        if (inTransaction) {
+            ordinal++;
+            context.readOversized(prefix);
+        }
+    }
+
     /** Fault for a message that is too large, with the known part of it. */
-    SourceFault refuse(ChangeFeed feed) {
+    private SourceFault refuse(ChangeFeed feed) {
         String what = "a logical message";
         try {
             OptionalInt relation = PgOutputDecoder.relationOf(feed.bytes(), feed.start(), feed.end());
@@ -175,7 +190,7 @@ final class ChangeAssembler {
                     backfills.truncated(table, xid);
                 }
                 if (advance()) {
-                    batches.add(table.truncate(at, commitMicros, xid), nowNanos);
+                    batches.add(context.addTo(table.truncate(at, commitMicros, xid)), nowNanos);
                 }
             }
         } else if (message instanceof PgOutputMessage.Logical logical) {
@@ -196,7 +211,7 @@ final class ChangeAssembler {
             if (suspectsTypes(out.valuesAsText() > asText, nowNanos) && relations.refresh()) {
                 event = relations.table(change.relation()).render(at, commitMicros, xid, change);
             }
-            batches.add(event, nowNanos);
+            batches.add(context.addTo(event), nowNanos);
             if (backfills.watches(table.relation().schema(), table.relation().name())) {
                 if (change instanceof PgOutputMessage.Update update) {
                     backfills.changed(event, table.keyBefore(update), table, update.row());
@@ -240,6 +255,7 @@ final class ChangeAssembler {
                     + ", but got that of " + commit.commitLsn());
         }
         inTransaction = false;
+        context.clear();
         batches.endTransaction(commit.endLsn(), nowNanos);
         if (marker != null && ordinal < 0) {
             backfills.markerArrived(
@@ -259,7 +275,9 @@ final class ChangeAssembler {
             return;
         }
         if (message.transactional()) {
-            if (advance()) {
+            boolean isEvent = context.read(message);
+            // A context takes an ordinal too, so that positions and ids are the same at every feature level.
+            if (advance() && isEvent) {
                 addMessage(message, at, commitMicros, xid, nowNanos);
             }
             return;
@@ -288,16 +306,19 @@ final class ChangeAssembler {
             EventSubject subject = EventSubject.message(message.prefix());
             QueueMessage queue = QueueMessage.of(message);
             batches.add(
-                    new ChangeEvent.Builder(place, Action.MESSAGE, subject)
+                    context.addTo(new ChangeEvent.Builder(place, Action.MESSAGE, subject)
                             .commitMicros(micros)
                             .xid(inXid)
                             .keyHash(queue.keyHash())
                             .record(record)
                             .sendOptions(queue.options())
-                            .build(),
+                            .build()),
                     nowNanos);
         } catch (EventTooLargeException e) {
-            throw tooLarge("the logical message at " + message.lsn(), e);
+            // A context never stops the source. The changes after it have the mark too_large.
+            if (!TransactionContext.isPrefix(message.prefix())) {
+                throw tooLarge("the logical message at " + message.lsn(), e);
+            }
         }
     }
 

@@ -106,7 +106,8 @@ final class StreamingRun {
                 new RelationCache(session, config.numbers(), out),
                 out,
                 batches,
-                backfills);
+                backfills,
+                new CurrentContext(log::featureLevel));
         this.idleAdvance = new IdleSlotAdvance(log, wake, nowNanos);
         this.reporter = new StatusReporter(feed, flushed, watches.silence(), limits.walSenderTimeoutMillis());
         this.watches = watches;
@@ -262,7 +263,7 @@ final class StreamingRun {
                 caughtUp = false;
                 changes.accept(feed, nowNanos);
             } else if (arrival == ChangeFeed.Arrival.OVERSIZED) {
-                throw changes.refuse(feed);
+                changes.acceptOversized(feed);
             } else if (arrival == ChangeFeed.Arrival.UNPUBLISHED) {
                 requireAccepted(nowNanos);
             } else {

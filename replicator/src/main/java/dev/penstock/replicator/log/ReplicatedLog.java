@@ -31,6 +31,9 @@ public interface ReplicatedLog {
     /** Records that publication and slot are about to be created. */
     CompletableFuture<Outcome> recordIntent(String database, String slot, String publication);
 
+    /** Returns the feature level that all members of the cluster know. Cheap. */
+    int featureLevel();
+
     /** Empty until the cluster has its identity. */
     Optional<ClusterHistory> history();
 

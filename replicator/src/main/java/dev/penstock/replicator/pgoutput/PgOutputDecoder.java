@@ -3,6 +3,7 @@ package dev.penstock.replicator.pgoutput;
 import dev.penstock.storage.model.Lsn;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
@@ -31,6 +32,20 @@ public final class PgOutputDecoder {
         return tag == 'I' || tag == 'U' || tag == 'D'
                 ? OptionalInt.of(in.i32("a relation's oid"))
                 : OptionalInt.empty();
+    }
+
+    /** Returns the prefix of a logical message from its first bytes. It is empty for other messages, and if the bytes end within it. */
+    public static Optional<String> prefixOf(byte[] bytes, int from, int to) {
+        WireReader in = new WireReader(bytes, from, to);
+        try {
+            if (in.u8("the message's tag") != 'M') {
+                return Optional.empty();
+            }
+            in.skip(1 + Long.BYTES, "the message's flags and LSN");
+            return Optional.of(in.string("a prefix"));
+        } catch (MalformedMessageException longerPrefix) {
+            return Optional.empty();
+        }
     }
 
     public static PgOutputMessage decode(byte[] bytes, int from, int to) throws MalformedMessageException {

@@ -110,4 +110,12 @@ final class PendingFrame {
         }
         return head;
     }
+
+    /** Reads past the next copy data, whose content has this length, without keeping it. */
+    void discard(int length) throws IOException {
+        byte[] part = new byte[64 << 10];
+        for (long left = (long) HEADER + length; left > 0; left -= part.length) {
+            stream.receive(part, 0, (int) Math.min(left, part.length));
+        }
+    }
 }

@@ -26,7 +26,7 @@ final class SlotReader implements ChangeFeed {
     /** XLogData: 'w', start, WAL end, send time. */
     private static final int DATA_HEADER = 1 + 3 * Long.BYTES;
 
-    /** Part of an oversized message that is read: enough for its tag and its relation. */
+    /** Part of an oversized message that is read: enough for its tag, and its relation or the prefix of a context. */
     private static final int HEAD = 64;
 
     /** Keepalive: 'k', WAL end, send time, reply requested. */
@@ -117,6 +117,10 @@ final class SlotReader implements ChangeFeed {
             if (connection.isClosed() || !copy.isActive()) {
                 throw new SourceFault.Retry(
                         "connection_lost", "the server ended the stream of slot '" + settings.slot() + "'");
+            }
+            if (oversizedLength > 0) {
+                pending.discard(oversizedLength);
+                oversizedLength = 0;
             }
             if (watch.isWaiting() || !hasArrived()) {
                 return null;

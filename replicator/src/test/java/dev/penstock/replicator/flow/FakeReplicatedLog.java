@@ -10,6 +10,7 @@ import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SlotClaim;
 import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.SourceState;
+import dev.penstock.storage.model.TransactionContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -93,6 +94,13 @@ class FakeReplicatedLog implements ReplicatedLog {
 
     synchronized long eventCount() {
         return endOffset;
+    }
+
+    volatile int featureLevel = TransactionContext.FEATURE_LEVEL;
+
+    @Override
+    public int featureLevel() {
+        return featureLevel;
     }
 
     volatile boolean leasesAreLate;

@@ -14,6 +14,7 @@ import dev.penstock.replicator.render.NumberForms;
 import dev.penstock.storage.json.JsonBytes;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourcePosition;
+import dev.penstock.storage.model.TransactionContext;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -147,7 +148,16 @@ class MutatedStreamTest {
                 () -> {},
                 0);
         RelationCache relations = new RelationCache(new CapturedSession(), NumberForms.USUAL, out);
-        return new ChangeAssembler("penstock", 1, SourcePosition.ORIGIN, Lsn.ZERO, relations, out, batches, none);
+        return new ChangeAssembler(
+                "penstock",
+                1,
+                SourcePosition.ORIGIN,
+                Lsn.ZERO,
+                relations,
+                out,
+                batches,
+                none,
+                new CurrentContext(() -> TransactionContext.FEATURE_LEVEL));
     }
 
     /** Connection that knows the tables and is mostly within a transaction. */

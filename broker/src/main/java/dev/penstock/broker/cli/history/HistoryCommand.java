@@ -65,7 +65,7 @@ public final class HistoryCommand extends ClientCommand implements Runnable {
         Event event = version.event();
         session.out()
                 .println(event.offset() + "  "
-                        + event.metadata().path("commit_timestamp").asText() + "  " + event.action());
+                        + event.metadata().path("commit_timestamp").asText() + "  " + event.action() + context(event));
         if (version.isCompared()) {
             version.differences()
                     .forEach(one -> printColumn(one.column(), shown(one.oldValue()) + " -> " + shown(one.newValue())));
@@ -81,6 +81,15 @@ public final class HistoryCommand extends ClientCommand implements Runnable {
     }
 
     /** Control characters in a name from the network must not reach the terminal. */
+    private static String context(Event event) {
+        if (!event.contextError().isEmpty()) {
+            return "  context refused: " + event.contextError();
+        }
+        return event.context().isObject()
+                ? "  context " + shown(event.context()).replaceAll("\\p{Cc}", "?")
+                : "";
+    }
+
     private void printColumn(String name, String value) {
         session.out().println(("  " + name + ": " + value).replaceAll("\\p{Cc}", "?"));
     }

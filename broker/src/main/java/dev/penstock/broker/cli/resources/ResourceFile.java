@@ -145,10 +145,14 @@ public final class ResourceFile {
     private void resolve(Kind kind, ObjectNode resource, String resourceKey) {
         ObjectNode written = DEFINITIONS.normalized(
                 kind, (ObjectNode) TextVariables.replaced(resource, resourceKey, reference -> VARIABLE));
-        if (resource.get("transform") instanceof ObjectNode transform && transform.hasNonNull("allow_unknown")) {
-            // It is the only flag within a setting, and YAML also has True and TRUE.
-            String word = transform.path("allow_unknown").asText();
-            transform.set("allow_unknown", YamlFile.typed(word.toLowerCase(Locale.ROOT)));
+        if (resource.get("transform") instanceof ObjectNode transform) {
+            // These are the only flags within a setting, and YAML also has True and TRUE.
+            for (String flag : List.of("allow_unknown", "context")) {
+                if (transform.path(flag).isTextual()) {
+                    transform.set(
+                            flag, YamlFile.typed(transform.path(flag).asText().toLowerCase(Locale.ROOT)));
+                }
+            }
         }
 
         for (Setting<?> setting : DEFINITIONS.of(kind, resource)) {

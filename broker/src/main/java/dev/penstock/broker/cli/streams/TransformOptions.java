@@ -47,6 +47,13 @@ public class TransformOptions {
     @Option(names = "--allow-unknown", description = "Allow tables and columns in the transform that do not exist yet.")
     private boolean allowsUnknown;
 
+    @Option(
+            names = "--show-context",
+            paramLabel = "true|false|MEMBER[,MEMBER]",
+            description =
+                    "Show the context of transactions, hide it, or show only these members. A token hides it by default.")
+    private @Nullable String context;
+
     private @Nullable String format;
 
     /** Also has {@code --format}, which a webhook has among the options of its endpoint. */
@@ -125,6 +132,11 @@ public class TransformOptions {
                 }
                 transform = transform.rename(table, names[0], names[1]);
             }
+        }
+        if (context != null) {
+            transform = context.matches("true|false")
+                    ? transform.context(Boolean.parseBoolean(context))
+                    : transform.contextMembers(context.split(",", -1));
         }
         transform = body == null ? transform : transform.body(body);
         return allowsUnknown ? transform.allowingUnknown() : transform;

@@ -115,7 +115,7 @@ final class MessageReader {
             return Arrays.stream(offsets)
                     .filter(offset -> offset >= earliest)
                     .map(offset -> batches.event(view, group, offset)
-                            .map(GroupEvent::bodyLength)
+                            .map(GroupEvent::valueBytes)
                             .orElse(0))
                     .sum();
         }

@@ -109,7 +109,7 @@ final class Prefetcher {
 
     private boolean isSmall(MachineView view, GroupState group, long[] offsets) {
         LongUnaryOperator bytes =
-                offset -> batches.event(view, group, offset).orElseThrow().bodyLength();
+                offset -> batches.event(view, group, offset).orElseThrow().valueBytes();
         return offsets[offsets.length - 1] - offsets[0] < 4L * offsets.length
                 && Arrays.stream(offsets).map(bytes).sum() <= SMALL_BYTES;
     }

@@ -101,7 +101,7 @@ public final class EventReader {
                     return new Page(page.events, of.shown(next), false);
                 }
                 boolean wasRead = readsValues || (isWanted && page.isTransformed);
-                work += EVENT_WORK + (wasRead ? batch.columns().bodyLength(i) : 0);
+                work += EVENT_WORK + (wasRead ? batch.columns().valueBytes(i) : 0);
                 next++;
             }
         }
@@ -132,7 +132,7 @@ public final class EventReader {
         /** Returns false if the event does not fit. A transform can make it smaller or larger than it is stored. */
         boolean add(GroupEvent event) {
             if (!isTransformed) {
-                return fits(event.bodyLength() + EventRenderer.ENVELOPE_BYTES) && events.add(renderer.render(event));
+                return fits(event.valueBytes() + EventRenderer.ENVELOPE_BYTES) && events.add(renderer.render(event));
             }
             RenderedEvent rendered = renderer.renderOrError(event);
             return fits(rendered.bytes()) && events.add(rendered);

@@ -4,6 +4,7 @@ import dev.penstock.broker.engine.planning.GroupEvent;
 import dev.penstock.broker.engine.planning.LogBatch;
 import dev.penstock.broker.expressions.formats.MessageContext;
 import dev.penstock.broker.expressions.transforms.ColumnRewriter;
+import dev.penstock.broker.expressions.transforms.ContextRule;
 import dev.penstock.broker.expressions.transforms.EventBody;
 import dev.penstock.broker.expressions.transforms.TableRules;
 import dev.penstock.broker.expressions.transforms.Transform;
@@ -53,6 +54,8 @@ public final class EventRenderer {
     private static final byte[] CHANGES = utf8(",\"changes\":");
     private static final byte[] UNCHANGED = utf8(",\"unchanged\":");
     private static final byte[] UNPARSED = utf8(",\"unparsed\":");
+    private static final byte[] CONTEXT = utf8(",\"context\":");
+    private static final byte[] CONTEXT_ERROR = utf8(",\"context_error\":");
     private static final byte[] END = utf8("}}");
 
     /** From the end of the offset to the record, by action. */
@@ -83,6 +86,7 @@ public final class EventRenderer {
     private final String group;
     private final List<Transform> transforms;
     private final ColumnRewriter rewriter;
+    private final ContextRule contextRule;
 
     /** The transform that makes the messages. */
     private final Transform shaping;
@@ -108,6 +112,7 @@ public final class EventRenderer {
         this.group = group;
         this.transforms = all;
         this.rewriter = new ColumnRewriter(all);
+        this.contextRule = ContextRule.UNSTATED.and(all);
         this.ofEarlierGroups = ofEarlierGroups;
         Transform last = Transform.NONE;
         for (Transform transform : all) {
@@ -145,7 +150,11 @@ public final class EventRenderer {
                 ? rewriter
                 : rewriterOf(event.deadLetter().get());
         EventBody body = columns.rewrite(subject, storedBody(event.batch(), event.index()));
-        byte[] key = write(event, body, Objects.requireNonNull(ACTIONS.get(action(event))));
+        ContextRule ofContext = event.deadLetter().isEmpty()
+                ? contextRule
+                : contextRule.and(ofEarlierGroups.apply(event.deadLetter().get()));
+        byte[] key = write(event, ofContext.rewrite(subject, body), Objects.requireNonNull(ACTIONS.get(action(event))));
+        writeContext(ofContext.shown(storedContext(event.batch(), event.index())));
         byte[] json = out.raw(END).take();
         Optional<TableVersion> version = columns.shown(subject, event.version());
         // SQS delivers a message to a queue as it was sent.
@@ -195,6 +204,19 @@ public final class EventRenderer {
         return new EventBody(batch.decoded().bodies(), columns.bodyStart(i), columns.bodyStart(i + 1), false);
     }
 
+    static byte[] storedContext(LogBatch batch, int i) {
+        return batch.columns().contexts().length(i) == 0
+                ? NOTHING
+                : batch.decoded().context(i);
+    }
+
+    /** The context must be the last member of the metadata, because {@code TraceHeaders} looks for it there. */
+    private void writeContext(byte[] context) {
+        if (context.length > 0) {
+            out.raw(context[0] == '{' ? CONTEXT : CONTEXT_ERROR).raw(context);
+        }
+    }
+
     /** Writes the event object up to the end of its metadata, which stays open. Returns the key. */
     private byte[] write(GroupEvent event, EventBody body, byte[] action) {
         int i = event.index();
@@ -203,7 +225,7 @@ public final class EventRenderer {
         long commitMicros = columns.commitMicros(i);
         CommitText commit = commitText(position.commitLsn(), commitMicros, columns.xid(i));
 
-        out.ensure(body.to() - body.from() + ENVELOPE_BYTES);
+        out.ensure(body.to() - body.from() + columns.contexts().length(i) + ENVELOPE_BYTES);
         Json json = new Json(body.bytes(), body.from());
         out.raw(ID).raw(EventId.ulid(EventId.of(event)));
         out.raw(OFFSET).raw(Offsets.ascii(event.shownOffset()));

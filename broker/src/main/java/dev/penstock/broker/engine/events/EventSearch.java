@@ -202,7 +202,7 @@ public final class EventSearch {
                 }
                 next += step;
                 if (isSelected || evaluatesValues) {
-                    scan.spend(batch.columns().bodyLength(i));
+                    scan.spend(batch.columns().valueBytes(i));
                     full = found.size() == wanted.limit() || scan.isSpent();
                 }
             }

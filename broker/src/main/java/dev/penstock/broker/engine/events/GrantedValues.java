@@ -5,6 +5,7 @@ import dev.penstock.broker.expressions.EventAt;
 import dev.penstock.broker.expressions.FilterResult;
 import dev.penstock.broker.expressions.Where;
 import dev.penstock.broker.expressions.transforms.ColumnRewriter;
+import dev.penstock.broker.expressions.transforms.ContextRule;
 import dev.penstock.broker.expressions.transforms.EventBody;
 import dev.penstock.broker.expressions.transforms.Transform;
 import dev.penstock.broker.expressions.transforms.TransformFailed;
@@ -12,6 +13,7 @@ import dev.penstock.storage.model.ContextColumn;
 import dev.penstock.storage.model.EventBatch;
 import dev.penstock.storage.model.EventSubject;
 import dev.penstock.storage.model.MessageColumns;
+import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
@@ -21,24 +23,43 @@ import java.util.List;
 final class GrantedValues {
 
     private final ColumnRewriter rewriter;
+    private final ContextRule contextRule;
 
     GrantedValues(Transform granted) {
         this.rewriter = new ColumnRewriter(List.of(granted));
+        this.contextRule = granted.context();
     }
 
     boolean differFromStored(LogBatch batch, int i) {
-        return !rewriter.rules(subject(batch, i)).isEmpty();
+        return !rewriter.rules(subject(batch, i)).isEmpty()
+                || contextRule.masks(subject(batch, i))
+                || (contextRule.hides() && batch.columns().contexts().length(i) > 0);
     }
 
     /** An event that cannot be transformed is selected, so that the reader gets the error. */
     boolean maySatisfy(Where where, LogBatch batch, int i) {
         try {
             EventBody body = rewriter.rewrite(subject(batch, i), EventRenderer.storedBody(batch, i));
-            EventAt shown = new EventAt(batch.header(), alone(batch.columns(), i, body), 0, body::bytes);
+            EventAt shown = shown(batch, i, contextRule.rewrite(subject(batch, i), body));
             return where.evaluate(shown).verdict() != FilterResult.Verdict.DOES_NOT_MATCH;
         } catch (TransformFailed failed) {
             return true;
         }
+    }
+
+    private EventAt shown(LogBatch batch, int i, EventBody body) {
+        byte[] context = contextRule.shown(EventRenderer.storedContext(batch, i));
+        if (context.length == 0) {
+            return new EventAt(batch.header(), alone(batch.columns(), i, body), 0, body::bytes);
+        }
+        int length = body.to() - body.from();
+        byte[] both = ByteBuffer.allocate(length + context.length)
+                .put(body.bytes(), body.from(), length)
+                .put(context)
+                .array();
+        EventBatch.Columns index = alone(batch.columns(), i, new EventBody(both, 0, length, false))
+                .with(MessageColumns.NONE, new ContextColumn(new int[] {1}, new int[] {0, context.length}));
+        return new EventAt(batch.header(), index, 0, () -> both);
     }
 
     private static EventSubject subject(LogBatch batch, int i) {

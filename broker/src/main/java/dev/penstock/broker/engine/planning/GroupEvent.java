@@ -24,8 +24,8 @@ public record GroupEvent(LogBatch batch, int index, long offset, Optional<DeadLe
         return batch.numbering().shown(offset);
     }
 
-    public int bodyLength() {
-        return batch.columns().bodyLength(index);
+    public int valueBytes() {
+        return batch.columns().valueBytes(index);
     }
 
     public Optional<TableVersion> version() {

@@ -134,7 +134,7 @@ public final class OrderedGrantPlanner implements GrantPlanner {
             for (UnsettledMessage message : ready) {
                 looked++;
                 if (!blocking.isBlocked(message.order(), message.offset(), picks)) {
-                    if (!picks.takeRetry(message, bodyLength(message.offset()))) {
+                    if (!picks.takeRetry(message, valueBytes(message.offset()))) {
                         break;
                     }
                     // What waits behind it may follow it in this response.
@@ -186,7 +186,7 @@ public final class OrderedGrantPlanner implements GrantPlanner {
                 line = blocked.line(key);
                 continue;
             }
-            if (!picks.take(offset, order, batch.columns().bodyLength(i))) {
+            if (!picks.take(offset, order, batch.columns().valueBytes(i))) {
                 return false;
             }
             blocked.take(order);
@@ -299,7 +299,7 @@ public final class OrderedGrantPlanner implements GrantPlanner {
                 }
             } else if (versions != null && versions.isSuperseded(batch, i)) {
                 blocked.evaluatedTo(offset + 1);
-            } else if (picks.take(offset, order, batch.columns().bodyLength(i))) {
+            } else if (picks.take(offset, order, batch.columns().valueBytes(i))) {
                 blocked.noteOut(order, offset);
                 blocked.evaluatedTo(offset + 1);
             } else if (leftToOthers.higher(offset) != null) {
@@ -329,11 +329,11 @@ public final class OrderedGrantPlanner implements GrantPlanner {
                         + group.streamId() + ", wanted by group " + group.id() + ", to be stored"));
     }
 
-    private int bodyLength(long offset) {
+    private int valueBytes(long offset) {
         return batches.event(view, group, offset)
                 .orElseThrow(() -> new IllegalStateException("expected offset " + offset + " of stream "
                         + group.streamId() + ", ready in group " + group.id() + ", to be stored"))
-                .bodyLength();
+                .valueBytes();
     }
 
     private static long[] toArray(Set<Long> offsets) {

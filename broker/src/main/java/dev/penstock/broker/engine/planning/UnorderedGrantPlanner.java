@@ -130,7 +130,7 @@ public final class UnorderedGrantPlanner implements GrantPlanner {
             GroupEvent event = batches.event(view, group, message.offset())
                     .orElseThrow(() -> new IllegalStateException("expected offset " + message.offset() + " of stream "
                             + group.streamId() + ", ready in group " + group.id() + ", to be stored"));
-            if (!picked.takeRetry(message.offset(), event.bodyLength())) {
+            if (!picked.takeRetry(message.offset(), event.valueBytes())) {
                 return;
             }
             retryFrom = message.offset() + 1;
@@ -156,7 +156,7 @@ public final class UnorderedGrantPlanner implements GrantPlanner {
                     return;
                 } else if (dueMillis > nowMillis) {
                     picked.delay(evaluated, dueMillis);
-                } else if (!picked.takeFresh(evaluated, columns.bodyLength(i))) {
+                } else if (!picked.takeFresh(evaluated, columns.valueBytes(i))) {
                     return;
                 }
             }

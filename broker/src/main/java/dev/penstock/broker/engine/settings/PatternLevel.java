@@ -9,6 +9,7 @@ import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.KeyColumns;
 import dev.penstock.storage.model.TablePattern;
+import dev.penstock.storage.model.TransactionContext;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -36,6 +37,12 @@ public final class PatternLevel {
                     ErrorCode.UPGRADE_UNFINISHED,
                     "=, <>, IS, BETWEEN and IN (...) can be used in a filter when the upgrade of the cluster is"
                             + " finished, because a node of the version before cannot read them. Until then write ==, != and in [...]");
+        }
+        if (!state.hasFeatureLevel(TransactionContext.FEATURE_LEVEL) && uses(filter.where(), Where::readsContext)) {
+            throw new Refused(
+                    ErrorCode.UPGRADE_UNFINISHED,
+                    "metadata.context can be used in a filter when the upgrade of the cluster is finished, because a node"
+                            + " of the version before cannot read it");
         }
         if (!state.hasFeatureLevel(Where.COMPUTING_FEATURE_LEVEL) && uses(filter.where(), Where::computes)) {
             throw new Refused(

@@ -4,7 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.penstock.broker.base.ports.ErrorCode;
 import dev.penstock.broker.base.ports.Refused;
 import dev.penstock.broker.base.secrets.MasterKey;
+import dev.penstock.broker.expressions.ValueExpression;
 import dev.penstock.storage.model.TaggedFields;
+import dev.penstock.storage.model.TransactionContext;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.LinkedHashMap;
@@ -81,7 +83,7 @@ public final class SettingCodec {
     private byte[] encode(Setting<?> setting, String json, String owner, TaggedFields stored) {
         int level = setting.equals(GroupSettings.TRANSFORM)
                 ? GroupSettings.transformOf(json).featureLevel()
-                : setting.level();
+                : Math.max(setting.level(), readsContext(setting, json) ? TransactionContext.FEATURE_LEVEL : 0);
         if (!hasFeatureLevel.test(level)) {
             throw new Refused(
                     ErrorCode.UPGRADE_UNFINISHED,
@@ -101,6 +103,17 @@ public final class SettingCodec {
                         "the leader has no master key to encrypt '" + setting.name() + "' with; configure the same"
                                 + " cluster.master_key on all nodes and restart them one by one"))
                 .encryptSetting(owner, setting.tag(), json, random);
+    }
+
+    /** Looks at a setting that is an expression, or that has an expression for each name. */
+    private static boolean readsContext(Setting<?> setting, String json) {
+        Object value = setting.parse(json);
+        if (value instanceof String text && setting.type().label().equals("EXPRESSION")) {
+            return !text.isEmpty() && ValueExpression.compileText(text).readsContext();
+        }
+        return value instanceof Map<?, ?> named
+                && named.values().stream()
+                        .anyMatch(one -> one instanceof ValueExpression expression && expression.readsContext());
     }
 
     private Optional<String> open(Setting<?> secret, String owner, TaggedFields stored) {

@@ -61,7 +61,7 @@ public final class SequinEnvelope {
                 .put("database_name", event.metadata("database"))
                 .put("record_pks", keyValues(event))
                 .put("idempotency_key", idempotencyKey(event, lsn, context.epoch()))
-                .put("transaction_annotations", JsonSlice.NULL)
+                .put("transaction_annotations", event.metadata("context"))
                 .put("enrichment", JsonSlice.NULL)
                 .put(
                         "consumer",
@@ -115,7 +115,7 @@ public final class SequinEnvelope {
                 .put("offset", event.member("offset"))
                 .put("xid", event.metadata("xid"))
                 .put("unchanged", event.member("unchanged"));
-        for (String rare : List.of("unparsed", "changes_omitted")) {
+        for (String rare : List.of("unparsed", "changes_omitted", "context_error")) {
             if (!event.metadata(rare).isNull()) {
                 ours.put(rare, event.metadata(rare));
             }

@@ -5,6 +5,7 @@ import dev.penstock.broker.expressions.formats.Format;
 import dev.penstock.broker.expressions.formats.MessageContext;
 import dev.penstock.broker.expressions.formats.MessageShape;
 import dev.penstock.storage.json.MalformedJsonException;
+import dev.penstock.storage.model.TransactionContext;
 
 /**
  * What a reader gets of each event: first the rules for columns are applied, then the shape makes a message of the result.
@@ -12,7 +13,7 @@ import dev.penstock.storage.json.MalformedJsonException;
  *
  * @param allowsUnknown whether it may name tables and columns that look like typing errors
  */
-public record Transform(ColumnRules columns, MessageShape shape, boolean allowsUnknown) {
+public record Transform(ColumnRules columns, MessageShape shape, boolean allowsUnknown, ContextRule context) {
 
     public static final Transform NONE = new Transform(ColumnRules.NONE, Format.NATIVE, false);
 
@@ -21,13 +22,26 @@ public record Transform(ColumnRules columns, MessageShape shape, boolean allowsU
 
     private static final int SEQUIN_FEATURE_LEVEL = 6;
 
+    public Transform(ColumnRules columns, MessageShape shape, boolean allowsUnknown) {
+        this(columns, shape, allowsUnknown, ContextRule.UNSTATED);
+    }
+
     /** Returns the level from which all nodes can read this transform. */
     public int featureLevel() {
+        if (context.isStated()
+                || (shape instanceof MessageShape.Body body && body.expression().readsContext())) {
+            return TransactionContext.FEATURE_LEVEL;
+        }
         return shape == Format.SEQUIN ? SEQUIN_FEATURE_LEVEL : FEATURE_LEVEL;
     }
 
     public boolean isNone() {
-        return columns.rules().isEmpty() && !isShaped();
+        return columns.rules().isEmpty() && !isShaped() && !context.isStated();
+    }
+
+    /** Returns this transform as a token applies it. A context often names a person, so a browser gets it only on request. */
+    public Transform ofToken() {
+        return context.isStated() ? this : new Transform(columns, shape, allowsUnknown, ContextRule.HIDDEN);
     }
 
     /** Returns whether its messages differ in form from native events. */
@@ -42,7 +56,7 @@ public record Transform(ColumnRules columns, MessageShape shape, boolean allowsU
 
     /** Returns the part that goes with a dead letter into another group. */
     public Transform onlyHiding() {
-        return new Transform(columns.withoutRenaming(), Format.NATIVE, allowsUnknown);
+        return new Transform(columns.withoutRenaming(), Format.NATIVE, allowsUnknown, context);
     }
 
     /**

@@ -38,9 +38,10 @@ public final class TransformJson {
 
     private static final String FORMAT = "format";
     private static final String BODY = "body";
+    private static final String CONTEXT = "context";
     private static final String ALLOW_UNKNOWN = "allow_unknown";
     private static final List<String> MEMBERS =
-            List.of("include", "exclude", "mask", "rename", FORMAT, BODY, ALLOW_UNKNOWN);
+            List.of("include", "exclude", "mask", "rename", FORMAT, BODY, ALLOW_UNKNOWN, CONTEXT);
 
     private TransformJson() {}
 
@@ -69,7 +70,8 @@ public final class TransformJson {
         });
         JsonNode allows = json.path(ALLOW_UNKNOWN);
         require(allows.isBoolean() || !json.hasNonNull(ALLOW_UNKNOWN), "true or false", name + "." + ALLOW_UNKNOWN);
-        Transform transform = new Transform(columns, shape(json, name), allows.asBoolean());
+        ContextRule context = ContextRule.read(json.path(CONTEXT), name + "." + CONTEXT);
+        Transform transform = new Transform(columns, shape(json, name), allows.asBoolean(), context);
         return transform.isNone() ? Transform.NONE : transform;
     }
 
@@ -87,6 +89,9 @@ public final class TransformJson {
             json.put(BODY, body.expression().source());
         } else if (transform.shape() instanceof Format format && !format.isNative()) {
             json.put(FORMAT, format.word());
+        }
+        if (transform.context().isStated()) {
+            json.set(CONTEXT, transform.context().written());
         }
         return transform.allowsUnknown() ? json.put(ALLOW_UNKNOWN, true) : json;
     }

@@ -30,7 +30,10 @@ record RowChange(long offset, ChangeEvent event, Map<String, byte[]> key, Map<St
 
     /** Returns about how large the event is as JSON. */
     long bytes() {
-        return (long) event.record().length + event.changes().length + EventRenderer.ENVELOPE_BYTES;
+        return (long) event.record().length
+                + event.changes().length
+                + event.context().length
+                + EventRenderer.ENVELOPE_BYTES;
     }
 
     Action action() {

@@ -82,6 +82,11 @@ public final class RaftReplicatedLog implements ReplicatedLog {
     }
 
     @Override
+    public int featureLevel() {
+        return state.featureLevel();
+    }
+
+    @Override
     public SlotClaim slotClaim() {
         return state.takeover().claim(source);
     }

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 /** The safe members of groups, webhooks, sinks and their messages. An expression is not safe, because it can have values of rows. */
 final class ConsumerShapes {
 
-    private static final Shape TRANSFORM = Shape.of("format allow_unknown")
+    private static final Shape TRANSFORM = Shape.of("format allow_unknown context")
             .with("include exclude mask", Shape.mapOf(SCALAR))
             .with("rename", Shape.mapOf(Shape.mapOf(SCALAR)))
             .without("body");

@@ -6,6 +6,7 @@ import dev.penstock.broker.engine.delivery.DeliveredMessage;
 import dev.penstock.broker.engine.events.Offsets;
 import dev.penstock.broker.engine.events.RenderedEvent;
 import dev.penstock.replicator.envelope.MessageAttribute;
+import dev.penstock.sinks.TraceHeaders;
 import dev.penstock.storage.codec.ByteWriter;
 import dev.penstock.storage.codec.Digests;
 import java.io.IOException;
@@ -28,7 +29,18 @@ public final class MessageAttributes {
     private static final String TEXT_MEMBER = "StringValue";
     private static final String BINARY_MEMBER = "BinaryValue";
 
+    /** SQS allows no more, so a consumer could not send a message with more on to another queue. */
+    private static final int MAX_ATTRIBUTES = 10;
+
     private MessageAttributes() {}
+
+    /** Adds the trace of the event's transaction, unless the sender has given one or has left no room for it. */
+    public static void addTrace(RenderedEvent event, SortedMap<String, MessageAttribute> attributes) {
+        Map<String, String> trace = TraceHeaders.of(event.json());
+        if (!attributes.containsKey(TraceHeaders.PARENT) && attributes.size() + trace.size() <= MAX_ATTRIBUTES) {
+            trace.forEach((name, value) -> attributes.putIfAbsent(name, MessageAttribute.ofText(value)));
+        }
+    }
 
     /** Attributes of an event, all of type String. */
     public static SortedMap<String, MessageAttribute> ofEvent(DeliveredMessage delivery) {

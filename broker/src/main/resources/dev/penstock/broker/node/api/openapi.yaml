@@ -5011,6 +5011,8 @@ components:
             xid: { type: [integer, 'null'] }
             unparsed: { type: array, items: { type: string },
                 description: 'Columns whose value is the text of Postgres, because it could not be read as its type. Missing if there are none.' }
+            context: { type: object, additionalProperties: true, description: What the application wrote as the context of the transaction. }
+            context_error: { type: string, description: 'Why the context was refused: not_json, not_an_object, too_large or unsupported_value.' }
             changes_omitted: { type: array, items: { type: string },
                 description: 'Changed columns whose old value is not in `changes`, because the event would be larger than 16 MiB with it. Missing if there are none, else `unparsed` is present too.' }
         cut:
@@ -5350,6 +5352,9 @@ components:
           additionalProperties: { type: object, additionalProperties: { type: string, minLength: 1, maxLength: 63 } }
         format: { enum: [native, row, cloudevents, debezium, sequin] }
         body: { type: string, description: An expression that builds the whole message. It excludes `format`. }
+        context:
+          description: Shows the context of transactions, hides it, or shows only these members. A token hides it by default.
+          oneOf: [{ type: boolean }, { type: array, items: { type: string }, maxItems: 100 }]
         allow_unknown: { type: boolean, description: Names that are not published give a warning instead of an error. }
 
     ColumnsByTable:
@@ -6121,7 +6126,7 @@ components:
             record_pks: { type: array, items: { type: string } }
             idempotency_key: { type: string,
                 description: 'Base64 of `commit_lsn:commit_idx`, or of the id of the event where that pair may not be unique: for reads, messages, gaps, and after a gap was accepted.' }
-            transaction_annotations: { type: [object, 'null'], description: Always null. }
+            transaction_annotations: { type: [object, 'null'], description: The context of the transaction. }
             enrichment: { type: [object, 'null'], description: Always null. }
             consumer:
               type: object

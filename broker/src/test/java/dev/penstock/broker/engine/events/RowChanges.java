@@ -5,6 +5,7 @@ import dev.penstock.replicator.pgoutput.MalformedMessageException;
 import dev.penstock.replicator.pgoutput.PgOutputMessage;
 import dev.penstock.replicator.pgoutput.Relation;
 import dev.penstock.replicator.pgoutput.Tuple;
+import dev.penstock.replicator.render.ContextRenderer;
 import dev.penstock.replicator.render.NumberForm;
 import dev.penstock.replicator.render.NumberForms;
 import dev.penstock.replicator.render.TableRenderer;
@@ -12,7 +13,11 @@ import dev.penstock.storage.codec.BatchCodec;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.json.EventTooLargeException;
 import dev.penstock.storage.json.JsonBytes;
+import dev.penstock.storage.json.JsonOutput;
+import dev.penstock.storage.model.Action;
+import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.EventBatch;
+import dev.penstock.storage.model.EventSubject;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.TableName;
@@ -41,6 +46,7 @@ public final class RowChanges {
     private EventBatch.Builder batch = new EventBatch.Builder("main", "shop", last);
     private int transactions;
     private long ordinal;
+    private byte[] context = ChangeEvent.ABSENT;
 
     /** @param log has the source {@code main}, without events */
     public RowChanges(LocalLog log) {
@@ -69,10 +75,31 @@ public final class RowChanges {
         }
     }
 
+    /** Gives the next changes of the transaction the context that an application writes as this text. */
+    public void context(String text) {
+        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        context = ContextRenderer.render(bytes, 0, bytes.length);
+    }
+
+    public void message(String prefix, String content) {
+        byte[] record = JsonOutput.object()
+                .put("prefix", prefix)
+                .put("content", content)
+                .put("transactional", true)
+                .finish()
+                .bytes();
+        batch.add(new ChangeEvent.Builder(next(), Action.MESSAGE, EventSubject.message(prefix))
+                .commitMicros(commitMicros())
+                .record(record)
+                .build()
+                .withContext(context));
+    }
+
     /** Ends the transaction and its batch. */
     public void commit() {
         batch.endTransaction(new Lsn(lsn(transactions).value() + 1));
         transactions++;
+        context = ChangeEvent.ABSENT;
         ordinal = 0;
         endBatch();
     }
@@ -146,7 +173,8 @@ public final class RowChanges {
 
         private Table add(PgOutputMessage.RowChange change) {
             try {
-                batch.add(renderer.render(next(), commitMicros(), transactions + 1, change));
+                batch.add(renderer.render(next(), commitMicros(), transactions + 1, change)
+                        .withContext(context));
             } catch (EventTooLargeException | MalformedMessageException e) {
                 throw new IllegalArgumentException(e);
             }

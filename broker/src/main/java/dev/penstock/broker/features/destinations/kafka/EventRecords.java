@@ -6,6 +6,7 @@ import dev.penstock.broker.features.destinations.kafka.RecordRules.Envelope;
 import dev.penstock.sinks.EventParts;
 import dev.penstock.sinks.InvalidEventException;
 import dev.penstock.sinks.SinkEvent;
+import dev.penstock.sinks.TraceHeaders;
 import dev.penstock.storage.json.JsonDocument;
 import dev.penstock.storage.model.Action;
 import java.util.ArrayList;
@@ -146,6 +147,7 @@ final class EventRecords {
         headers.add("penstock-id", utf8(event.id()));
         headers.add("penstock-offset", utf8(Long.toString(event.offset())));
         headers.add("penstock-action", utf8(event.action().word()));
+        TraceHeaders.of(event.json()).forEach((name, text) -> headers.add(name, utf8(text)));
         if (value != null && rules.envelope() == Envelope.CLOUDEVENTS) {
             headers.add("content-type", CLOUDEVENTS_TYPE);
         }

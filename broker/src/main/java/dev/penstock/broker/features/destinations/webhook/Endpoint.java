@@ -10,6 +10,7 @@ import dev.penstock.broker.expressions.formats.MessageContext;
 import dev.penstock.broker.expressions.formats.MessageShape;
 import dev.penstock.broker.features.destinations.webhook.WebhookBody.Framing;
 import dev.penstock.sinks.SinkEvent;
+import dev.penstock.sinks.TraceHeaders;
 import dev.penstock.storage.codec.Digests;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
@@ -89,6 +90,9 @@ record Endpoint(
                 .orElse(List.of(secret));
         Map<String, String> all = new TreeMap<>(route.headers());
         all.putAll(headers);
+        if (!all.containsKey(TraceHeaders.PARENT)) {
+            TraceHeaders.ofAll(events).forEach(all::putIfAbsent);
+        }
         all.put("content-type", body.contentType());
         all.putAll(SigningSecret.headers(idOf(events), wallMillis / 1_000, body.bytes(), secrets));
         return new EndpointRequest(

@@ -14,7 +14,6 @@ import dev.penstock.broker.features.sources.warnings.TransformNames;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.JsonMembers;
-import dev.penstock.broker.http.auth.StreamToken;
 import dev.penstock.broker.http.route.Exchange;
 import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupConfig;
@@ -44,7 +43,8 @@ public final class TransformMembers {
     static ReaderTransforms ofReader(Exchange exchange) {
         Transform asked =
                 exchange.request().query(NAME).map(text -> read(object(text))).orElse(Transform.NONE);
-        Transform granted = exchange.token().map(StreamToken::transform).orElse(Transform.NONE);
+        Transform granted =
+                exchange.token().map(token -> token.transform().ofToken()).orElse(Transform.NONE);
         boolean filters = exchange.request()
                 .query("where")
                 .filter(where -> !where.isEmpty())

@@ -50,7 +50,12 @@ record ReceivedMessage(
                 .orElse(queue.group().queue())
                 .isPresent();
         boolean sent = isSentTo && delivery.event().action() == Action.MESSAGE;
-        return sent ? ofMessage(delivery.event(), queue.fifo()) : ofEvent(delivery, queue, withAttributes);
+        ReceivedMessage message =
+                sent ? ofMessage(delivery.event(), queue.fifo()) : ofEvent(delivery, queue, withAttributes);
+        if (withAttributes) {
+            MessageAttributes.addTrace(delivery.event(), message.attributes);
+        }
+        return message;
     }
 
     /** Settings of the queue that a dead letter came from. They decide its form, because a message does not change when it moves. */

@@ -8,9 +8,11 @@ import dev.penstock.sinks.EventParts;
 import dev.penstock.sinks.InvalidEventException;
 import dev.penstock.sinks.SinkEvent;
 import dev.penstock.sinks.TestEvents;
+import dev.penstock.storage.json.JsonDocument;
 import dev.penstock.storage.model.Action;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Test;
@@ -156,5 +158,17 @@ class EventRecordsTest {
         settings.truncates = true;
         settings.key = column("id");
         assertThat(keys(truncate)).containsExactly("null body");
+    }
+
+    @Test
+    void shouldPassOnTheTraceOfTheContext() {
+        String parent = "00-" + "ab".repeat(16) + "-" + "cd".repeat(8) + "-01";
+        SinkEvent order = events.insert("orders", "1");
+        JsonDocument metadata =
+                JsonDocument.of("{\"context\":{\"traceparent\":\"" + parent + "\",\"tracestate\":\"a=1\"}}");
+
+        SinkEvent traced = new EventParts(order).copy(order.key(), Map.of("metadata", metadata));
+
+        assertThat(headers(records(traced).get(0))).contains("traceparent=" + parent, "tracestate=a=1");
     }
 }
