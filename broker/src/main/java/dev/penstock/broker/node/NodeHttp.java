@@ -14,6 +14,7 @@ import dev.penstock.broker.features.groups.api.FollowerReads;
 import dev.penstock.broker.features.groups.api.GroupCache;
 import dev.penstock.broker.features.groups.api.ReceiveResponses;
 import dev.penstock.broker.features.groups.api.StatsApi;
+import dev.penstock.broker.features.health.api.HealthRoutes;
 import dev.penstock.broker.features.keys.api.AuditApi;
 import dev.penstock.broker.features.keys.api.ClusterKeyUses;
 import dev.penstock.broker.features.keys.api.KeyApi;
@@ -173,11 +174,6 @@ final class NodeHttp implements AutoCloseable {
                         services.ports,
                         () -> caughtUp(config, services.keyCatchUp),
                         services.retention,
-                        services.report,
-                        services.upgrade,
-                        services.report.health(),
-                        services.metrics::scrape,
-                        config.metrics().isPublic(),
                         stream),
                 readers,
                 responses));
@@ -191,7 +187,10 @@ final class NodeHttp implements AutoCloseable {
                 readers));
         routes.addAll(ConsoleRoutes.of(readers));
         routes.add(AuditApi.route(services.audit, network.peers()::others, network.client(), network.handlers()));
-        routes.addAll(MemberRoutes.of(services.members));
+        routes.addAll(MemberRoutes.of(services.members, services.upgrade));
+        routes.addAll(HealthRoutes.of(services.report.health(), services.report));
+        routes.add(
+                HealthRoutes.metrics(services.metrics::scrape, config.metrics().isPublic(), readers));
         routes.addAll(
                 BackupRoutes.of(services.backups.exports, services.backups::status, services::startOver, readers));
         routes.add(StatsApi.route(services.sampler.history(), groups, services.ports, readers, Clock.systemUTC()));

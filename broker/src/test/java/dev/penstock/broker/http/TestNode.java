@@ -27,6 +27,7 @@ import dev.penstock.broker.features.groups.api.GroupCache;
 import dev.penstock.broker.features.groups.api.ReceiveResponses;
 import dev.penstock.broker.features.groups.api.StatsApi;
 import dev.penstock.broker.features.groups.stats.Sampler;
+import dev.penstock.broker.features.health.api.HealthRoutes;
 import dev.penstock.broker.features.keys.KeyService;
 import dev.penstock.broker.features.keys.api.AuditApi;
 import dev.penstock.broker.features.keys.api.ClusterKeyUses;
@@ -295,11 +296,6 @@ public final class TestNode implements AutoCloseable {
                 log,
                 () -> caughtUp,
                 new StreamRetention(stored, stored, stored),
-                new FixedCluster(),
-                () -> upgrade,
-                new FixedHealth(),
-                () -> "penstock_up 1\n",
-                false,
                 main);
         List<Route> routes = new ArrayList<>(ApiRoutes.of(ports, readers, responses));
 
@@ -310,7 +306,9 @@ public final class TestNode implements AutoCloseable {
         trail = new AuditTrail(id, trailDirectory, Clock.systemUTC());
         routes.addAll(ConsoleRoutes.of(readers));
         routes.add(AuditApi.route(trail, () -> peers, peerClient, peerHandlers));
-        routes.addAll(MemberRoutes.of(memberControl));
+        routes.addAll(MemberRoutes.of(memberControl, () -> upgrade));
+        routes.addAll(HealthRoutes.of(new FixedHealth(), new FixedCluster()));
+        routes.add(HealthRoutes.metrics(() -> "penstock_up 1\n", false, readers));
         routes.addAll(
                 BackupRoutes.of(exports, Optional::empty, () -> CompletableFuture.completedFuture(false), readers));
         routes.add(StatsApi.route(sampler.history(), service, stored, readers, groups.clock));

@@ -4,6 +4,7 @@ import dev.penstock.broker.base.ports.ErrorCode;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.route.Access;
+import dev.penstock.broker.http.route.Api;
 import dev.penstock.broker.http.route.Exchange;
 import dev.penstock.broker.http.route.ProblemForm;
 import dev.penstock.broker.http.route.ReaderPool;
@@ -34,8 +35,13 @@ public final class ConsoleRoutes {
     public static List<Route> of(ReaderPool readers) {
         ConsoleRoutes files = new ConsoleRoutes(readers);
         return List.of(
+                FrontPage.route(),
                 open("/console", ConsoleRoutes::addSlash),
-                open("/console/", exchange -> files.serve(exchange, "index.html")),
+                Api.NODE
+                        .get("/console/", Access.open())
+                        .named("console", "Get the console, a page that uses this API with the key that you give it.")
+                        .returns(200, "text/html", String.class, "A page without secrets.")
+                        .handleUnbound(exchange -> files.serve(exchange, "index.html")),
                 open("/console/{file}", exchange -> files.serve(exchange, exchange.parameter("file"))),
                 open(
                         "/console/manual/{folder}/{file}",

@@ -2,6 +2,8 @@ package dev.penstock.broker.features.sources;
 
 import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.expressions.EventShape;
+import dev.penstock.broker.http.bind.Doc;
+import dev.penstock.broker.http.bind.Safe;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.GroupState;
@@ -15,7 +17,9 @@ import java.util.Optional;
  *
  * @param groups without those of webhooks
  */
-public record BackfillRecipients(List<String> groups, List<String> webhooks) {
+@Doc("The groups and webhooks whose filters can select the rows, without the one that is created.")
+public record BackfillRecipients(
+        @Safe List<String> groups, @Safe List<String> webhooks) {
 
     public static final BackfillRecipients NONE = new BackfillRecipients(List.of(), List.of());
 

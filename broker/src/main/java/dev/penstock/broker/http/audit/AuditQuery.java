@@ -1,74 +1,48 @@
 package dev.penstock.broker.http.audit;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.PercentCoding;
-import dev.penstock.broker.http.Request;
+import dev.penstock.broker.http.bind.As;
+import dev.penstock.broker.http.bind.Codec;
+import dev.penstock.broker.http.bind.Default;
+import dev.penstock.broker.http.bind.Doc;
+import dev.penstock.broker.http.bind.Range;
+import dev.penstock.broker.http.bind.Schemas;
+import dev.penstock.broker.http.bind.Words;
 import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.format.DateTimeParseException;
 import java.util.Optional;
 
-/**
- * Which entries are wanted.
- *
- * @param outcome {@link AuditEntry#DENIED}, {@link AuditEntry#ALLOWED}, or both
- * @param administrative whether only the changes by administrators are wanted
- * @param since earliest time, inclusive
- * @param until latest time, exclusive
- * @param cursor only entries that are older than this one
- */
+/** The entries of the audit trail that a request asks for. */
 public record AuditQuery(
-        int limit,
-        Optional<String> key,
-        Optional<String> outcome,
+        @Default("100") @Range(min = 1, max = 1_000) int limit,
+        @Doc("Return only entries of this key.") Optional<String> key,
+        @Words({AuditEntry.ALLOWED, AuditEntry.DENIED}) Optional<String> outcome,
+
+        @Doc("Return only changes by keys with the scope `admin`, without new tokens.") @Default("false")
         boolean administrative,
-        Optional<Instant> since,
-        Optional<Instant> until,
+
+        @Doc("Return only entries from this time on.") Optional<Instant> since,
+        @Doc("Return only entries before this time.") Optional<Instant> until,
+
+        @Doc("The member `next` of the previous page.") @As(Cursor.class)
         Optional<AuditCursor> cursor) {
 
-    private static final int MAX_LIMIT = 1_000;
-    private static final int DEFAULT_LIMIT = 100;
+    static final class Cursor implements Codec<AuditCursor> {
+        @Override
+        public ObjectNode schema(Schemas schemas) {
+            return Schemas.type("string");
+        }
+
+        @Override
+        public AuditCursor read(JsonNode json, String name) {
+            return AuditCursor.parse(json.asText());
+        }
+    }
 
     /** The newest entries. */
     AuditQuery(int limit, Optional<String> key, Optional<String> outcome, boolean administrative) {
         this(limit, key, outcome, administrative, Optional.empty(), Optional.empty(), Optional.empty());
-    }
-
-    /** Throws {@link HttpFailure} unless the request's query is one. */
-    public static AuditQuery of(Request request) {
-        request.onlyQuery("limit", "key", "outcome", "administrative", "since", "until", "cursor");
-        int limit = request.query("limit")
-                .map(text -> text.matches("[0-9]{1,4}") ? Integer.parseInt(text) : 0)
-                .orElse(DEFAULT_LIMIT);
-        if (limit < 1 || limit > MAX_LIMIT) {
-            throw HttpFailure.invalid("expected 1 to " + MAX_LIMIT + " for 'limit'");
-        }
-        Optional<String> outcome = request.query("outcome");
-        if (outcome.filter(word -> !word.equals(AuditEntry.DENIED) && !word.equals(AuditEntry.ALLOWED))
-                .isPresent()) {
-            throw HttpFailure.invalid("expected 'denied' or 'allowed' for 'outcome'");
-        }
-        String administrative = request.query("administrative").orElse("false");
-        if (!administrative.equals("true") && !administrative.equals("false")) {
-            throw HttpFailure.invalid("expected 'true' or 'false' for 'administrative'");
-        }
-        return new AuditQuery(
-                limit,
-                request.query("key"),
-                outcome,
-                administrative.equals("true"),
-                time(request, "since"),
-                time(request, "until"),
-                request.query("cursor").map(AuditCursor::parse));
-    }
-
-    private static Optional<Instant> time(Request request, String name) {
-        try {
-            return request.query(name).map(text -> OffsetDateTime.parse(text).toInstant());
-        } catch (DateTimeParseException e) {
-            throw HttpFailure.invalid("expected a time such as 2026-11-21T10:00:00Z for '" + name + "'");
-        }
     }
 
     /** Formats it as a request's query. */

@@ -2,7 +2,6 @@ package dev.penstock.broker.node.api;
 
 import dev.penstock.broker.base.ports.AppliedState;
 import dev.penstock.broker.base.ports.DefaultStream;
-import dev.penstock.broker.base.status.ClusterReport;
 import dev.penstock.broker.engine.events.EventSearch;
 import dev.penstock.broker.engine.settings.SettingCodec;
 import dev.penstock.broker.features.deadletters.api.DeadLetterApi;
@@ -24,13 +23,7 @@ import dev.penstock.broker.features.groups.api.SeekGroup;
 import dev.penstock.broker.features.groups.api.TraceEvent;
 import dev.penstock.broker.features.groups.api.UpdateGroup;
 import dev.penstock.broker.features.groups.stats.Sampler;
-import dev.penstock.broker.features.health.NodeHealth;
-import dev.penstock.broker.features.health.api.AlertApi;
-import dev.penstock.broker.features.health.api.ClusterApi;
-import dev.penstock.broker.features.health.api.HealthApi;
 import dev.penstock.broker.features.history.api.ReadRowHistory;
-import dev.penstock.broker.features.members.ClusterUpgrade;
-import dev.penstock.broker.features.members.api.FinalizeUpgrade;
 import dev.penstock.broker.features.sources.BackfillService;
 import dev.penstock.broker.features.sources.FilterCheck;
 import dev.penstock.broker.features.streams.StreamRetention;
@@ -47,7 +40,6 @@ import dev.penstock.broker.features.streams.api.StreamEnd;
 import dev.penstock.broker.features.streams.api.StreamGrowth;
 import dev.penstock.broker.features.streams.api.TestFilter;
 import dev.penstock.broker.features.streams.api.TestTransform;
-import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.auth.Scope;
 import dev.penstock.broker.http.auth.StreamTokens;
 import dev.penstock.broker.http.route.Access;
@@ -72,15 +64,11 @@ public final class ApiRoutes {
 
     private static final String LISTS_COVERED = "the list leaves out what the key does not cover";
 
-    private static final String PROMETHEUS = "text/plain; version=0.0.4; charset=utf-8";
-
     /**
      * Ports of the handlers.
      *
      * @param caughtUp true once this node has applied all that was committed when it was asked; false if it cannot know
      * @param defaultStream of groups that name none
-     * @param metrics in Prometheus' text format; may block
-     * @param metricsPublic whether metrics need no key
      */
     public record Ports(
             GroupService groups,
@@ -95,11 +83,7 @@ public final class ApiRoutes {
             AppliedState state,
             Supplier<CompletableFuture<Boolean>> caughtUp,
             StreamRetention retention,
-            ClusterReport cluster,
-            ClusterUpgrade upgrade,
-            NodeHealth health,
-            Supplier<String> metrics,
-            boolean metricsPublic,
+
             DefaultStream defaultStream) {}
 
     private ApiRoutes() {}
@@ -122,7 +106,6 @@ public final class ApiRoutes {
         SearchEvents search = new SearchEvents(ports.search(), growth, readers);
         WebhookGuard guard = new WebhookGuard(groups.appliedState());
         DeadLetterApi deadLetters = new DeadLetterApi(groups, readers, guard);
-        HealthApi health = new HealthApi(ports.health());
         FilterCheck check = ports.backfills().filterCheck();
         FreshPublication fresh = new FreshPublication(check, ports.defaultStream());
         TestFilter testFilter = new TestFilter(ports.filters(), check, readers, ports.defaultStream());
@@ -341,35 +324,7 @@ public final class ApiRoutes {
                                 Access.of(testFilter::stream, Scope.READ),
                                 form,
                                 fresh.before(new TestTransform(ports.search(), check, readers, ports.defaultStream())))
-                        .onLeaderIfAny(),
-                route(
-                        "GET",
-                        "/v1/alerts",
-                        Access.any(LISTS_COVERED, Scope.MONITOR, Scope.CONSUME, Scope.READ)
-                                .orView(),
-                        form,
-                        new AlertApi(ports.health())),
-                route("GET", "/v1/cluster", Access.monitor(), form, new ClusterApi(ports.cluster())),
-                // Idempotent.
-                route(
-                                "POST",
-                                "/v1/cluster/finalize-upgrade",
-                                Access.admin(),
-                                form,
-                                new FinalizeUpgrade(ports.upgrade()))
-                        .onLeader(Repeat.SAFE),
-                route("GET", "/", Access.open(), form, FrontPage::show),
-                // With a key its header names the leader: clients ask it of nodes that they do not know yet.
-                route("GET", "/health/live", Access.openInPart(), form, health.live()),
-                route("GET", "/health/ready", Access.open(), form, health.ready()),
-                route("GET", "/health/sources", Access.openInPart(), form, health.sources()),
-                route(
-                        "GET",
-                        "/metrics",
-                        ports.metricsPublic() ? Access.open() : Access.monitor(),
-                        form,
-                        exchange ->
-                                readers.read(ports.metrics()).thenApply(text -> Response.text(200, PROMETHEUS, text))));
+                        .onLeaderIfAny());
     }
 
     private static Route route(String method, String path, Access access, ErrorForm form, RouteHandler handler) {

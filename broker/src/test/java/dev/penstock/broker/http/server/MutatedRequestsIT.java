@@ -2,13 +2,13 @@ package dev.penstock.broker.http.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.broker.features.groups.ServedGroups;
 import dev.penstock.broker.http.HttpLimits;
+import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.RawClient;
 import dev.penstock.broker.http.TestNode;
 import dev.penstock.broker.node.api.ApiDocument;
+import dev.penstock.broker.node.api.Example;
 import dev.penstock.storage.model.GroupConfig;
 import java.io.IOException;
 import java.net.SocketException;
@@ -16,11 +16,12 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -95,7 +96,7 @@ class MutatedRequestsIT {
         }
     }
 
-    /** Every route there is: with the examples of its document, or, of SQS, with a body that has something for each operation. */
+    /** Every route there is: with its examples, or, of SQS, with a body that has something for each operation. */
     private static List<byte[]> corpus(TestNode node) throws IOException {
         List<String> requests = new ArrayList<>();
         List<String> receipts = ServedGroups.receipts(node.groups.receive("orders", 2));
@@ -105,41 +106,30 @@ class MutatedRequestsIT {
                 .filter(route -> route.method().isEmpty())
                 .forEach(route -> requests.add(RawClient.sqsRequest(
                         route.path().substring("AmazonSQS.".length()), TestNode.ADMIN, received.apply(SQS_BODY))));
-        ApiDocument document = ApiDocument.read();
-        for (ApiDocument.Operation operation : document.operations()) {
-            documented(document, operation, requests);
-        }
+        Example.all(ApiDocument.read()).stream()
+                .flatMap(MutatedRequestsIT::withoutWaits)
+                .distinct()
+                .forEach(requests::add);
         forms(received, requests);
         return requests.stream()
                 .map(text -> text.getBytes(StandardCharsets.ISO_8859_1))
                 .toList();
     }
 
-    private static void documented(ApiDocument document, ApiDocument.Operation operation, List<String> requests) {
+    private static Stream<String> withoutWaits(Example example) {
+        ApiDocument.Operation operation = example.operation();
         String path = operation.path().replace("{group}", "orders").replace("{stream}", "main");
-        StringBuilder target = new StringBuilder(path.replaceAll("\\{[a-z_]+}", "1"));
-        for (JsonNode parameter : operation.parameters()) {
-            String name = parameter.get("name").asText();
-            if (parameter.get("in").asText().equals("query") && !WAITS.contains(name)) {
-                ApiDocument.examples(parameter).values().stream()
-                        .findFirst()
-                        .ifPresent(value -> target.append(target.indexOf("?") < 0 ? '?' : '&')
-                                .append(name)
-                                .append('=')
-                                .append(value.asText()));
-            }
-        }
-        List<String> bodies = new ArrayList<>(List.of(""));
-        ApiDocument.content(document.resolve(operation.node().path("requestBody")))
-                .map(content -> ApiDocument.examples(content.getValue()))
-                .orElse(Map.of())
-                .values()
-                .forEach(body -> bodies.add(
-                        body instanceof ObjectNode object
-                                ? object.deepCopy().remove(WAITS).toString()
-                                : body.toString()));
-        bodies.forEach(
-                body -> requests.add(RawClient.request(operation.method(), target.toString(), TestNode.ADMIN, body)));
+        String query = Stream.of(example.target().split("[?&]", -1))
+                .skip(1)
+                .filter(parameter -> !WAITS.contains(parameter.split("=", 2)[0]))
+                .collect(Collectors.joining("&"));
+        String target = path.replaceAll("\\{[a-z_]+}", "1") + (query.isEmpty() ? "" : "?" + query);
+        String body = example.body().isEmpty()
+                ? ""
+                : Json.object(example.body().getBytes(StandardCharsets.UTF_8))
+                        .remove(WAITS)
+                        .toString();
+        return Stream.of("", body).map(one -> RawClient.request(operation.method(), target, TestNode.ADMIN, one));
     }
 
     /** The Query protocol: as forms, as queries, and with attempts on a FIFO queue. */

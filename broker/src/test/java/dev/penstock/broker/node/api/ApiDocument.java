@@ -25,6 +25,10 @@ public final class ApiDocument {
 
     /** One method of one path. */
     public record Operation(String method, String path, JsonNode node, List<JsonNode> parameters) {
+        String id() {
+            return node.get("operationId").asText();
+        }
+
         public String name() {
             return method + " " + path;
         }
@@ -106,14 +110,6 @@ public final class ApiDocument {
     /** The one content type of a body and its description; empty if there is no body. */
     public static Optional<Map.Entry<String, JsonNode>> content(JsonNode body) {
         return body.path("content").properties().stream().findFirst();
-    }
-
-    public static Map<String, JsonNode> examples(JsonNode of) {
-        Map<String, JsonNode> values = new LinkedHashMap<>();
-        of.path("examples")
-                .properties()
-                .forEach(one -> values.put(one.getKey(), one.getValue().get("value")));
-        return values;
     }
 
     /**

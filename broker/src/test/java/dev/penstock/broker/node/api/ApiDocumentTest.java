@@ -161,30 +161,25 @@ class ApiDocumentTest {
     }
 
     @Test
-    void shouldHaveExamplesThatAreWhatItsSchemasSay() {
-        int checked = 0;
-        for (ApiDocument.Operation operation : document.operations()) {
-            for (Map.Entry<String, JsonNode> response :
-                    document.responses(operation).entrySet()) {
-                checked += checkExamples(operation.name() + " " + response.getKey(), response.getValue());
-            }
-        }
-        assertThat(checked).isGreaterThan(150);
-    }
+    void shouldHaveAnExampleOfEachOperationThatFitsItsSchema() throws IOException {
+        List<Example> succeeding = Example.all(document).stream()
+                .filter(example -> example.status() < 300)
+                .toList();
 
-    private int checkExamples(String what, JsonNode response) {
-        int checked = 0;
-        for (Map.Entry<String, JsonNode> content : response.path("content").properties()) {
-            JsonNode schema = content.getValue().get("schema");
-            for (Map.Entry<String, JsonNode> example :
-                    ApiDocument.examples(content.getValue()).entrySet()) {
-                assertThat(document.faults(schema, example.getValue()))
-                        .as(what + " " + example.getKey())
+        assertThat(document.operations().stream()
+                        .filter(operation -> succeeding.stream()
+                                .noneMatch(example -> example.operation().equals(operation))))
+                .as("operations that need a line in api-examples.txt")
+                .isEmpty();
+        for (Example example : succeeding) {
+            if (!example.body().isEmpty()) {
+                JsonNode schema = document.resolve(example.operation().node().path("requestBody"))
+                        .requiredAt("/content/application~1json/schema");
+                assertThat(faults(schema, example.body()))
+                        .as(example.toString())
                         .isEmpty();
-                checked++;
             }
         }
-        return checked;
     }
 
     /** That a fault is found at all: else all of the above would pass. */

@@ -1,84 +1,49 @@
 package dev.penstock.broker.node.api;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.penstock.broker.node.api.ApiDocument.Operation;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 
-/**
- * One example of the OpenAPI document: a request and the response that has its name.
- *
- * @param content its type and what is said of it; empty if the answer has none
- */
-record Example(
-        Operation operation, String name, int status, JsonNode answer, Optional<Map.Entry<String, JsonNode>> content) {
+/** A line of {@code api-examples.txt}: a request, and the status that it gets. */
+public record Example(Operation operation, String name, int status, String target, String body) {
 
     /** The types of responses that do not end. */
     static final Set<String> LIVE = Set.of("text/event-stream", "application/x-ndjson");
 
-    static List<Example> of(ApiDocument document, Operation operation) {
-        Map<String, JsonNode> responses = document.responses(operation);
-        Set<String> names = new LinkedHashSet<>();
-        operation.parameters().stream()
-                .filter(parameter -> !parameter.get("in").asText().equals("path"))
-                .forEach(parameter ->
-                        names.addAll(ApiDocument.examples(parameter).keySet()));
-        names.addAll(bodies(document, operation).keySet());
-        Set<String> answered = new LinkedHashSet<>();
-        List<Example> examples = new ArrayList<>();
-        Optional<Map.Entry<String, JsonNode>> bare = Optional.empty();
-        for (Map.Entry<String, JsonNode> response : responses.entrySet()) {
-            if (!response.getValue().has("content")) {
-                bare = Optional.of(response);
-                names.add("usual");
-                continue;
-            }
-            for (Map.Entry<String, JsonNode> content :
-                    response.getValue().get("content").properties()) {
-                for (String name : ApiDocument.examples(content.getValue()).keySet()) {
-                    assertThat(answered.add(name))
-                            .as(operation + ": one answer has the example " + name)
-                            .isTrue();
-                    int status = Integer.parseInt(response.getKey());
-                    examples.add(new Example(operation, name, status, response.getValue(), Optional.of(content)));
-                }
+    public static List<Example> all(ApiDocument document) throws IOException {
+        Map<String, Operation> byId =
+                document.operations().stream().collect(Collectors.toMap(Operation::id, one -> one));
+        return Files.readAllLines(Path.of("src/test/resources/api-examples.txt")).stream()
+                .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+                .map(line -> (line + " ").split(" ", 5))
+                .map(words -> new Example(
+                        Objects.requireNonNull(byId.get(words[0]), "no operation has the id " + words[0]),
+                        words[1],
+                        Integer.parseInt(words[2]),
+                        words[3],
+                        words[4].strip()))
+                .toList();
+    }
+
+    /** Returns the same request without a key, and with a stranger's, as far as the operation refuses these. */
+    List<Example> denied() {
+        JsonNode security = operation.node().get("security");
+        List<Example> denied = new ArrayList<>();
+        if (!security.isEmpty()) {
+            denied.add(new Example(operation, "no_key", 401, target, body));
+            if (!security.toString().contains("\"send\"")) {
+                denied.add(new Example(operation, "no_scope", 403, target, body));
             }
         }
-        names.removeAll(answered);
-        for (String name : names) {
-            assertThat(bare)
-                    .as(operation + ": an answer has the example " + name)
-                    .isPresent();
-            examples.add(new Example(
-                    operation,
-                    name,
-                    Integer.parseInt(bare.get().getKey()),
-                    bare.get().getValue(),
-                    Optional.empty()));
-        }
-        return examples;
-    }
-
-    private static Map<String, JsonNode> bodies(ApiDocument document, Operation operation) {
-        return ApiDocument.content(document.resolve(operation.node().path("requestBody")))
-                .map(content -> ApiDocument.examples(content.getValue()))
-                .orElse(Map.of());
-    }
-
-    Optional<JsonNode> body(ApiDocument document) {
-        Map<String, JsonNode> bodies = bodies(document, operation);
-        return Optional.ofNullable(bodies.get(name))
-                .or(() -> bodies.values().stream().findFirst());
-    }
-
-    boolean isLive() {
-        return content.filter(one -> LIVE.contains(one.getKey())).isPresent();
+        return denied;
     }
 
     @Override

@@ -3,7 +3,7 @@ package dev.penstock.broker.node.api;
 import dev.penstock.broker.protocols.sqs.QueueCluster;
 import java.util.Map;
 
-/** Prepares the examples of the OpenAPI document that change members: n4 is added, n5 replaces it, and n5 is removed. */
+/** Prepares the examples that change members: n4 is added, n5 replaces it, and n5 is removed. */
 final class MemberExamples {
 
     private MemberExamples() {}

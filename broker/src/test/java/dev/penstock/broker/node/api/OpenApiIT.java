@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.penstock.broker.node.api.ApiDocument.Operation;
 import dev.penstock.broker.protocols.sqs.QueueCluster;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -13,7 +12,6 @@ import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.net.URI;
-import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -21,11 +19,12 @@ import java.net.http.HttpResponse.BodySubscribers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
@@ -35,11 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
 
-/**
- * Every example of the OpenAPI document, executed: three nodes, a Postgres, a follower that is asked. An example's name ties a
- * request (body, query, path) to the answer that has it; {@code usual} stands for path parameters that have no example of that
- * name, and the first body for bodies. {@code no_key} is sent without a key, {@code no_scope} with a stranger's.
- */
+/** Sends every request of {@code api-examples.txt} to a follower of three nodes, and compares the response with the OpenAPI document. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Order(1)
 @Tag("slow")
@@ -49,7 +44,7 @@ class OpenApiIT {
     private static final String ADMIN = "Bearer ADMIN." + QueueCluster.SECRET;
     private static final String STRANGER = "Bearer STRANGER." + QueueCluster.SECRET;
 
-    /** As they stand in the document; what is there instead is known when an example runs. */
+    /** As they stand in the examples; what is there instead is known when an example runs. */
     private static final String RECEIPT = "receipt-of-a-lease";
 
     private static final String DEAD_LETTER = "0000000000000007";
@@ -73,7 +68,7 @@ class OpenApiIT {
 
     private final HttpClient http = HttpClient.newHttpClient();
     private final Map<String, String> live = new LinkedHashMap<>();
-    /** Gets what is sent to webhooks, whatever the document has as their address. */
+    /** Gets what is sent to webhooks, whatever the examples have as their address. */
     private AcceptingEndpoint endpoint;
 
     private QueueCluster cluster;
@@ -107,14 +102,18 @@ class OpenApiIT {
     }
 
     @TestFactory
-    List<DynamicTest> shouldAnswerEveryExampleAsDocumented() {
+    List<DynamicTest> shouldAnswerEveryExampleAsDocumented() throws IOException {
         List<DynamicTest> tests = new ArrayList<>();
-        for (Operation operation : document.operations()) {
-            List<Example> examples = Example.of(document, operation);
-            assertThat(examples)
-                    .as(operation + " has an example that succeeds")
-                    .anyMatch(example -> example.status() < 300);
-            examples.forEach(example -> tests.add(DynamicTest.dynamicTest(example.toString(), () -> run(example))));
+        Set<String> seen = new HashSet<>();
+        for (Example example : Example.all(document)) {
+            tests.add(DynamicTest.dynamicTest(example.toString(), () -> {
+                prepare(example);
+                run(example);
+            }));
+            if (example.status() < 300 && seen.add(example.operation().id())) {
+                example.denied()
+                        .forEach(denied -> tests.add(DynamicTest.dynamicTest(denied.toString(), () -> run(denied))));
+            }
         }
         assertThat(tests).hasSizeGreaterThan(150);
         return tests;
@@ -151,49 +150,21 @@ class OpenApiIT {
     }
 
     private void run(Example example) throws Exception {
-        prepare(example);
-        Optional<JsonNode> body = example.body(document);
-        if (body.isPresent() && example.status() < 300) {
-            JsonNode schema = ApiDocument.content(
-                            document.resolve(example.operation().node().get("requestBody")))
-                    .orElseThrow()
-                    .getValue()
-                    .get("schema");
-            assertThat(document.faults(schema, body.get())).as("the body").isEmpty();
-        }
         HttpResponse<String> answer = send(
                 example.operation().method(),
-                path(example),
+                living(example.target()),
                 switch (example.name()) {
                     case "no_key" -> "";
                     case "no_scope" -> STRANGER;
                     default -> ADMIN;
                 },
-                living(body.map(JsonNode::toString).orElse("")));
+                living(example.body()));
 
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(example.status());
         new ResponseCheck(document).check(example, answer);
     }
 
-    private String path(Example example) {
-        String path = example.operation().path();
-        StringBuilder query = new StringBuilder();
-        for (JsonNode parameter : example.operation().parameters()) {
-            Map<String, JsonNode> values = ApiDocument.examples(parameter);
-            String name = parameter.get("name").asText();
-            if (parameter.get("in").asText().equals("path")) {
-                JsonNode value = Optional.ofNullable(values.get(example.name()))
-                        .orElseGet(() -> Objects.requireNonNull(values.get("usual"), name));
-                path = path.replace("{" + name + "}", living(value.asText()));
-            } else if (values.containsKey(example.name())) {
-                query.append(query.isEmpty() ? '?' : '&').append(name).append('=');
-                query.append(URLEncoder.encode(values.get(example.name()).asText(), StandardCharsets.UTF_8));
-            }
-        }
-        return path + query;
-    }
-
-    /** With what is there now in place of what stands in the document. */
+    /** With what is there now in place of what stands in the examples. */
     private String living(String text) {
         String living = text;
         for (Map.Entry<String, String> one : live.entrySet()) {

@@ -1,23 +1,22 @@
 package dev.penstock.broker.features.backups.api;
 
-import com.fasterxml.jackson.core.JsonGenerator;
+import dev.penstock.broker.base.ports.ErrorCode;
 import dev.penstock.broker.base.status.BackupStatus;
 import dev.penstock.broker.features.backups.LeaderSnapshots;
 import dev.penstock.broker.features.backups.SnapshotExports;
 import dev.penstock.broker.http.HttpFailure;
-import dev.penstock.broker.http.Json;
-import dev.penstock.broker.http.Request;
 import dev.penstock.broker.http.Response;
+import dev.penstock.broker.http.bind.Default;
+import dev.penstock.broker.http.bind.Doc;
+import dev.penstock.broker.http.bind.Safe;
+import dev.penstock.broker.http.bind.Words;
 import dev.penstock.broker.http.route.Access;
-import dev.penstock.broker.http.route.ErrorForm;
-import dev.penstock.broker.http.route.Exchange;
-import dev.penstock.broker.http.route.ProblemForm;
+import dev.penstock.broker.http.route.Api;
 import dev.penstock.broker.http.route.ReaderPool;
+import dev.penstock.broker.http.route.Reply;
 import dev.penstock.broker.http.route.Route;
-import dev.penstock.broker.http.route.RouteHandler;
 import dev.penstock.storage.kv.ColumnFamily;
 import dev.penstock.storage.kv.KeyRange;
-import java.io.IOException;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
@@ -25,12 +24,87 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The routes by which {@code penstock backup} reads a snapshot, and the status of scheduled backups. Stateless. */
 public final class BackupRoutes {
 
-    private static final ErrorForm FORM = new ProblemForm();
-    private static final String SNAPSHOTS = "/v1/backup/snapshots";
+    record Backups(
+            @Safe @Doc("Null if there is no schedule.") @Nullable
+            String target,
+
+            @Safe boolean noGap,
+
+            @Safe @Doc("The name of this cluster's newest backup in the target.") @Nullable
+            String newest,
+
+            @Safe @Nullable Instant newestAt,
+
+            @Safe @Doc("Why the last attempt failed.") @Nullable
+            String failure,
+
+            @Safe
+            @Doc("Why no backups are made until an operator acts: `foreign` if those in the target are of another"
+                    + " history, and `missing` if the newest one has vanished.")
+            @Nullable
+            String obstacle,
+
+            @Safe @Doc("The id of this cluster's history.") @Nullable
+            String history,
+
+            @Safe @Doc("The backups under this cluster's id, the oldest first.")
+            List<Backup> backups,
+
+            @Safe @Doc("The sources that are being read.") List<BackedUpSource> sources) {}
+
+    record Backup(
+            @Safe String name,
+
+            @Safe @Doc("Null if its history had no id.") @Nullable
+            String history,
+
+            @Safe @Doc("It is of this cluster's history.") boolean own,
+
+            @Safe @Doc("It was made so that a slot can advance.")
+            boolean early,
+
+            @Safe Instant createdAt,
+            @Safe long events,
+
+            @Safe @Doc("Includes the files that it shares with other backups.")
+            long bytes) {}
+
+    record BackedUpSource(
+            @Safe String name,
+
+            @Safe @Doc("The slot still has every change that the newest backup lacks.")
+            boolean covered,
+
+            @Safe @Doc("WAL that has been read and is not confirmed.")
+            long heldWalBytes,
+
+            @Safe @Doc("All WAL that the slot retains.") @Nullable
+            Long retainedWalBytes) {}
+
+    record StartedOver(
+            @Doc("False if there was no obstacle.") boolean changed) {}
+
+    record Snapshot(
+            String id,
+            String clusterId,
+            @Doc("Empty without a master key.") String masterKeyFingerprint,
+            String secretFingerprint) {}
+
+    record RowRange(
+            String snapshot,
+            @Default("state") @Words({"state", "log"}) String family,
+
+            @Doc("The first key in hexadecimal.") @Default("00")
+            String from,
+
+            @Doc("The key before which the range ends.") @Default("ff")
+            String to) {}
 
     private BackupRoutes() {}
 
@@ -39,127 +113,93 @@ public final class BackupRoutes {
             Supplier<Optional<BackupStatus>> status,
             Supplier<CompletableFuture<Boolean>> startOver,
             ReaderPool readers) {
-        return List.of(
-                route("GET", "/v1/backup", Access.monitor(), exchange -> {
-                    exchange.request().onlyQuery();
-                    return readers.read(() -> json(200, out -> write(out, status.get())));
-                }),
-                route("POST", "/v1/backup/start-over", Access.admin(), exchange -> {
-                    exchange.request().onlyQuery();
-                    return startOver.get().thenApply(BackupRoutes::startedOver);
-                }),
-                route("POST", SNAPSHOTS, Access.admin(), exchange -> {
-                            exchange.request().onlyQuery();
-                            return exports.open().thenApply(opened -> json(201, out -> write(out, opened)));
-                        })
+        Stream<Route> routes = Stream.of(
+                Api.NODE
+                        .get("/v1/backup", Access.monitor())
+                        .named("backupStatus", "Show the scheduled backups, and the WAL that waits for one.")
+                        .returns(200, Backups.class, "What the leader knows.")
+                        .handle(call ->
+                                readers.read(() -> Reply.ok(backups(status.get().orElse(null))))),
+                Api.NODE
+                        .post("/v1/backup/start-over", Access.admin())
+                        .named(
+                                "startBackupsOver",
+                                "Let backups and new sources continue although the target has another history, or has lost backups.")
+                        .returns(200, StartedOver.class, "The leader continues, and keeps other histories' backups.")
+                        .handle(call -> startOver.get().thenApply(changed -> Reply.ok(new StartedOver(changed)))),
+                Api.NODE
+                        .post("/v1/backup/snapshots", Access.admin())
+                        .named(
+                                "openSnapshot",
+                                "Take a snapshot for a backup. The leader keeps four, each until it has not been read for ten minutes.")
+                        .returns(201, Snapshot.class, "The snapshot has all that was committed before the request.")
+                        .handle(call -> exports.open().thenApply(opened -> Reply.of(201, snapshot(opened))))
                         .waiting(exchange -> LeaderSnapshots.TIMEOUT_MILLIS),
-                route("GET", SNAPSHOTS + "/{snapshot}/rows", Access.admin(), exchange -> rows(exports, exchange)),
-                route("DELETE", SNAPSHOTS + "/{snapshot}", Access.admin(), exchange -> {
-                    exchange.request().onlyQuery();
-                    return exports.release(exchange.parameter("snapshot")).thenApply(done -> Response.empty(204));
-                }));
+                Api.NODE
+                        .get("/v1/backup/snapshots/{snapshot}/rows", Access.admin())
+                        .named("readSnapshot", "Read about 4 MiB of the stored rows of a snapshot.")
+                        .parameters(RowRange.class)
+                        .returns(200, "application/octet-stream", byte[].class, "A page of rows in the stored format.")
+                        .fails(ErrorCode.NOT_FOUND)
+                        .handleRaw(call -> rows(exports, call.parameters())),
+                Api.NODE
+                        .delete("/v1/backup/snapshots/{snapshot}", Access.admin())
+                        .named("closeSnapshot", "Close a snapshot.")
+                        .returns(204, "The snapshot is closed. Repeating the request is no error.")
+                        .handle(call -> exports.release(call.exchange().parameter("snapshot"))
+                                .thenApply(done -> Reply.noContent())));
+        return routes.map(route -> route.onLeader(Route.Repeat.SAFE)).toList();
     }
 
-    private static Route route(String method, String path, Access access, RouteHandler handler) {
-        return Route.of(method, path, access, FORM, handler).onLeader(Route.Repeat.SAFE);
-    }
-
-    private static CompletableFuture<Response> rows(SnapshotExports exports, Exchange exchange) {
-        Request request = exchange.request();
-        request.onlyQuery("family", "from", "to");
-        ColumnFamily family = switch (request.query("family").orElse("state")) {
-            case "state" -> ColumnFamily.STATE;
-            case "log" -> ColumnFamily.LOG;
-            default -> throw HttpFailure.invalid("expected 'family' to be state or log");
-        };
-        KeyRange range = new KeyRange(key(request, "from", "00"), key(request, "to", "ff"));
+    private static CompletableFuture<Response> rows(SnapshotExports exports, RowRange wanted) {
+        ColumnFamily family = wanted.family().equals("log") ? ColumnFamily.LOG : ColumnFamily.STATE;
+        KeyRange range = new KeyRange(key(wanted.from(), "from"), key(wanted.to(), "to"));
         if (!range.isBelowEnd(range.from())) {
             throw HttpFailure.invalid("expected 'from' to be before 'to'");
         }
-        return exports.rows(exchange.parameter("snapshot"), family, range)
+        return exports.rows(wanted.snapshot(), family, range)
                 .thenApply(page -> Response.of(200, "application/octet-stream", page));
     }
 
-    private static byte[] key(Request request, String name, String otherwise) {
-        String hex = request.query(name).orElse(otherwise);
+    private static byte[] key(String hex, String name) {
         if (!hex.matches("[0-9a-f]{2,1024}") || hex.length() % 2 != 0) {
             throw HttpFailure.invalid("expected '" + name + "' to be 1 to 512 bytes in hexadecimal");
         }
         return HexFormat.of().parseHex(hex);
     }
 
-    private static Response startedOver(boolean changed) {
-        return json(200, out -> {
-            out.writeStartObject();
-            out.writeBooleanField("changed", changed);
-            out.writeEndObject();
-        });
+    private static Snapshot snapshot(SnapshotExports.Opened opened) {
+        var origin = opened.origin();
+        return new Snapshot(opened.id(), origin.cluster(), origin.masterKeyFingerprint(), origin.secretFingerprint());
     }
 
-    private static Response json(int status, Json.Writer body) {
-        return Response.of(status, Response.JSON, Json.bytes(body));
-    }
-
-    private static void write(JsonGenerator out, SnapshotExports.Opened opened) throws IOException {
-        out.writeStartObject();
-        out.writeStringField("id", opened.id());
-        out.writeStringField("cluster_id", opened.origin().cluster());
-        out.writeStringField("master_key_fingerprint", opened.origin().masterKeyFingerprint());
-        out.writeStringField("secret_fingerprint", opened.origin().secretFingerprint());
-        out.writeEndObject();
-    }
-
-    private static void write(JsonGenerator out, Optional<BackupStatus> status) throws IOException {
-        Optional<BackupStatus.Obstacle> obstacle = status.flatMap(BackupStatus::obstacle);
-        out.writeStartObject();
-        out.writeStringField("target", status.map(BackupStatus::target).orElse(null));
-        out.writeBooleanField("no_gap", status.filter(BackupStatus::noGap).isPresent());
-        out.writeStringField("newest", status.flatMap(BackupStatus::newest).orElse(null));
-        out.writeStringField(
-                "newest_at",
-                status.filter(one -> one.newest().isPresent())
-                        .map(one -> Instant.ofEpochMilli(one.sinceMillis()).toString())
-                        .orElse(null));
-        out.writeStringField(
-                "failure",
-                status.map(BackupStatus::failure)
-                        .filter(text -> !text.isEmpty())
-                        .or(() -> obstacle.map(BackupStatus.Obstacle::cause))
-                        .orElse(null));
-        out.writeStringField(
-                "obstacle",
-                obstacle.map(one -> one.kind().name().toLowerCase(Locale.ROOT)).orElse(null));
-        out.writeStringField(
-                "history",
-                status.map(BackupStatus::history).filter(id -> !id.isEmpty()).orElse(null));
-        writeBackups(out, status.map(BackupStatus::backups).orElse(List.of()));
-        out.writeArrayFieldStart("sources");
-        for (BackupStatus.Source source : status.map(BackupStatus::sources).orElse(List.of())) {
-            out.writeStartObject();
-            out.writeStringField("name", source.name());
-            out.writeBooleanField("covered", source.covered());
-            out.writeNumberField("held_wal_bytes", source.heldBytes());
-            out.writeObjectField("retained_wal_bytes", source.retainedBytes() < 0 ? null : source.retainedBytes());
-            out.writeEndObject();
+    private static Backups backups(@Nullable BackupStatus status) {
+        if (status == null) {
+            return new Backups(null, false, null, null, null, null, null, List.of(), List.of());
         }
-        out.writeEndArray();
-        out.writeEndObject();
+        Optional<BackupStatus.Obstacle> obstacle = status.obstacle();
+        return new Backups(
+                status.target(),
+                status.noGap(),
+                status.newest().orElse(null),
+                status.newest().isPresent() ? Instant.ofEpochMilli(status.sinceMillis()) : null,
+                status.failure().isEmpty()
+                        ? obstacle.map(BackupStatus.Obstacle::cause).orElse(null)
+                        : status.failure(),
+                obstacle.map(one -> one.kind().name().toLowerCase(Locale.ROOT)).orElse(null),
+                status.history().isEmpty() ? null : status.history(),
+                status.backups().stream().map(BackupRoutes::backup).toList(),
+                status.sources().stream().map(BackupRoutes::source).toList());
     }
 
-    private static void writeBackups(JsonGenerator out, List<BackupStatus.Backup> backups) throws IOException {
-        out.writeArrayFieldStart("backups");
-        for (BackupStatus.Backup backup : backups) {
-            out.writeStartObject();
-            out.writeStringField("name", backup.name());
-            out.writeStringField("history", backup.history().isEmpty() ? null : backup.history());
-            out.writeBooleanField("own", backup.own());
-            out.writeBooleanField("early", backup.early());
-            out.writeStringField(
-                    "created_at", Instant.ofEpochMilli(backup.createdMillis()).toString());
-            out.writeNumberField("events", backup.events());
-            out.writeNumberField("bytes", backup.bytes());
-            out.writeEndObject();
-        }
-        out.writeEndArray();
+    private static Backup backup(BackupStatus.Backup one) {
+        String history = one.history().isEmpty() ? null : one.history();
+        Instant created = Instant.ofEpochMilli(one.createdMillis());
+        return new Backup(one.name(), history, one.own(), one.early(), created, one.events(), one.bytes());
+    }
+
+    private static BackedUpSource source(BackupStatus.Source one) {
+        Long retained = one.retainedBytes() < 0 ? null : one.retainedBytes();
+        return new BackedUpSource(one.name(), one.covered(), one.heldBytes(), retained);
     }
 }

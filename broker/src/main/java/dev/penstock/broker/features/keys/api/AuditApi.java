@@ -3,23 +3,28 @@ package dev.penstock.broker.features.keys.api;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.broker.http.Headers;
 import dev.penstock.broker.http.Json;
+import dev.penstock.broker.http.Pieces;
 import dev.penstock.broker.http.Request;
 import dev.penstock.broker.http.RequestHead;
-import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.audit.AuditCursor;
 import dev.penstock.broker.http.audit.AuditQuery;
 import dev.penstock.broker.http.audit.AuditTrail;
+import dev.penstock.broker.http.bind.Doc;
+import dev.penstock.broker.http.bind.Like;
+import dev.penstock.broker.http.bind.RecordReader;
+import dev.penstock.broker.http.bind.RecordWriter;
+import dev.penstock.broker.http.bind.Safe;
+import dev.penstock.broker.http.bind.Words;
 import dev.penstock.broker.http.peer.PeerCall;
 import dev.penstock.broker.http.peer.PeerClient;
 import dev.penstock.broker.http.peer.PeerHandlers;
 import dev.penstock.broker.http.route.Access;
-import dev.penstock.broker.http.route.Exchange;
-import dev.penstock.broker.http.route.ProblemForm;
+import dev.penstock.broker.http.route.Reply;
 import dev.penstock.broker.http.route.Route;
-import dev.penstock.broker.http.route.RouteHandler;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -27,17 +32,61 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * {@code GET /v1/audit}: the newest entries of all reachable nodes. Each node keeps entries for the requests that it
  * received.
  */
-public final class AuditApi implements RouteHandler {
+public final class AuditApi {
 
     /** Earlier versions refuse the call: they keep no entries. */
     private static final String PEER_PATH = "/internal/audit";
 
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+    record AuditPage(
+            @Safe @Like(AuditEntry.class) List<ObjectNode> entries,
+            @Safe @Doc("The nodes that did not respond.") List<String> unanswered,
+
+            @Safe
+            @Doc("The `cursor` of the next older page, which may be empty. Null if this page is not full.")
+            @Nullable
+            String next) {}
+
+    /** Describes a line of the audit trail, which is passed on as its node has written it. */
+    record AuditEntry(
+            @Safe @Doc("The time of the request, by the clock of the node that received it.")
+            Instant at,
+
+            @Safe String node,
+            @Safe @Words({"allowed", "denied"}) String outcome,
+
+            @Safe @Words({"missing", "malformed", "unknown_key", "bad_signature", "expired", "scope"})
+            Optional<String> reason,
+
+            @Safe @Doc("The status of the response. A change that was allowed can still have failed.")
+            int status,
+
+            @Safe @Doc("The id of the key. Empty if there never was such a key.")
+            String key,
+
+            @Safe @Doc("The operation, as in the label `route` of the metrics.")
+            String operation,
+
+            @Safe @Doc("The object of the request, as the client wrote it.")
+            String object,
+
+            @Safe @Doc("The address of the client, or of the proxy that forwarded the request.")
+            String address,
+
+            @Safe String requestId,
+
+            @Doc("The members that a change has set, with their values unless these can be secret.")
+            Optional<Map<String, String>> changes,
+
+            @Safe @Doc("The number of earlier denials, or tokens, without an entry of their own.")
+            Optional<Long> leftOut) {}
 
     private final AuditTrail trail;
     private final Supplier<Map<String, URI>> others;
@@ -53,25 +102,29 @@ public final class AuditApi implements RouteHandler {
     public static Route route(
             AuditTrail trail, Supplier<Map<String, URI>> others, PeerClient peers, PeerHandlers handlers) {
         handlers.add(PEER_PATH, call -> respond(trail, call));
-        return Route.of(
-                "GET", "/v1/audit", Access.admin().orView(), new ProblemForm(), new AuditApi(trail, others, peers));
+        AuditApi api = new AuditApi(trail, others, peers);
+        return KeyApi.API
+                .get("/v1/audit", Access.admin().orView())
+                .named("listAudit", "List administrative changes and denied requests of all nodes, newest first.")
+                .parameters(AuditQuery.class)
+                .returns(200, AuditPage.class, "The entries of the nodes that have responded.")
+                .handle(call -> api.list(call.parameters()));
     }
 
     private static CompletableFuture<byte[]> respond(AuditTrail trail, PeerCall call) {
         String target = "/?" + new String(call.body(), StandardCharsets.US_ASCII);
         Request request = new Request(new RequestHead("GET", target, true, new Headers(List.of())), new byte[0]);
-        return trail.newest(AuditQuery.of(request)).thenApply(entries -> json(entries, List.of(), Optional.empty()));
+        return trail.newest(RecordReader.parameters(AuditQuery.class, request, Map.of()))
+                .thenApply(entries -> Pieces.joined(RecordWriter.pieces(new AuditPage(entries, List.of(), null))));
     }
 
-    @Override
-    public CompletableFuture<Response> handle(Exchange exchange) {
-        AuditQuery query = AuditQuery.of(exchange.request());
+    private CompletableFuture<Reply<AuditPage>> list(AuditQuery query) {
         byte[] question = query.toQuery().getBytes(StandardCharsets.US_ASCII);
         Map<String, CompletableFuture<Optional<List<ObjectNode>>>> asked = new TreeMap<>();
         others.get()
                 .forEach((node, address) -> asked.put(
                         node,
-                        peers.call(address, PEER_PATH, question, PATIENCE)
+                        peers.call(address, PEER_PATH, question, TIMEOUT)
                                 .thenApply(response -> Optional.of(entries(response)))
                                 .exceptionally(failure -> Optional.empty())));
         return CompletableFuture.allOf(asked.values().toArray(CompletableFuture[]::new))
@@ -83,7 +136,8 @@ public final class AuditApi implements RouteHandler {
                     List<ObjectNode> page = AuditTrail.merged(all, query);
                     Optional<AuditCursor> next =
                             page.stream().skip(query.limit() - 1L).findFirst().map(AuditCursor::of);
-                    return Response.of(200, Response.JSON, json(page, silent, next));
+                    return Reply.ok(new AuditPage(
+                            page, silent, next.map(AuditCursor::text).orElse(null)));
                 });
     }
 
@@ -91,19 +145,5 @@ public final class AuditApi implements RouteHandler {
         List<ObjectNode> entries = new ArrayList<>();
         Json.trustedObject(response).path("entries").forEach(entry -> entries.add((ObjectNode) entry));
         return entries;
-    }
-
-    private static byte[] json(List<ObjectNode> entries, List<String> unanswered, Optional<AuditCursor> next) {
-        return Json.bytes(out -> {
-            out.writeStartObject();
-            out.writeArrayFieldStart("entries");
-            for (ObjectNode entry : entries) {
-                out.writeTree(entry);
-            }
-            out.writeEndArray();
-            out.writeObjectField("unanswered", unanswered);
-            out.writeStringField("next", next.map(AuditCursor::text).orElse(null));
-            out.writeEndObject();
-        });
     }
 }

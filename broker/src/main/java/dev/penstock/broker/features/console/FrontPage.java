@@ -1,7 +1,9 @@
-package dev.penstock.broker.node.api;
+package dev.penstock.broker.features.console;
 
 import dev.penstock.broker.http.Response;
-import dev.penstock.broker.http.route.Exchange;
+import dev.penstock.broker.http.route.Access;
+import dev.penstock.broker.http.route.Api;
+import dev.penstock.broker.http.route.Route;
 import java.util.concurrent.CompletableFuture;
 
 /** {@code GET /}: explains to a browser without a key what this port is. Stateless. */
@@ -32,7 +34,12 @@ final class FrontPage {
 
     private FrontPage() {}
 
-    static CompletableFuture<Response> show(Exchange exchange) {
-        return CompletableFuture.completedFuture(Response.text(200, "text/html; charset=utf-8", HTML));
+    static Route route() {
+        Response page = Response.text(200, "text/html; charset=utf-8", HTML);
+        return Api.NODE
+                .get("/", Access.open())
+                .named("frontPage", "Get a page for people who open the address in a browser.")
+                .returns(200, "text/html", String.class, "A page without secrets.")
+                .handleUnbound(exchange -> CompletableFuture.completedFuture(page));
     }
 }
