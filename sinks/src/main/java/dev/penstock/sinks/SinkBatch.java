@@ -11,7 +11,13 @@ import java.util.Optional;
  * @param lowWatermark no offset below it comes again in this generation, except that of a redriven dead letter
  */
 public record SinkBatch(
-        List<SinkEvent> events, long generation, int deliveries, Origin origin, long lowWatermark, BatchMemory memory) {
+        List<SinkEvent> events,
+        long generation,
+        int deliveries,
+        Origin origin,
+        long lowWatermark,
+        BatchMemory memory,
+        SourceTables tables) {
 
     /**
      * Says where the events come from. Both texts are opaque, and have at most 200 characters.
@@ -27,6 +33,17 @@ public record SinkBatch(
         public Origin(String stream, String group) {
             this(stream, group, Optional.empty());
         }
+    }
+
+    /** Makes a batch for a sink that does not follow migrations. */
+    public SinkBatch(
+            List<SinkEvent> events,
+            long generation,
+            int deliveries,
+            Origin origin,
+            long lowWatermark,
+            BatchMemory memory) {
+        this(events, generation, deliveries, origin, lowWatermark, memory, SourceTables.NONE);
     }
 
     /** Makes a batch that gets all the memory which it asks for. */

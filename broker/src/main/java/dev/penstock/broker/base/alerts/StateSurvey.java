@@ -110,12 +110,18 @@ public record StateSurvey(
      * @param failure why its messages are not delivered now; empty if they are
      * @param sinceWallMillis since when it is disabled, or fails; 0 if that is unknown
      * @param gapWallMillis the time of a gap that has reached it, and that no operator has accepted
+     * @param stale why its copies may differ from their sources after a migration; empty if nothing is known
      */
     public record Sink(
-            String disabled, String failure, long sinceWallMillis, boolean hangs, OptionalLong gapWallMillis) {
+            String disabled,
+            String failure,
+            long sinceWallMillis,
+            boolean hangs,
+            OptionalLong gapWallMillis,
+            String stale) {
 
         boolean hasSomethingToReport() {
-            return !disabled.isEmpty() || !failure.isEmpty() || hangs || gapWallMillis.isPresent();
+            return !disabled.isEmpty() || !failure.isEmpty() || hangs || gapWallMillis.isPresent() || !stale.isEmpty();
         }
     }
 }

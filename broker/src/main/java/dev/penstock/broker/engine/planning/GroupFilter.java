@@ -1,5 +1,6 @@
 package dev.penstock.broker.engine.planning;
 
+import dev.penstock.broker.engine.settings.MigrationField;
 import dev.penstock.broker.expressions.EventAt;
 import dev.penstock.broker.expressions.EventShape;
 import dev.penstock.broker.expressions.FilterResult;
@@ -77,7 +78,8 @@ public final class GroupFilter {
         return group.config().queue().isPresent()
                 ? new GroupFilter(
                         new TableFilter(List.of()), EnumSet.of(Action.MESSAGE), true, null, "", group, group.id())
-                : compile(group.config().filter(), group.config().mode(), group.id());
+                : compile(
+                        group.config().filter(), group.config().mode(), group.id(), followsMigrations(group.config()));
     }
 
     /** Empty if a newer version made the filter and this node cannot read it. */
@@ -91,15 +93,20 @@ public final class GroupFilter {
 
     /** Throws {@link IllegalArgumentException} saying which part cannot be understood; of an expression, where in it. */
     public static GroupFilter compile(GroupConfig config) {
-        return compile(config.filter(), config.mode(), 0);
+        return compile(config.filter(), config.mode(), 0, followsMigrations(config));
     }
 
     /** Compiles a filter for the mode changes. */
     public static GroupFilter compile(EventFilter filter) {
-        return compile(filter, GroupConfig.Mode.CHANGES, 0);
+        return compile(filter, GroupConfig.Mode.CHANGES, 0, false);
     }
 
-    private static GroupFilter compile(EventFilter filter, GroupConfig.Mode mode, int groupId) {
+    static boolean followsMigrations(GroupConfig config) {
+        return MigrationField.of(config).isPresent();
+    }
+
+    private static GroupFilter compile(
+            EventFilter filter, GroupConfig.Mode mode, int groupId, boolean followsMigrations) {
         TableFilter tables = new TableFilter(filter.tables());
         Set<Action> actions = EnumSet.noneOf(Action.class);
         for (String word : filter.actions()) {
@@ -116,6 +123,9 @@ public final class GroupFilter {
             if (mode == GroupConfig.Mode.ROWS) {
                 actions.removeAll(NO_ROWS);
             }
+        }
+        if (followsMigrations) {
+            actions.add(Action.SCHEMA);
         }
         Where where = filter.where().isEmpty() ? null : Where.compile(filter.where());
         return new GroupFilter(tables, actions, namesMessages, where, filter.where(), null, groupId);

@@ -45,6 +45,14 @@ final class KeyBlocking {
                 || (order.isBarrier() && !redriven && !blocked.reportsSubject(order.subject(), offset));
     }
 
+    /** Returns whether any message of the subject is unsettled, is being granted, or is blocked before this offset. */
+    boolean isBusy(long subject, long offset, KeyedPicks picks) {
+        return picks.subjects.contains(subject)
+                || subjectsOut.contains(subject)
+                || unsettled.countOfSubject(subject) > 0
+                || blocked.holds(new KeyOrder(subject, 0, subject), offset);
+    }
+
     /** True if a receive planned before in this round has the key. */
     private boolean isOut(KeyOrder order) {
         return keysOut.contains(order.subject())

@@ -112,7 +112,8 @@ final class Leases {
                 event.commitMicros(),
                 event.key(),
                 event.json(),
-                event.body());
+                event.body(),
+                event.version());
     }
 
     /** Gives back all the memory, and returns the receive with only the given messages, so that they can be released. */

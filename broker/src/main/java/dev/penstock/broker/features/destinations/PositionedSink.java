@@ -5,6 +5,7 @@ import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.Sink;
 import dev.penstock.sinks.SinkBatch;
 import dev.penstock.sinks.SinkEvent;
+import dev.penstock.sinks.SourceTables;
 import dev.penstock.storage.model.Action;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +24,7 @@ record PositionedSink(
         Sink sink,
         Optional<Outcome> refusal,
         Supplier<SinkBatch.Origin> origin,
+        SourceTables tables,
         LongUnaryOperator lowWatermark,
         Function<SinkFields.Gap, CompletableFuture<?>> recordGap)
         implements Sink {
@@ -50,7 +52,8 @@ record PositionedSink(
                 batch.deliveries(),
                 origin.get(),
                 lowWatermark.applyAsLong(generation),
-                batch.memory()));
+                batch.memory(),
+                tables));
         // A record changes the sink's revision, which closes the sink. So it comes after the batch.
         return gap.isEmpty()
                 ? sent

@@ -27,7 +27,8 @@ public final class SinkRules {
                 ofSinks(AlertCode.SINK_DISABLED, sink -> !sink.disabled().isEmpty(), SinkRules::disabled),
                 ofSinks(AlertCode.SINK_FAILING, sink -> !sink.failure().isEmpty() && !sink.hangs(), SinkRules::failing),
                 ofSinks(AlertCode.SINK_HANGING, Sink::hangs, SinkRules::hanging),
-                ofSinks(AlertCode.SINK_GAP, sink -> sink.gapWallMillis().isPresent(), SinkRules::gap));
+                ofSinks(AlertCode.SINK_GAP, sink -> sink.gapWallMillis().isPresent(), SinkRules::gap),
+                ofSinks(AlertCode.SINK_STALE, sink -> !sink.stale().isEmpty(), SinkRules::stale));
     }
 
     private static GroupRule ofSinks(AlertCode code, Predicate<Sink> applies, Function<Group, Finding> finding) {
@@ -108,5 +109,16 @@ public final class SinkRules {
                                 + " remove rows that were deleted during the gap, so empty a copy first. Then end this"
                                 + " alert with `penstock sinks accept-gap " + name + "`.")
                 .since(group.sink().orElseThrow().gapWallMillis().orElse(0));
+    }
+
+    private static Finding stale(Group group) {
+        String name = group.name();
+        return new Finding(
+                AlertCode.SINK_STALE,
+                group.subject(),
+                "A copy of sink " + name + " may differ from its source: "
+                        + Words.ending(group.sink().orElseThrow().stale()),
+                "Remove the cause, and write the rows again with `penstock backfill start SCHEMA.TABLE --group " + name
+                        + "`. Then end this alert with `penstock sinks accept-gap " + name + "`.");
     }
 }

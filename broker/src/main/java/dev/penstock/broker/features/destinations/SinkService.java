@@ -6,6 +6,7 @@ import dev.penstock.broker.base.ports.ErrorCode;
 import dev.penstock.broker.base.ports.GroupCommandExecutor;
 import dev.penstock.broker.base.ports.Refused;
 import dev.penstock.broker.base.ports.SourceView.Published;
+import dev.penstock.broker.engine.settings.MigrationField;
 import dev.penstock.broker.engine.settings.SettingValues;
 import dev.penstock.broker.engine.settings.SinkFields;
 import dev.penstock.broker.engine.settings.SinkSettings;
@@ -13,11 +14,13 @@ import dev.penstock.broker.features.destinations.types.Destination;
 import dev.penstock.broker.features.destinations.types.SinkType;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.features.groups.GroupWriter;
+import dev.penstock.sinks.SourceTables;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.StartPosition;
+import dev.penstock.storage.model.TableVersion;
 import dev.penstock.storage.model.TaggedFields;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -106,6 +109,7 @@ public final class SinkService {
                 .changedBy(known.map(SinkFields::recordedIn)
                         .orElseGet(() -> SinkFields.originating(origin(sink.stream))
                                 .changedBy(SinkFields.belongingTo(destinations.cluster()))));
+        fields = fields.changedBy(migrationMark(sink.group.withSettings(fields)).orElse(TaggedFields.NONE));
         return groups.create(sink.name, sink.stream, start, sink.group.withSettings(fields))
                 .thenApply(this::changed)
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(explained(sink.name, failure)));
@@ -169,7 +173,30 @@ public final class SinkService {
         return write(
                 name,
                 named(name).id(),
-                group -> new GroupChange.Builder().build().withSettings(SinkFields.GAP_ACCEPTED));
+                group -> new GroupChange.Builder()
+                        .build()
+                        .withSettings(SinkFields.GAP_ACCEPTED.followedBy(
+                                MigrationField.of(group.config()).isPresent() ? freshMark() : TaggedFields.NONE)));
+    }
+
+    /** Returns the change after which a sink's group gets the changes of tables exactly if its type follows them, unless none is needed. */
+    Optional<TaggedFields> migrationMark(GroupConfig sink) {
+        SinkFields fields = SinkFields.of(sink);
+        boolean isMarked = MigrationField.of(sink).isPresent();
+        return destinations.types().stream()
+                .filter(type ->
+                        type.name().equals(fields.type()) && type.followsMigrations(fields.settings()) != isMarked)
+                .filter(type -> state.hasFeatureLevel(TableVersion.FEATURE_LEVEL))
+                .findFirst()
+                .map(type -> isMarked ? MigrationField.REMOVED : freshMark());
+    }
+
+    private TaggedFields freshMark() {
+        return new MigrationField("", destinations.ports().wallClock().millis()).stored();
+    }
+
+    SourceTables tablesOf(GroupState sink) {
+        return new ClusterTables(groups, state, sink);
     }
 
     public CompletableFuture<Long> delete(String name) {

@@ -63,6 +63,7 @@ public final class StoredSinks implements SinkCatalog {
     private final Map<String, Opened> opened = new ConcurrentHashMap<>();
     private final Map<String, String> failures = new ConcurrentHashMap<>();
     private final Map<String, Long> pauses = new ConcurrentHashMap<>();
+    private final Set<Integer> marking = ConcurrentHashMap.newKeySet();
     private final Set<String> hanging = ConcurrentHashMap.newKeySet();
 
     public StoredSinks(SinkService service, AppliedState state, SinkObserver observer, Clock wallClock) {
@@ -86,9 +87,19 @@ public final class StoredSinks implements SinkCatalog {
                         sink -> sink.paused()
                                 && !SinkFields.of(sink.config()).disabled().isEmpty()));
         return sinks.stream()
-                .filter(sink -> !sink.paused())
+                .filter(sink -> isMarked(sink) && !sink.paused())
                 .flatMap(sink -> opened(sink).spec.stream())
                 .toList();
+    }
+
+    /** After an upgrade or a change of its settings, a sink waits until its group gets the events that its type needs. */
+    private boolean isMarked(GroupState sink) {
+        Optional<TaggedFields> mark = service.migrationMark(sink.config());
+        if (mark.isPresent() && marking.add(sink.id())) {
+            CompletableFuture<?> unused = service.write(sink.name(), sink.id(), group -> changing(mark.get()))
+                    .whenComplete((index, failure) -> marking.remove(sink.id()));
+        }
+        return mark.isEmpty();
     }
 
     private static Set<String> names(List<GroupState> sinks, Predicate<GroupState> wanted) {
@@ -162,6 +173,7 @@ public final class StoredSinks implements SinkCatalog {
                         to.sinks().get(),
                         refusal(sink),
                         origins(sink),
+                        service.tablesOf(sink),
                         generation -> lowWatermark(sink.id(), generation),
                         gap -> service.write(sink.name(), sink.id(), group -> changing(SinkFields.recording(gap)))));
     }

@@ -24,6 +24,7 @@ import dev.penstock.broker.features.deadletters.DeadLetterService;
 import dev.penstock.broker.features.deadletters.DiscardService;
 import dev.penstock.broker.features.groups.inspect.EventTrace;
 import dev.penstock.broker.features.groups.inspect.GroupInspection;
+import dev.penstock.broker.features.sources.ExclusiveBackfills;
 import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.MachineView;
@@ -57,6 +58,7 @@ public final class GroupService implements AutoCloseable {
 
     private final AppliedState state;
     private final GroupCommandExecutor commands;
+    private final ExclusiveBackfills backfills;
     private final GroupWriter writer;
     private final GroupSeeks seeks;
     private final MessageDelivery delivery;
@@ -105,6 +107,7 @@ public final class GroupService implements AutoCloseable {
             LongSupplier nanoTime) {
         this.state = state;
         this.commands = new GroupCommandExecutor(submitter, leader, state);
+        this.backfills = new ExclusiveBackfills(new CommandExecutor(submitter, leader), state);
         this.delivery = new MessageDelivery(
                 submitter,
                 leader,
@@ -332,5 +335,9 @@ public final class GroupService implements AutoCloseable {
     @Override
     public void close() {
         delivery.close();
+    }
+
+    public ExclusiveBackfills backfills() {
+        return backfills;
     }
 }

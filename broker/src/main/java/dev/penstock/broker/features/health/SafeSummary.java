@@ -27,7 +27,8 @@ public final class SafeSummary {
     private static String of(AlertCode code, String summary) {
         return switch (code) {
             case SOURCE_STOPPED, SOURCE_RETRYING, SOURCE_STALLED -> Words.ending(ForeignText.beforeQuote(summary));
-            case BACKFILL_FAILED, BACKFILL_FAILING, SINK_DISABLED, SINK_FAILING -> withKnownWordsOfCause(summary);
+            case BACKFILL_FAILED, BACKFILL_FAILING, SINK_DISABLED, SINK_FAILING, SINK_STALE ->
+                withKnownWordsOfCause(summary);
             case NO_LEADER,
                     NO_MAJORITY,
                     LOGS_DIFFER,

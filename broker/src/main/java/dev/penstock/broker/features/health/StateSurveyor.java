@@ -4,6 +4,7 @@ import dev.penstock.broker.base.alerts.StateSurvey;
 import dev.penstock.broker.base.ports.AppliedState;
 import dev.penstock.broker.engine.settings.SinkFields;
 import dev.penstock.broker.features.destinations.SinkStatus;
+import dev.penstock.broker.features.destinations.StaleCopies;
 import dev.penstock.broker.features.destinations.webhook.Attempt;
 import dev.penstock.broker.features.groups.AcceptedLoss;
 import dev.penstock.broker.features.sources.warnings.GroupNeeds;
@@ -104,7 +105,7 @@ public final class StateSurveyor {
             view.backfills(stream.id())
                     .forEach(one -> newest.put(new TableName(one.schema(), one.table()).text(), one));
             newest.forEach((table, one) -> {
-                if (one.phase() == BackfillState.Phase.FAILED) {
+                if (one.phase() == BackfillState.Phase.FAILED && !StaleCopies.isObsolete(view, one)) {
                     failed.add(new StateSurvey.FailedBackfill(
                             stream.name(), table, one.reason(), one.changedWallMillis(), false));
                 }
@@ -139,7 +140,7 @@ public final class StateSurveyor {
                             failures.getOrDefault(group.id(), 0L),
                             waiting.contains(group.id()),
                             Optional.ofNullable(webhooks.get(group.id())).map(webhook -> endpoint(group, webhook)),
-                            group.config().isSink() ? Optional.of(sink(group)) : Optional.empty());
+                            group.config().isSink() ? Optional.of(sink(view, group)) : Optional.empty());
                 })
                 .filter(StateSurvey.Group::hasSomethingToReport)
                 .sorted(Comparator.comparing(StateSurvey.Group::name))
@@ -161,16 +162,17 @@ public final class StateSurveyor {
         return recent;
     }
 
-    private StateSurvey.Sink sink(GroupState group) {
+    private StateSurvey.Sink sink(MachineView view, GroupState group) {
+        String stale = StaleCopies.reason(view, group).orElse("");
         SinkFields fields = SinkFields.of(group.config());
         SinkStatus status = leader.sinks.apply(group);
         OptionalLong gap =
                 fields.gap().map(found -> OptionalLong.of(found.wallMillis())).orElse(OptionalLong.empty());
         if (group.paused()) {
-            return new StateSurvey.Sink(fields.disabled(), "", group.changedWallMillis(), status.hangs(), gap);
+            return new StateSurvey.Sink(fields.disabled(), "", group.changedWallMillis(), status.hangs(), gap, stale);
         }
         String failure = status.fault().isEmpty() ? status.failure() : status.fault();
-        return new StateSurvey.Sink("", failure, fields.failingSinceWallMillis(), status.hangs(), gap);
+        return new StateSurvey.Sink("", failure, fields.failingSinceWallMillis(), status.hangs(), gap, stale);
     }
 
     private StateSurvey.Endpoint endpoint(GroupState group, Webhook webhook) {

@@ -30,7 +30,7 @@ public final class ExclusiveBackfills {
     private final CommandExecutor commands;
     private final AppliedState state;
 
-    ExclusiveBackfills(CommandExecutor commands, AppliedState state) {
+    public ExclusiveBackfills(CommandExecutor commands, AppliedState state) {
         this.commands = commands;
         this.state = state;
     }
@@ -111,6 +111,29 @@ public final class ExclusiveBackfills {
         }
         return commands.execute(
                 new BackfillCommand.BackfillForGroup(groupId, tables, "", 0, true), (index, reply) -> ids(reply));
+    }
+
+    /** Starts a backfill of all rows. One that the group has in progress has passed some rows, so it is canceled, and its rate is kept. */
+    public CompletableFuture<List<Long>> restart(GroupState group, TableName table) {
+        Optional<BackfillState> unfinished;
+        try (MachineView view = state.openView()) {
+            unfinished = view.backfills(group.streamId()).stream()
+                    .filter(one -> one.groupId() == group.id()
+                            && !one.phase().isOver()
+                            && table.equals(new TableName(one.schema(), one.table())))
+                    .findFirst();
+        }
+        int rate = unfinished.map(BackfillState::rowsPerSecond).orElse(0);
+        // The reply does not matter, because only a backfill that has ended meanwhile cannot be canceled.
+        return unfinished
+                .map(one -> commands.execute(
+                        new BackfillCommand.ChangeBackfill(
+                                group.streamId(), one.id(), BackfillState.Phase.CANCELED, ""),
+                        (index, reply) -> index))
+                .orElse(CompletableFuture.completedFuture(0L))
+                .thenCompose(canceled -> commands.execute(
+                        new BackfillCommand.BackfillForGroup(group.id(), List.of(table.text()), "", rate, false),
+                        (index, reply) -> ids(reply)));
     }
 
     /** Returns the name of the backfill's group; empty if that group was deleted. */

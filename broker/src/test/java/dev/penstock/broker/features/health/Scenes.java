@@ -99,6 +99,8 @@ public final class Scenes {
             case SINK_DISABLED -> sink("the password is wrong", "", false, OptionalLong.empty());
             case SINK_FAILING -> sink("", "it is down", false, OptionalLong.empty());
             case SINK_HANGING -> sink("", "it did not respond in time", true, OptionalLong.empty());
+            case SINK_STALE ->
+                sink(new StateSurvey.Sink("", "", 0, false, OptionalLong.empty(), "the table has no key"));
             case SINK_GAP -> sink("", "", false, OptionalLong.of(NOW_MILLIS));
         };
     }
@@ -131,7 +133,11 @@ public final class Scenes {
     }
 
     private static Scene sink(String disabled, String failure, boolean hangs, OptionalLong gap) {
-        Optional<StateSurvey.Sink> sink = Optional.of(new StateSurvey.Sink(disabled, failure, 0, hangs, gap));
+        return sink(new StateSurvey.Sink(disabled, failure, 0, hangs, gap, ""));
+    }
+
+    private static Scene sink(StateSurvey.Sink state) {
+        Optional<StateSurvey.Sink> sink = Optional.of(state);
         return new Scene()
                 .groups(List.of(new Group("g", "shop", 0, 0, 0, List.of(), 0, false, Optional.empty(), sink)));
     }

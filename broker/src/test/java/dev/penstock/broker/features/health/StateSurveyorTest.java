@@ -229,6 +229,7 @@ class StateSurveyorTest {
 
         assertThat(groups).map(StateSurvey.Group::name).containsExactly("disabled", "failing");
         assertThat(groups.get(0).sink()).map(StateSurvey.Sink::disabled).hasValue("wrong password");
-        assertThat(groups.get(1).sink()).hasValue(new StateSurvey.Sink("", "it is down", 0, false, OptionalLong.of(7)));
+        assertThat(groups.get(1).sink())
+                .hasValue(new StateSurvey.Sink("", "it is down", 0, false, OptionalLong.of(7), ""));
     }
 }

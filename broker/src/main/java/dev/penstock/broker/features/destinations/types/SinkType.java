@@ -3,6 +3,7 @@ package dev.penstock.broker.features.destinations.types;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.broker.engine.settings.Setting;
 import dev.penstock.broker.expressions.ValueExpression;
+import dev.penstock.storage.model.TaggedFields;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,6 +38,14 @@ public interface SinkType {
      * restore, because the restored cluster may give the same offsets to other events.
      */
     default boolean usesOffsetsAsVersions() {
+        return false;
+    }
+
+    /**
+     * Returns whether a sink with these stored settings gets the events with the action schema, whatever its filter says. It can then keep its
+     * copies up to date through {@link dev.penstock.sinks.SinkBatch#tables}.
+     */
+    default boolean followsMigrations(TaggedFields settings) {
         return false;
     }
 

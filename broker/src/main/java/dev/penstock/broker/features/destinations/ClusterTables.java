@@ -1,0 +1,106 @@
+package dev.penstock.broker.features.destinations;
+
+import dev.penstock.broker.base.ports.AppliedState;
+import dev.penstock.broker.engine.planning.GroupFilter;
+import dev.penstock.broker.engine.settings.MigrationField;
+import dev.penstock.broker.expressions.EventShape;
+import dev.penstock.broker.features.groups.GroupService;
+import dev.penstock.sinks.Migration;
+import dev.penstock.sinks.SourceTables;
+import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.Action;
+import dev.penstock.storage.model.ErrorText;
+import dev.penstock.storage.model.GroupChange;
+import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.StreamTables;
+import dev.penstock.storage.model.TableVersion;
+import dev.penstock.storage.model.TaggedFields;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+
+/** Does in the cluster what one sink asks for when it follows a migration. The sink's thread calls it. */
+record ClusterTables(GroupService groups, AppliedState state, GroupState sink) implements SourceTables {
+
+    /** A version is stored some time after its migration, and a backfill may have read the wrong table in between. */
+    private static final long NOTICED_WITHIN_MILLIS = 60_000;
+
+    @Override
+    public StreamTables versions() {
+        try (MachineView view = state.openView()) {
+            return view.tables(sink.streamId());
+        }
+    }
+
+    @Override
+    public void backfill(int tableId) {
+        List<TableVersion> history = versions().history(tableId);
+        if (history.isEmpty() || history.get(history.size() - 1).isDropped()) {
+            return;
+        }
+        TableVersion table = history.get(history.size() - 1);
+        String cause = "a migration may have changed the rows of "
+                + table.name().text() + ", and no backfill can send them, because ";
+        if (table.key().isEmpty()) {
+            reportStale(cause
+                    + "the table has no key; give it a primary key, or change the rows of the copy in the same way");
+        } else if (!GroupFilter.of(sink).mayMatch(EventShape.of(Optional.of(table.name()), Action.READ))) {
+            reportStale(
+                    cause
+                            + "the sink's filter leaves out this table or the action read; change the filter, and start a backfill");
+        } else {
+            await(groups.backfills().restart(sink, table.name()));
+        }
+    }
+
+    @Override
+    public boolean wasBackfilling(Migration migration) {
+        try (MachineView view = state.openView()) {
+            long since = view.tables(sink.streamId())
+                    .stored(migration.after().number())
+                    .map(stored -> stored.wallMillis() - NOTICED_WITHIN_MILLIS)
+                    .orElse(0L);
+            return Optional.ofNullable(StaleCopies.newestBackfills(view, sink)
+                            .get(migration.before().name()))
+                    .filter(one -> switch (one.phase()) {
+                        case RUNNING, PAUSED, FAILED -> true;
+                        case DONE -> one.changedWallMillis() >= since;
+                        case CANCELED -> false;
+                    })
+                    .isPresent();
+        }
+    }
+
+    /** The newest reason comes first, because the text is cut. */
+    @Override
+    public void reportStale(String reason) {
+        await(groups.update(
+                sink.name(),
+                group -> new GroupChange.Builder()
+                        .build()
+                        .withSettings(MigrationField.of(group.config())
+                                .filter(field -> group.id() == sink.id()
+                                        && !field.stale().contains(reason))
+                                .map(field -> new MigrationField(
+                                                ErrorText.cut(
+                                                        field.stale().isEmpty()
+                                                                ? reason
+                                                                : reason + "; also, " + field.stale()),
+                                                field.acceptedWallMillis())
+                                        .stored())
+                                .orElse(TaggedFields.NONE))));
+    }
+
+    /** The runner interrupts the thread when the batch's time is over. */
+    private static void await(CompletableFuture<?> stored) {
+        try {
+            stored.get();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("the cluster has not stored the sink's request in time", e);
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("the cluster has not stored the sink's request: " + e.getMessage(), e);
+        }
+    }
+}

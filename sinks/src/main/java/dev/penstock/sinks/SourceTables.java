@@ -1,0 +1,64 @@
+package dev.penstock.sinks;
+
+import dev.penstock.storage.model.Action;
+import dev.penstock.storage.model.StreamTables;
+import java.util.Optional;
+
+/**
+ * What a sink that keeps copies can ask of its cluster. The calls block. What they ask for is stored when they return, so a sink makes
+ * them before it accepts the event that is their cause. They throw an unchecked exception if the cluster does not respond.
+ */
+public interface SourceTables {
+
+    /** Knows no table, and does nothing. */
+    SourceTables NONE = new SourceTables() {
+        @Override
+        public StreamTables versions() {
+            return StreamTables.EMPTY;
+        }
+
+        @Override
+        public void backfill(int tableId) {}
+
+        @Override
+        public boolean wasBackfilling(Migration migration) {
+            return false;
+        }
+
+        @Override
+        public void reportStale(String reason) {}
+    };
+
+    /** Returns the versions as the source has them, without the sink's transform. They may be ahead of the sink's events. */
+    StreamTables versions();
+
+    /**
+     * Sends all rows of a table to this sink alone, after the events that the stream has. A backfill that is in progress begins again. If
+     * the rows cannot be read, the alert {@code sink_stale} says why.
+     */
+    void backfill(int tableId);
+
+    /** Returns whether a backfill of the table for this sink may have been unfinished at the time of a migration. */
+    boolean wasBackfilling(Migration migration);
+
+    /** Raises the alert {@code sink_stale} until an operator ends it. The reason names the table and the fix, and has no values. */
+    void reportStale(String reason);
+
+    /** Returns what an event with the action schema stands for. It is empty for any other event, and for a table's first version. */
+    default Optional<Migration> migration(SinkEvent event) {
+        if (event.action() != Action.SCHEMA) {
+            return Optional.empty();
+        }
+        StreamTables all = versions();
+        return event.version()
+                .flatMap(shown -> all.version(shown.number()))
+                .flatMap(after -> all.previous(after).map(before -> new Migration(before, after)));
+    }
+
+    /** Returns whether a backfill must begin again, because it finds its table and its position by names that have changed. */
+    default boolean interruptsBackfill(Migration migration) {
+        return (migration.renamesTable()
+                        || !migration.before().key().equals(migration.after().key()))
+                && wasBackfilling(migration);
+    }
+}
