@@ -4,7 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.penstock.broker.cli.common.CliEnvironment;
 import dev.penstock.broker.cli.common.CommandName;
 import dev.penstock.broker.cli.common.Session;
-import dev.penstock.broker.features.sources.api.DoctorJson;
+import dev.penstock.broker.features.sources.api.DoctorReport;
+import dev.penstock.broker.http.bind.RecordWriter;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.doctor.Fix;
 import dev.penstock.replicator.doctor.Report;
@@ -103,7 +104,8 @@ public final class DoctorCommand implements Callable<Integer> {
         SourceConfig source = source();
         Report report = examined(source);
         FixResult fixes = fix || fixAs != null ? fixed(source, report, err) : FixResult.NONE;
-        JsonNode result = DoctorJson.report(source, fixes.applied().isEmpty() ? report : examined(source), fixes);
+        JsonNode result = RecordWriter.tree(
+                DoctorReport.of(source, fixes.applied().isEmpty() ? report : examined(source), fixes));
         DoctorOutput.refusals(err, result, fixAs == null ? "--fix-as" : "");
         if (json || form == Session.Form.json) {
             out.println(result.toPrettyString());

@@ -2,6 +2,7 @@ package dev.penstock.broker.http.bind;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -127,6 +128,14 @@ public final class Schemas {
                 : named(
                         name,
                         () -> anyOf(List.of(type("string"), type(numberType))).put("description", description));
+    }
+
+    /** Returns the schema of a record in whose place a transform may put any JSON value. */
+    public ObjectNode orTransformed(String name, Class<?> type) {
+        return named(
+                name,
+                () -> anyOf(List.of(of(type), of(JsonNode.class)))
+                        .put("description", "Any JSON value if a transform has a `format` or a `body`."));
     }
 
     /** Returns the schema of a record itself, to which the caller may add members. */

@@ -35,6 +35,7 @@ public final class Endpoint<P, B, R> {
         private String id = "";
         private String text = "";
         private boolean hasBody;
+        private boolean readsBody;
 
         Draft(Api api, String method, String path, Access access) {
             this.api = api;
@@ -69,7 +70,14 @@ public final class Endpoint<P, B, R> {
     /** An empty body counts as an empty object. A route that declares no body ignores it. */
     public <T> Endpoint<P, T, R> body(Class<T> type) {
         draft.hasBody = true;
+        draft.readsBody = true;
         return new Endpoint<>(draft, parameters, type);
+    }
+
+    /** Lets generated clients send an empty object, for a released route that accepts any body. */
+    public Endpoint<P, B, R> ignoringBody() {
+        draft.hasBody = true;
+        return this;
     }
 
     /** Declares a response of the handler. A route with several statuses calls this for each. */
@@ -136,6 +144,6 @@ public final class Endpoint<P, B, R> {
         return new Call<>(
                 exchange,
                 RecordReader.parameters(parameters, request, exchange.parameters()),
-                draft.hasBody ? RecordReader.read(body, request.json(), "") : body.cast(new None()));
+                draft.readsBody ? RecordReader.read(body, request.json(), "") : body.cast(new None()));
     }
 }

@@ -1,6 +1,7 @@
 package dev.penstock.broker.protocols.sequin;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.broker.http.bind.As;
 import dev.penstock.broker.http.bind.Codec;
@@ -43,7 +44,9 @@ final class SequinSchemas {
 
     record SequinReceived(List<SequinDelivery> data) {}
 
-    record SequinDelivery(@Doc("The receipt of this lease.") String ackId, Message data) {}
+    record SequinDelivery(
+            @Doc("The receipt of this lease.") String ackId,
+            @As(MessageOrTransformed.class) JsonNode data) {}
 
     @JsonTypeName("SequinMessage")
     record Message(
@@ -64,7 +67,9 @@ final class SequinSchemas {
             @Doc("Base64 of `commit_lsn:commit_idx`, or of the event's id where that pair may not be unique.")
             String idempotencyKey,
 
-            @Nullable ObjectNode transactionAnnotations,
+            @Doc("The context of the transaction.") @Nullable
+            ObjectNode transactionAnnotations,
+
             @Doc("Always null.") @Nullable ObjectNode enrichment,
             SequinConsumer consumer,
             SequinDatabase database,
@@ -88,6 +93,13 @@ final class SequinSchemas {
             List<String> unchanged,
             int deliveryCount,
             Optional<String> filterError) {}
+
+    static final class MessageOrTransformed implements Codec<JsonNode> {
+        @Override
+        public ObjectNode schema(Schemas schemas) {
+            return schemas.orTransformed("SequinData", Message.class);
+        }
+    }
 
     static final class TextOrNumber implements Codec<String> {
         @Override

@@ -1,35 +1,58 @@
 package dev.penstock.broker.features.sources.api;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import dev.penstock.broker.features.groups.api.GroupResponses;
+import static dev.penstock.broker.features.sources.api.SourceRequests.command;
+import static dev.penstock.broker.features.sources.api.SourceRequests.ofSource;
+
+import dev.penstock.broker.base.ports.ErrorCode;
 import dev.penstock.broker.features.sources.BackfillRecipients;
 import dev.penstock.broker.features.sources.BackfillService;
 import dev.penstock.broker.http.HttpFailure;
-import dev.penstock.broker.http.Json;
-import dev.penstock.broker.http.JsonMembers;
-import dev.penstock.broker.http.Response;
-import dev.penstock.broker.http.route.Exchange;
+import dev.penstock.broker.http.bind.As;
+import dev.penstock.broker.http.bind.Default;
+import dev.penstock.broker.http.bind.Doc;
+import dev.penstock.broker.http.bind.None;
+import dev.penstock.broker.http.bind.Range;
+import dev.penstock.broker.http.bind.Safe;
+import dev.penstock.broker.http.route.Access;
+import dev.penstock.broker.http.route.Endpoint;
 import dev.penstock.broker.http.route.GroupNames;
 import dev.penstock.broker.http.route.ReaderPool;
+import dev.penstock.broker.http.route.Reply;
+import dev.penstock.broker.http.route.Route;
+import dev.penstock.broker.http.route.Route.Repeat;
 import dev.penstock.storage.model.BackfillState;
 import dev.penstock.storage.model.BackfillState.Phase;
 import dev.penstock.storage.model.TableFilter;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TablePattern;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /** Copies of tables' existing rows into the stream of their source. Thread-safe. */
 public final class BackfillApi {
 
     private static final int MAX_NAME_BYTES = 63;
-    private static final int MAX_WHERE_CHARACTERS = 4_096;
-    private static final int MAX_RATE = 1_000_000;
+
+    record StartBackfillRequest(
+            @Doc("`schema.table`, or a pattern such as `tenant_*.orders`. A name with `.` or `*` needs double quotes.")
+            String table,
+
+            @Doc("The only group that gets the rows. Without it, all that select the table get them.")
+            @As(GroupNames.OfGroup.class)
+            Optional<String> group,
+
+            @Doc("An SQL condition on the rows.") @Default("") @Range(max = 4_096)
+            String where,
+
+            @Doc("The most rows in a second.") @Range(min = 1, max = 1_000_000)
+            Optional<Integer> rowsPerSecond) {}
+
+    record BackfillPath(@As(SourceRequests.Name.class) String source, long backfill) {}
+
+    record Backfills(@Safe List<Backfill> backfills) {}
 
     private final BackfillService backfills;
     private final ReaderPool readers;
@@ -39,21 +62,51 @@ public final class BackfillApi {
         this.readers = readers;
     }
 
-    /** {@code POST /v1/sources/{source}/backfills}: 201, or 200 if every backfill that it asks for runs already. */
-    CompletableFuture<Response> start(Exchange exchange) {
-        exchange.request().onlyQuery();
-        String source = source(exchange);
-        JsonMembers members = JsonMembers.ofBody(exchange.request());
-        String table = members.requiredText("table");
-        String where = members.text("where").orElse("");
-        int rate = (int) members.integer("rows_per_second", 1, MAX_RATE).orElse(0);
-        Optional<String> group = members.text("group").map(GroupNames::checkedGroup);
-        members.end();
-        if (where.length() > MAX_WHERE_CHARACTERS) {
-            throw HttpFailure.invalid("expected a 'where' of at most " + MAX_WHERE_CHARACTERS + " characters");
-        }
-        if (group.isPresent()) {
-            return startForGroup(source, group.get(), table, where, rate);
+    /** All of them can be repeated: a running backfill is returned, and not started again. */
+    List<Route> routes() {
+        Stream<Route> routes = Stream.of(
+                command("backfills")
+                        .named("startBackfill", "Copy a table's existing rows into the stream, between its changes.")
+                        .body(StartBackfillRequest.class)
+                        .returns(200, Backfill.class, "The same backfill already runs.")
+                        .returns(201, Backfill.class, "The backfill is queued.")
+                        .fails(ErrorCode.BACKFILL_EXISTS, ErrorCode.UNKNOWN_GROUP)
+                        .handle(call -> start(call.parameters().source(), call.body())),
+                ofSource("GET", "/backfills", Access.monitor())
+                        .named("listBackfills", "List the backfills of a source, sorted by number.")
+                        .returns(200, Backfills.class, "The backfills, with at least the last 128 that have ended.")
+                        .handle(call ->
+                                readers.read(() -> list(call.parameters().source()))),
+                ofBackfill("GET", "", Access.monitor())
+                        .named("describeBackfill", "Get the progress of a backfill.")
+                        .handle(call -> readers.read(() -> show(call.parameters()))),
+                changing("pause", Phase.PAUSED, "Pause a backfill."),
+                changing("resume", Phase.RUNNING, "Resume a paused backfill where it stopped."),
+                changing("cancel", Phase.CANCELED, "Cancel a backfill. The rows that it has copied stay."));
+        return routes.map(route -> route.onLeader(Repeat.SAFE)).toList();
+    }
+
+    private static Endpoint<BackfillPath, None, Backfill> ofBackfill(String method, String rest, Access access) {
+        return ofSource(method, "/backfills/{backfill}" + rest, access)
+                .parameters(BackfillPath.class)
+                .returns(200, Backfill.class, "The backfill.")
+                .fails(ErrorCode.UNKNOWN_BACKFILL);
+    }
+
+    private Route changing(String verb, Phase to, String text) {
+        return ofBackfill("POST", "/" + verb, Access.admin())
+                .named(verb + "Backfill", text)
+                .ignoringBody()
+                .fails(ErrorCode.BACKFILL_CHANGED)
+                .handle(call -> change(call.parameters(), to));
+    }
+
+    private CompletableFuture<Reply<Backfill>> start(String source, StartBackfillRequest request) {
+        String table = request.table();
+        String where = request.where();
+        int rate = request.rowsPerSecond().orElse(0);
+        if (request.group().isPresent()) {
+            return startForGroup(source, request.group().get(), table, where, rate);
         }
         return readers.read(() -> {
                     List<String> tables = tables(backfills, source, table);
@@ -64,7 +117,7 @@ public final class BackfillApi {
                         .thenApply(started -> started(source, started, isPattern(table), plan.recipients())));
     }
 
-    private CompletableFuture<Response> startForGroup(
+    private CompletableFuture<Reply<Backfill>> startForGroup(
             String source, String group, String table, String where, int rate) {
         return readers.read(() -> backfills.list(source))
                 .thenCompose(known -> readers.read(
@@ -79,24 +132,17 @@ public final class BackfillApi {
     private record Plan(List<String> tables, BackfillRecipients recipients, List<BackfillState> known) {}
 
     /** The response is the first backfill, so that it has one form for names and patterns. */
-    private Response started(
+    private Reply<Backfill> started(
             String source, List<BackfillService.Started> all, boolean ofPattern, BackfillRecipients recipients) {
         int status = all.stream().allMatch(BackfillService.Started::existed) ? 200 : 201;
         long logIndex =
                 all.stream().mapToLong(BackfillService.Started::logIndex).max().orElseThrow();
-        return GroupResponses.json(status, logIndex, out -> {
-            out.writeStartObject();
-            writeMembers(out, source, all.get(0).backfill());
-            out.writeObjectField("recipients", recipients);
-            if (ofPattern) {
-                out.writeArrayFieldStart("backfills");
-                for (BackfillService.Started one : all) {
-                    write(out, source, one.backfill());
-                }
-                out.writeEndArray();
-            }
-            out.writeEndObject();
-        });
+        List<Backfill> each = ofPattern
+                ? all.stream().map(one -> shown(source, one.backfill())).toList()
+                : List.of();
+        Optional<Backfill.Begun> begun = Optional.of(new Backfill.Begun(recipients, each));
+        return Reply.of(status, Backfill.of(backfills, source, all.get(0).backfill(), begun))
+                .withLogIndex(logIndex);
     }
 
     /** Returns the table of this name, or the published tables that this pattern matches. Never empty. */
@@ -139,87 +185,23 @@ public final class BackfillApi {
         return name.getBytes(StandardCharsets.UTF_8).length <= MAX_NAME_BYTES;
     }
 
-    /** {@code GET /v1/sources/{source}/backfills}. */
-    CompletableFuture<Response> list(Exchange exchange) {
-        exchange.request().onlyQuery();
-        String source = source(exchange);
-        return readers.read(() -> backfills.list(source))
-                .thenApply(all -> Response.of(200, Response.JSON, Json.bytes(out -> {
-                    out.writeStartObject();
-                    out.writeArrayFieldStart("backfills");
-                    for (BackfillState backfill : all) {
-                        write(out, source, backfill);
-                    }
-                    out.writeEndArray();
-                    out.writeEndObject();
-                })));
+    private Reply<Backfills> list(String source) {
+        return Reply.ok(new Backfills(
+                backfills.list(source).stream().map(one -> shown(source, one)).toList()));
     }
 
-    /** {@code GET /v1/sources/{source}/backfills/{backfill}}. */
-    CompletableFuture<Response> show(Exchange exchange) {
-        exchange.request().onlyQuery();
-        String source = source(exchange);
-        long id = id(exchange);
-        return readers.read(() -> backfills.show(source, id)).thenApply(found -> respond(200, source, found));
+    private Reply<Backfill> show(BackfillPath path) {
+        return Reply.ok(shown(path.source(), backfills.show(path.source(), path.backfill())));
     }
 
-    /** {@code POST /v1/sources/{source}/backfills/{backfill}/pause}, {@code resume} and {@code cancel}. */
-    CompletableFuture<Response> change(Exchange exchange, Phase to) {
-        exchange.request().onlyQuery();
-        String source = source(exchange);
+    private CompletableFuture<Reply<Backfill>> change(BackfillPath path, Phase to) {
         return backfills
-                .change(source, id(exchange), to)
-                .thenApply(changed -> respond(200, source, changed.backfill()).withLogIndex(changed.logIndex()));
+                .change(path.source(), path.backfill(), to)
+                .thenApply(changed ->
+                        Reply.ok(shown(path.source(), changed.backfill())).withLogIndex(changed.logIndex()));
     }
 
-    static String source(Exchange exchange) {
-        return GroupNames.checked(exchange.parameter("source"), "source");
-    }
-
-    private static long id(Exchange exchange) {
-        String text = exchange.parameter("backfill");
-        if (!text.matches("[0-9]{1,18}")) {
-            throw HttpFailure.invalid("expected the number of a backfill, but got '" + HttpFailure.shown(text) + "'");
-        }
-        return Long.parseLong(text);
-    }
-
-    private Response respond(int status, String source, BackfillState backfill) {
-        return Response.of(status, Response.JSON, Json.bytes(out -> write(out, source, backfill)));
-    }
-
-    private void write(JsonGenerator out, String source, BackfillState backfill) throws IOException {
-        out.writeStartObject();
-        writeMembers(out, source, backfill);
-        out.writeEndObject();
-    }
-
-    private void writeMembers(JsonGenerator out, String source, BackfillState backfill) throws IOException {
-        out.writeNumberField("id", backfill.id());
-        out.writeStringField("source", source);
-        out.writeStringField("table", TableName.text(backfill.schema(), backfill.table()));
-        if (backfill.isExclusive()) {
-            out.writeStringField(
-                    "group", backfills.exclusive().groupOf(backfill).orElse(null));
-        }
-        out.writeStringField("where", backfill.where().isEmpty() ? null : backfill.where());
-        if (backfill.rowsPerSecond() == 0) {
-            out.writeNullField("rows_per_second");
-        } else {
-            out.writeNumberField("rows_per_second", backfill.rowsPerSecond());
-        }
-        out.writeStringField("state", backfill.phase().name().toLowerCase(Locale.ROOT));
-        out.writeNumberField("rows", backfill.rows());
-        out.writeNumberField("estimated_rows", backfill.estimate());
-        out.writeNumberField("chunks", backfill.chunks());
-        out.writeStringField(
-                "started_at", Instant.ofEpochMilli(backfill.startedWallMillis()).toString());
-        out.writeStringField(
-                "changed_at", Instant.ofEpochMilli(backfill.changedWallMillis()).toString());
-        long millis = backfill.changedWallMillis() - backfill.startedWallMillis();
-        out.writeNumberField("average_rows_per_second", millis <= 0 ? 0 : backfill.rows() * 1_000 / millis);
-        out.writeStringField(
-                "reason",
-                backfill.reason().isEmpty() ? backfills.wait(source, backfill).orElse(null) : backfill.reason());
+    private Backfill shown(String source, BackfillState state) {
+        return Backfill.of(backfills, source, state, Optional.empty());
     }
 }

@@ -1,26 +1,32 @@
 package dev.penstock.broker.features.sources.api;
 
+import static dev.penstock.broker.features.sources.api.SourceRequests.API;
+import static dev.penstock.broker.features.sources.api.SourceRequests.MAX_TABLES;
+import static dev.penstock.broker.features.sources.api.SourceRequests.command;
+import static dev.penstock.broker.features.sources.api.SourceRequests.ofSource;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.penstock.broker.base.ports.DefaultStream;
+import dev.penstock.broker.base.ports.ErrorCode;
 import dev.penstock.broker.features.sources.FilterCheck;
 import dev.penstock.broker.features.sources.SourceDoctor;
 import dev.penstock.broker.features.sources.SourceDoctor.Account;
 import dev.penstock.broker.features.sources.SourceDoctor.Existing;
 import dev.penstock.broker.features.sources.SourceDoctor.Target;
-import dev.penstock.broker.http.HttpFailure;
-import dev.penstock.broker.http.Json;
-import dev.penstock.broker.http.JsonMembers;
-import dev.penstock.broker.http.Response;
+import dev.penstock.broker.features.sources.api.SourceRequests.SourcePath;
+import dev.penstock.broker.http.bind.As;
+import dev.penstock.broker.http.bind.Default;
+import dev.penstock.broker.http.bind.Doc;
+import dev.penstock.broker.http.bind.Range;
 import dev.penstock.broker.http.route.Access;
-import dev.penstock.broker.http.route.Exchange;
-import dev.penstock.broker.http.route.ProblemForm;
+import dev.penstock.broker.http.route.Call;
+import dev.penstock.broker.http.route.Reply;
 import dev.penstock.broker.http.route.Route;
 import dev.penstock.broker.http.route.Route.Repeat;
-import dev.penstock.broker.http.route.RouteHandler;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /**
  * The doctor and the tables of a database: of the source in the path, or else of the one that the body describes. The
@@ -32,10 +38,72 @@ final class DoctorApi {
     private static final long EXAMINATION_MILLIS = 60_000;
 
     /** A fix may have a statement for each table, and one for each schema. */
-    private static final int MAX_STATEMENTS = 3 * SourceChanges.MAX_TABLES;
+    private static final int MAX_STATEMENTS = 3 * MAX_TABLES;
 
     private static final String COST_OF_FULL_IDENTITY =
             "Postgres then writes the whole old row to the WAL for each update and delete, which costs most with wide rows. The statement locks the table for a moment. Earlier events stay without their old values.";
+
+    record Database(
+            @Doc("The name of the future source. The default is `main`.") @As(SourceRequests.Name.class)
+            Optional<String> name,
+
+            @JsonUnwrapped SourceRequests.Connection connection) {
+        Target target() {
+            return new SourceDoctor.Planned(connection.toSource(name.orElse(DefaultStream.MAIN)), name.isPresent());
+        }
+    }
+
+    record CheckSourceRequest(
+            @Doc("The tables that are to be published, each as `schema.table`.") @Default("") @Range(max = MAX_TABLES)
+            List<String> tables) {
+        Target target(SourcePath path) {
+            return new Existing(path.source(), tables);
+        }
+    }
+
+    @Doc("A role that runs the SQL in place of the source's, such as the owner of the tables. It is not stored.")
+    record OtherRole(String user, @Default("") String password) {
+        Account account() {
+            return new Account(user, password);
+        }
+    }
+
+    record Fixes(
+            @Doc("Statements of fixes that are `runnable`. The default is those of all fixes that are `safe`.")
+            @Range(max = MAX_STATEMENTS)
+            Optional<List<String>> statements,
+
+            Optional<OtherRole> as) {}
+
+    record FixDatabaseRequest(
+            @JsonUnwrapped Database database, @JsonUnwrapped Fixes fixes) {}
+
+    record FixSourceRequest(
+            @JsonUnwrapped CheckSourceRequest check,
+            @JsonUnwrapped Fixes fixes) {}
+
+    record AddTablesRequest(
+            @Doc("Each is `schema.table`.") @Range(min = 1, max = MAX_TABLES)
+            List<String> tables,
+
+            Optional<OtherRole> as) {}
+
+    record AddedTables(
+            @Doc("The statements that were run. There are none if all tables were published.")
+            List<String> applied) {}
+
+    record SetFullIdentityRequest(
+            @JsonUnwrapped AddTablesRequest of,
+
+            @Doc("Return the statements, and run none.") @Default("false")
+            boolean dryRun) {}
+
+    record FullIdentity(
+            @Doc("There are none if all tables had that identity.")
+            List<String> statements,
+
+            @Doc("False after a dry run.") boolean applied,
+            @Doc("Sentences for people.") String cost) {}
 
     private final SourceDoctor doctor;
     private final FilterCheck filters;
@@ -46,142 +114,105 @@ final class DoctorApi {
     }
 
     List<Route> routes() {
-        return List.of(
-                route(
-                        "POST",
-                        "/v1/databases/check",
-                        Access.admin(),
-                        Repeat.SAFE,
-                        exchange -> check(exchange, DoctorApi::planned)),
+        return Stream.concat(ofDatabases(), ofSources())
+                .map(route -> route.waiting(exchange -> EXAMINATION_MILLIS))
+                .toList();
+    }
+
+    private Stream<Route> ofDatabases() {
+        return Stream.of(
+                API.post("/v1/databases/check", Access.admin())
+                        .named("checkDatabase", "Run the doctor's checks on a database that is not added yet.")
+                        .body(Database.class)
+                        .returns(200, DoctorReport.class, "The findings. An unreachable database is one of them.")
+                        .handle(call -> check(call.body().target()))
+                        .onLeader(Repeat.SAFE),
                 // A repetition after it was applied would respond that there is no such fix.
-                route(
-                        "POST",
-                        "/v1/databases/fix",
-                        Access.admin(),
-                        Repeat.NEVER,
-                        exchange -> fix(exchange, DoctorApi::planned)),
-                route("POST", "/v1/databases/tables", Access.admin(), Repeat.SAFE, this::tablesOfDatabase),
-                route(
-                        "POST",
-                        "/v1/sources/{source}/check",
-                        Access.admin(),
-                        Repeat.SAFE,
-                        exchange -> check(exchange, DoctorApi::existing)),
-                route(
-                        "POST",
-                        "/v1/sources/{source}/fix",
-                        Access.admin(),
-                        Repeat.NEVER,
-                        exchange -> fix(exchange, DoctorApi::existing)),
-                route("GET", "/v1/sources/{source}/tables", Access.admin().orView(), Repeat.SAFE, this::tablesOfSource),
-                route("POST", "/v1/sources/{source}/tables", Access.admin(), Repeat.SAFE, this::publish),
-                route(
-                        "POST",
-                        "/v1/sources/{source}/replica-identity",
-                        Access.admin(),
-                        Repeat.SAFE,
-                        this::setFullIdentity));
+                API.post("/v1/databases/fix", Access.admin())
+                        .named("fixDatabase", "Run the doctor's fixes in a database that is not added yet.")
+                        .body(FixDatabaseRequest.class)
+                        .returns(200, DoctorReport.class, "The findings after the fixes.")
+                        .fails(ErrorCode.SOURCE_CONFLICT)
+                        .handle(call ->
+                                fix(call.body().database().target(), call.body().fixes()))
+                        .onLeader(Repeat.NEVER),
+                API.post("/v1/databases/tables", Access.admin())
+                        .named("listTablesOfDatabase", "List the tables of a database that is not added yet.")
+                        .body(Database.class)
+                        .returns(200, DatabaseTables.class, "The tables with their columns.")
+                        .handle(call -> tables(call.body().target()))
+                        .onLeader(Repeat.SAFE));
     }
 
-    private static Route route(String method, String path, Access access, Repeat repeat, RouteHandler handler) {
-        return Route.of(method, path, access, new ProblemForm(), handler)
-                .onLeader(repeat)
-                .waiting(exchange -> EXAMINATION_MILLIS);
+    private Stream<Route> ofSources() {
+        return Stream.of(
+                command("check")
+                        .named("checkSource", "Run the doctor's checks on a source's database, without the dry run.")
+                        .body(CheckSourceRequest.class)
+                        .returns(200, DoctorReport.class, "The findings.")
+                        .handle(call -> check(call.body().target(call.parameters())))
+                        .onLeader(Repeat.SAFE),
+                command("fix")
+                        .named("fixSource", "Run the doctor's fixes in the database of a source.")
+                        .body(FixSourceRequest.class)
+                        .returns(200, DoctorReport.class, "The findings after the fixes.")
+                        .handle(call -> fix(
+                                call.body().check().target(call.parameters()),
+                                call.body().fixes()))
+                        .onLeader(Repeat.NEVER),
+                ofSource("GET", "/tables", Access.admin().orView())
+                        .named("listTablesOfSource", "List the tables of a source's database, published or not.")
+                        .returns(200, DatabaseTables.class, "The tables with their columns.")
+                        .handle(call -> tables(new Existing(call.parameters().source(), List.of())))
+                        .onLeader(Repeat.SAFE),
+                command("tables")
+                        .named("addTables", "Add tables to the publication of a source, all or none.")
+                        .body(AddTablesRequest.class)
+                        .returns(200, AddedTables.class, "The tables are published. Existing rows need a backfill.")
+                        .handle(call -> publish(call.parameters().source(), call.body()))
+                        .onLeader(Repeat.SAFE),
+                command("replica-identity")
+                        .named("setFullIdentity", """
+                                Give tables and their partitions REPLICA IDENTITY FULL, all or none. Their updates and deletes then have \
+                                all old values, for which Postgres writes the whole old row to the WAL.""")
+                        .body(SetFullIdentityRequest.class)
+                        .returns(200, FullIdentity.class, "The statements and their cost.")
+                        .handle(this::setFullIdentity)
+                        .onLeader(Repeat.SAFE));
     }
 
-    private CompletableFuture<Response> check(Exchange exchange, BiFunction<Exchange, JsonMembers, Target> named) {
-        JsonMembers members = members(exchange);
-        Target target = named.apply(exchange, members);
-        members.end();
+    private CompletableFuture<Reply<DoctorReport>> check(Target target) {
         return doctor.check(target).thenApply(DoctorApi::report);
     }
 
-    private CompletableFuture<Response> fix(Exchange exchange, BiFunction<Exchange, JsonMembers, Target> named) {
-        JsonMembers members = members(exchange);
-        Target target = named.apply(exchange, members);
-        Optional<List<String>> statements =
-                members.any("statements").map(given -> members.texts("statements", MAX_STATEMENTS));
-        Optional<Account> as = account(members);
-        members.end();
-        return doctor.fix(target, statements, as).thenApply(DoctorApi::report);
+    private CompletableFuture<Reply<DoctorReport>> fix(Target target, Fixes fixes) {
+        return doctor.fix(target, fixes.statements(), fixes.as().map(OtherRole::account))
+                .thenApply(DoctorApi::report);
     }
 
-    private CompletableFuture<Response> tablesOfDatabase(Exchange exchange) {
-        JsonMembers members = members(exchange);
-        Target target = planned(exchange, members);
-        members.end();
-        return tables(target);
+    private CompletableFuture<Reply<DatabaseTables>> tables(Target target) {
+        return doctor.tables(target).thenApply(list -> Reply.ok(DatabaseTables.of(list)));
     }
 
-    private CompletableFuture<Response> tablesOfSource(Exchange exchange) {
-        exchange.request().onlyQuery();
-        return tables(new Existing(BackfillApi.source(exchange), List.of()));
+    private CompletableFuture<Reply<AddedTables>> publish(String source, AddTablesRequest request) {
+        return doctor.publish(
+                        new Existing(source, request.tables()), request.as().map(OtherRole::account))
+                .thenApply(applied -> Reply.ok(new AddedTables(applied)));
     }
 
-    private CompletableFuture<Response> tables(Target target) {
-        return doctor.tables(target).thenApply(list -> json(out -> DoctorJson.write(out, list)));
-    }
-
-    private CompletableFuture<Response> publish(Exchange exchange) {
-        JsonMembers members = members(exchange);
-        Existing target = existing(exchange, members);
-        Optional<Account> as = account(members);
-        members.end();
-        return doctor.publish(withTables(target), as)
-                .thenApply(applied -> json(out -> out.writeObject(Map.of("applied", applied))));
-    }
-
-    private CompletableFuture<Response> setFullIdentity(Exchange exchange) {
-        JsonMembers members = members(exchange);
-        Existing target = existing(exchange, members);
-        Optional<Account> as = account(members);
-        boolean dryRun = members.flag("dry_run", false);
-        members.end();
-        return doctor.setFullIdentity(withTables(target), as, dryRun)
+    private CompletableFuture<Reply<FullIdentity>> setFullIdentity(Call<SourcePath, SetFullIdentityRequest> call) {
+        Existing target =
+                new Existing(call.parameters().source(), call.body().of().tables());
+        boolean dryRun = call.body().dryRun();
+        return doctor.setFullIdentity(target, call.body().of().as().map(OtherRole::account), dryRun)
                 // The warnings that asked for it end with the response.
                 .thenCompose(statements -> filters.refresh(target.source()).thenApply(refreshed -> statements))
                 .thenApplyAsync(
-                        statements -> json(out -> out.writeObject(
-                                Map.of("statements", statements, "applied", !dryRun, "cost", COST_OF_FULL_IDENTITY))),
-                        exchange.executor());
+                        statements -> Reply.ok(new FullIdentity(statements, !dryRun, COST_OF_FULL_IDENTITY)),
+                        call.exchange().executor());
     }
 
-    private static Existing withTables(Existing target) {
-        if (target.tables().isEmpty()) {
-            throw HttpFailure.invalid("expected at least one schema.table in 'tables'");
-        }
-        return target;
-    }
-
-    private static JsonMembers members(Exchange exchange) {
-        exchange.request().onlyQuery();
-        return JsonMembers.ofBody(exchange.request());
-    }
-
-    private static Target planned(Exchange exchange, JsonMembers members) {
-        Optional<String> name = members.text("name");
-        return new SourceDoctor.Planned(
-                SourceChanges.described(name.orElse(DefaultStream.MAIN), members), name.isPresent());
-    }
-
-    private static Existing existing(Exchange exchange, JsonMembers members) {
-        return new Existing(BackfillApi.source(exchange), members.texts("tables", SourceChanges.MAX_TABLES));
-    }
-
-    private static Optional<Account> account(JsonMembers members) {
-        return members.object("as").map(as -> {
-            Account account =
-                    new Account(as.requiredText("user"), as.text("password").orElse(""));
-            as.end();
-            return account;
-        });
-    }
-
-    private static Response report(SourceDoctor.Examined examined) {
-        return json(out -> out.writeTree(DoctorJson.report(examined.source(), examined.report(), examined.fixes())));
-    }
-
-    private static Response json(Json.Writer body) {
-        return Response.of(200, Response.JSON, Json.bytes(body));
+    private static Reply<DoctorReport> report(SourceDoctor.Examined examined) {
+        return Reply.ok(DoctorReport.of(examined.source(), examined.report(), examined.fixes()));
     }
 }

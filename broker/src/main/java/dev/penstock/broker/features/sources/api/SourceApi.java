@@ -1,38 +1,59 @@
 package dev.penstock.broker.features.sources.api;
 
-import com.fasterxml.jackson.core.JsonGenerator;
+import static dev.penstock.broker.features.sources.api.SourceRequests.API;
+import static dev.penstock.broker.features.sources.api.SourceRequests.FOR_DATABASE;
+import static dev.penstock.broker.features.sources.api.SourceRequests.command;
+import static dev.penstock.broker.features.sources.api.SourceRequests.ofSource;
+
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.penstock.broker.base.ports.AppliedState;
 import dev.penstock.broker.base.ports.ErrorCode;
 import dev.penstock.broker.base.status.ClusterReport;
 import dev.penstock.broker.features.sources.BackfillService;
 import dev.penstock.broker.http.HttpFailure;
-import dev.penstock.broker.http.Json;
-import dev.penstock.broker.http.Response;
-import dev.penstock.broker.http.route.Exchange;
+import dev.penstock.broker.http.bind.Doc;
+import dev.penstock.broker.http.bind.Safe;
+import dev.penstock.broker.http.route.Access;
 import dev.penstock.broker.http.route.ReaderPool;
+import dev.penstock.broker.http.route.Reply;
+import dev.penstock.broker.http.route.Route;
+import dev.penstock.broker.http.route.Route.Repeat;
 import dev.penstock.replicator.flow.AcceptedGap;
 import dev.penstock.replicator.flow.NotAccepted;
 import dev.penstock.replicator.postgres.ClusterPaused;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.AddedSource;
+import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourceSetup;
 import dev.penstock.storage.model.SourceState;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.function.Function;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Sources: their state, and commands of operators. Thread-safe. */
 final class SourceApi {
 
     private static final Set<String> HELD_BACK = Set.of("slot_exists", "backup_foreign");
+
+    record Sources(@Safe List<Source> sources) {}
+
+    @JsonTypeName("AcceptedGap")
+    record Gap(
+            @Doc("The epoch that begins after the gap.") long epoch,
+
+            @Doc("The position from which the slot has all changes again.")
+            Lsn fromLsn,
+
+            boolean slotCreated,
+            @Doc("The tables in the publication.") List<String> tables,
+
+            @Doc("The numbers of the backfills that a resync has started.")
+            Optional<List<Long>> backfills) {}
 
     private final AppliedState state;
     private final ClusterReport cluster;
@@ -56,48 +77,68 @@ final class SourceApi {
         this.readers = readers;
     }
 
-    /** @param live empty if no node knows of it: it is not configured any more */
-    private record Source(SourceState known, Optional<ClusterReport.Source> live) {}
-
-    /** {@code GET /v1/sources}. */
-    CompletableFuture<Response> list(Exchange exchange) {
-        exchange.request().onlyQuery();
-        return sources(all -> Response.of(200, Response.JSON, Json.bytes(out -> {
-            out.writeStartObject();
-            out.writeArrayFieldStart("sources");
-            for (Source source : all) {
-                write(out, source, List.of());
-            }
-            out.writeEndArray();
-            out.writeEndObject();
-        })));
+    List<Route> routes() {
+        return List.of(
+                API.get("/v1/sources", Access.monitor())
+                        .named("listSources", "List the sources, the databases that are read.")
+                        .returns(200, Sources.class, "All sources.")
+                        .handle(call -> sources(name -> true, List.of()).thenApply(all -> Reply.ok(new Sources(all))))
+                        .onLeaderIfAny(),
+                ofSource("GET", "", Access.monitor())
+                        .named("describeSource", "Get the state of a source.")
+                        .returns(200, Source.class, "The source. Without a leader, it has what this node knows.")
+                        .handle(call -> show(call.parameters().source()))
+                        .onLeaderIfAny(),
+                // A repetition after it was applied would respond that there is no gap.
+                command("accept-gap")
+                        .named("acceptGap", """
+                                Accept that changes may be missing, and continue a source that was stopped by a gap. It creates a new slot \
+                                if the old one is gone, invalidated, or belongs to a publication that was dropped, and a publication only \
+                                if the nodes' configuration names its tables. A source that stopped for another reason is tried again \
+                                first: what was skipped by hand shows as a gap, and is accepted.""")
+                        .ignoringBody()
+                        .returns(200, Gap.class, "The source continues.")
+                        .handle(call ->
+                                accept(call.parameters().source()).thenApply(gap -> reply(gap, Optional.empty())))
+                        .onLeader(Repeat.NEVER)
+                        .waiting(FOR_DATABASE),
+                command("resync")
+                        .named("resyncSource", """
+                                Accept a gap, and copy all rows of all tables into the stream again. A backfill that is running starts \
+                                again. If more than 1,000 would run, the gap is accepted, no backfill starts, and the response is 409 \
+                                `BACKFILL_EXISTS`: start those of the tables that matter.""")
+                        .ignoringBody()
+                        .returns(200, Gap.class, "The source continues.")
+                        .fails(ErrorCode.BACKFILL_EXISTS)
+                        .handle(call -> resync(call.parameters().source()))
+                        .onLeader(Repeat.NEVER)
+                        .waiting(FOR_DATABASE));
     }
 
-    /** {@code GET /v1/sources/{source}}. */
-    CompletableFuture<Response> show(Exchange exchange) {
-        exchange.request().onlyQuery();
-        return show(BackfillApi.source(exchange), 200, List.of());
+    CompletableFuture<Reply<Source>> show(String name) {
+        return describe(name, List.of()).thenApply(Reply::ok);
     }
 
-    CompletableFuture<Response> show(String name, int status, List<String> warnings) {
-        return sources(all -> all.stream()
-                .filter(source -> source.known().name().equals(name))
-                .findFirst()
-                .map(source -> Response.of(status, Response.JSON, Json.bytes(out -> write(out, source, warnings))))
-                .orElseThrow(() -> unknown(name)));
+    CompletableFuture<Source> describe(String name, List<String> warnings) {
+        return sources(name::equals, warnings)
+                .thenApply(found -> found.stream().findFirst().orElseThrow(() -> unknown(name)));
     }
 
-    private CompletableFuture<Response> sources(Function<List<Source>, Response> response) {
-        return cluster.report().thenCompose(report -> readers.read(() -> response.apply(sources(report))));
+    private CompletableFuture<List<Source>> sources(Predicate<String> wanted, List<String> warnings) {
+        return cluster.report()
+                .thenCompose(report -> readers.read(() -> states(report).stream()
+                        .filter(known -> wanted.test(known.name()))
+                        .map(known -> Source.of(known, live(report, known.name()), figures.of(known.name()), warnings))
+                        .toList()));
     }
 
-    private List<Source> sources(ClusterReport.Cluster report) {
-        var live = report.sources().stream()
-                .collect(Collectors.toMap(ClusterReport.Source::name, Function.identity(), (one, other) -> one));
+    private static Optional<ClusterReport.Source> live(ClusterReport.Cluster report, String name) {
+        return report.sources().stream().filter(one -> one.name().equals(name)).findFirst();
+    }
+
+    private List<SourceState> states(ClusterReport.Cluster report) {
         try (MachineView view = state.openView()) {
-            return Stream.concat(known(view).stream(), heldBack(view, report))
-                    .map(known -> new Source(known, Optional.ofNullable(live.get(known.name()))))
-                    .toList();
+            return Stream.concat(known(view).stream(), heldBack(view, report)).toList();
         }
     }
 
@@ -125,30 +166,11 @@ final class SourceApi {
         return known;
     }
 
-    /** {@code POST /v1/sources/{source}/accept-gap}: changes may be missing, go on. */
-    CompletableFuture<Response> acceptGap(Exchange exchange) {
-        exchange.request().onlyQuery();
-        return accept(BackfillApi.source(exchange))
-                .thenApply(gap -> Response.of(200, Response.JSON, Json.bytes(out -> {
-                    out.writeStartObject();
-                    write(out, gap);
-                    out.writeEndObject();
-                })));
-    }
-
-    /** {@code POST /v1/sources/{source}/resync}: the same, and all rows of all its tables are read. */
-    CompletableFuture<Response> resync(Exchange exchange) {
-        exchange.request().onlyQuery();
-        String source = BackfillApi.source(exchange);
+    private CompletableFuture<Reply<Gap>> resync(String source) {
         return accept(source)
                 .thenCompose(gap -> backfills
                         .startAll(source, gap.tables(), Long.MAX_VALUE)
-                        .thenApply(ids -> Response.of(200, Response.JSON, Json.bytes(out -> {
-                            out.writeStartObject();
-                            write(out, gap);
-                            out.writeObjectField("backfills", ids);
-                            out.writeEndObject();
-                        }))));
+                        .thenApply(ids -> reply(gap, Optional.of(ids))));
     }
 
     private CompletableFuture<AcceptedGap> accept(String source) {
@@ -183,52 +205,7 @@ final class SourceApi {
         return new HttpFailure(ErrorCode.UNKNOWN_STREAM, "expected a known source, but there is no '" + name + "'");
     }
 
-    private static void write(JsonGenerator out, AcceptedGap gap) throws IOException {
-        out.writeNumberField("epoch", gap.epoch());
-        out.writeStringField("from_lsn", gap.from().toString());
-        out.writeBooleanField("slot_created", gap.slotCreated());
-        out.writeObjectField("tables", gap.tables());
-    }
-
-    private void write(JsonGenerator out, Source source, List<String> warnings) throws IOException {
-        SourceState known = source.known();
-        out.writeStartObject();
-        out.writeStringField("name", known.name());
-        out.writeStringField("stream", known.name());
-        out.writeStringField("database", known.database());
-        out.writeStringField("slot", known.slot());
-        out.writeStringField("publication", known.publication());
-        out.writeStringField("phase", known.phase().name().toLowerCase(Locale.ROOT));
-        out.writeStringField(
-                "state", source.live().map(ClusterReport.Source::state).orElse("idle"));
-        out.writeStringField(
-                "code", source.live().map(ClusterReport.Source::code).orElse("not_configured"));
-        out.writeStringField(
-                "detail",
-                source.live()
-                        .map(ClusterReport.Source::detail)
-                        .filter(detail -> !detail.isEmpty())
-                        .orElse(null));
-        out.writeStringField("stop_reason", known.stopReason().isEmpty() ? null : known.stopReason());
-        out.writeNumberField("epoch", known.epoch());
-        out.writeNumberField("timeline", known.timeline());
-        out.writeStringField("last_commit_lsn", known.last().commitLsn().toString());
-        out.writeStringField(
-                "confirmed_lsn",
-                source.live()
-                        .map(ClusterReport.Source::confirmedLsn)
-                        .orElse(known.bound().toString()));
-        out.writeStringField(
-                "durable_lsn",
-                source.live()
-                        .map(ClusterReport.Source::durableLsn)
-                        .orElse(known.bound().toString()));
-        out.writeNumberField(
-                "lag_bytes", source.live().map(ClusterReport.Source::lagBytes).orElse(0L));
-        figures.write(out, known.name());
-        if (!warnings.isEmpty()) {
-            out.writeObjectField("warnings", warnings);
-        }
-        out.writeEndObject();
+    private static Reply<Gap> reply(AcceptedGap gap, Optional<List<Long>> backfills) {
+        return Reply.ok(new Gap(gap.epoch(), gap.from(), gap.slotCreated(), gap.tables(), backfills));
     }
 }

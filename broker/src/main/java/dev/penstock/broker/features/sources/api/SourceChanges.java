@@ -1,24 +1,74 @@
 package dev.penstock.broker.features.sources.api;
 
+import static dev.penstock.broker.features.sources.api.SourceRequests.API;
+import static dev.penstock.broker.features.sources.api.SourceRequests.FOR_DATABASE;
+import static dev.penstock.broker.features.sources.api.SourceRequests.command;
+import static dev.penstock.broker.features.sources.api.SourceRequests.ofSource;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.penstock.broker.base.ports.ErrorCode;
 import dev.penstock.broker.engine.settings.AddedSourceSettings;
 import dev.penstock.broker.engine.settings.SettingValues;
-import dev.penstock.broker.features.sources.NewSource;
 import dev.penstock.broker.features.sources.SourceService;
-import dev.penstock.broker.http.HttpFailure;
-import dev.penstock.broker.http.Json;
-import dev.penstock.broker.http.JsonMembers;
-import dev.penstock.broker.http.Response;
-import dev.penstock.broker.http.route.Exchange;
-import dev.penstock.broker.http.route.GroupNames;
+import dev.penstock.broker.http.bind.As;
+import dev.penstock.broker.http.bind.Default;
+import dev.penstock.broker.http.bind.Doc;
+import dev.penstock.broker.http.bind.SettingMembers;
+import dev.penstock.broker.http.route.Access;
+import dev.penstock.broker.http.route.Api;
+import dev.penstock.broker.http.route.Reply;
+import dev.penstock.broker.http.route.Route;
+import dev.penstock.broker.http.route.Route.Repeat;
 import dev.penstock.storage.model.TableName;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Adds, pauses and removes sources. A response has the source as it is afterwards, without its password. Thread-safe. */
-public final class SourceChanges {
+final class SourceChanges {
 
-    public static final int MAX_TABLES = 1_000;
+    record AddSourceRequest(
+            @As(SourceRequests.Name.class) String name,
+            @JsonUnwrapped SourceRequests.Connection connection) {}
+
+    record UpdateSourceRequest(
+            @Doc(SourceRequests.URL) @Default("") String url,
+            @JsonUnwrapped SourceRequests.Details details,
+            @JsonUnwrapped @As(ChangedSettings.class) SettingValues settings) {}
+
+    record Removal(
+            @As(SourceRequests.Name.class) String source,
+
+            @Doc("Also drop slot and publication, unless somebody else may use them.") @Default("false")
+            boolean drop) {}
+
+    record RemovedSource(
+            String stream,
+            String slot,
+            boolean slotDropped,
+            String publication,
+            boolean publicationDropped,
+
+            @Doc("What stays in the database and why, one line each.") @Nullable
+            String detail) {}
+
+    record ForgetTableRequest(
+            @Doc("`schema.table`, or a table in `public`.") String table) {}
+
+    record ForgottenTable(
+            String table,
+
+            @Doc("False if the publication never covered it.")
+            boolean wasKnown) {}
+
+    record ResumedCluster(boolean wasPaused) {}
+
+    static final class ChangedSettings extends SettingMembers.Given {
+        ChangedSettings() {
+            super(AddedSourceSettings.ALL, true);
+        }
+    }
 
     private final SourceService service;
     private final SourceApi sources;
@@ -28,108 +78,115 @@ public final class SourceChanges {
         this.sources = sources;
     }
 
-    /** {@code POST /v1/sources}: 201, or 200 if the source existed and was changed. */
-    CompletableFuture<Response> add(Exchange exchange) {
-        exchange.request().onlyQuery();
-        JsonMembers members = JsonMembers.ofBody(exchange.request());
-        NewSource source = described(members.requiredText("name"), members);
-        members.end();
-        return service.add(source).thenCompose(added -> show(source, added));
+    List<Route> routes() {
+        return List.of(
+                API.post("/v1/sources", Access.admin())
+                        .named("addSource", """
+                                Add a source, whose changes go into a stream with the same name. A database that cannot be read is not \
+                                added. If the source exists already, what the request names is changed, and the rest stays. Database, slot \
+                                and publication have to stay the same once it was reached.""")
+                        .body(AddSourceRequest.class)
+                        .returns(200, Source.class, "The source exists already. Its new settings are used.")
+                        .returns(201, Source.class, "The source was added, and is read from now on.")
+                        .fails(ErrorCode.SOURCE_CONFLICT, ErrorCode.MASTER_KEY)
+                        .handle(call -> add(call.body()))
+                        .onLeader(Repeat.SAFE)
+                        .waiting(FOR_DATABASE),
+                ofSource("PATCH", "", Access.admin())
+                        .named("updateSource", """
+                                Change an added source. What is not named stays. The database is checked first. The source connects again, \
+                                and continues at its position.""")
+                        .body(UpdateSourceRequest.class)
+                        .returns(200, Source.class, "The source after the change.")
+                        .fails(ErrorCode.SOURCE_CONFLICT, ErrorCode.MASTER_KEY)
+                        .handle(call -> update(call.parameters().source(), call.body()))
+                        .onLeader(Repeat.SAFE)
+                        .waiting(FOR_DATABASE),
+                // A repetition after it was applied would respond that the source does not exist.
+                ofSource("DELETE", "", Access.admin())
+                        .named("removeSource", """
+                                Remove an added source. Its stream stays, and so does its slot unless `drop` is set. If it is added again, \
+                                it continues where it stopped. If its slot is gone by then, a gap is recorded.""")
+                        .parameters(Removal.class)
+                        .returns(200, RemovedSource.class, "The source was removed.")
+                        .fails(ErrorCode.SOURCE_CONFLICT)
+                        .handle(call -> remove(call.parameters()))
+                        .onLeader(Repeat.NEVER)
+                        .waiting(FOR_DATABASE));
     }
 
-    /** {@code PATCH /v1/sources/{source}}: what is not named stays. */
-    CompletableFuture<Response> update(Exchange exchange) {
-        exchange.request().onlyQuery();
-        JsonMembers members = JsonMembers.ofBody(exchange.request());
-        NewSource change =
-                described(BackfillApi.source(exchange), members.text("url").orElse(""), members);
-        members.end();
-        return service.update(change).thenCompose(added -> show(change, added));
+    List<Route> commands() {
+        Stream<Route> routes = Stream.of(
+                command("pause")
+                        .named("pauseSource", "Pause a source. Its slot keeps the WAL, up to `max_slot_wal_keep_size`.")
+                        .ignoringBody()
+                        .returns(200, Source.class, "The source is paused.")
+                        .handle(call -> pause(call.parameters().source(), true)),
+                command("resume")
+                        .named("resumeSource", "Resume a paused source where it stopped.")
+                        .ignoringBody()
+                        .returns(200, Source.class, "The source is read again.")
+                        .handle(call -> pause(call.parameters().source(), false)),
+                command("take-slot")
+                        .named("takeSlot", "Let a new or restored source read a slot that another cluster has used.")
+                        .ignoringBody()
+                        .returns(200, Source.class, "The source takes the slot, unless another cluster is reading it.")
+                        .handle(call -> takeSlot(call.parameters().source())),
+                command("forget")
+                        .named("forgetTable", "Stop reporting a table that has left the publication on purpose.")
+                        .body(ForgetTableRequest.class)
+                        .returns(200, ForgottenTable.class, "The table is not reported until it is published again.")
+                        .handle(call -> forget(call.parameters().source(), call.body())),
+                Api.NODE
+                        .post("/v1/cluster/resume", Access.admin())
+                        .named("resumeCluster", "Resume a cluster that was restored with `--paused`.")
+                        .ignoringBody()
+                        .returns(200, ResumedCluster.class, "Sources, destinations and scheduled backups run.")
+                        .handle(call -> service.resumeCluster().thenApply(was -> Reply.ok(new ResumedCluster(was)))));
+        return routes.map(route -> route.onLeader(Repeat.SAFE)).toList();
     }
 
-    private CompletableFuture<Response> show(NewSource source, SourceService.Added added) {
-        return sources.show(source.name(), added.existed() ? 200 : 201, added.warnings())
-                .thenApply(response -> response.withLogIndex(added.logIndex()));
+    private CompletableFuture<Reply<Source>> add(AddSourceRequest request) {
+        return service.add(request.connection().toSource(request.name()))
+                .thenCompose(added -> show(request.name(), added));
     }
 
-    public static NewSource described(String name, JsonMembers members) {
-        return described(name, members.requiredText("url"), members);
+    private CompletableFuture<Reply<Source>> update(String name, UpdateSourceRequest request) {
+        return service.update(request.details().toSource(name, request.url(), request.settings()))
+                .thenCompose(added -> show(name, added));
     }
 
-    private static NewSource described(String name, String url, JsonMembers members) {
-        return new NewSource(
-                GroupNames.checked(name, "source"),
-                url,
-                members.text("slot"),
-                members.text("publication"),
-                members.texts("tables", MAX_TABLES),
-                SettingValues.read(AddedSourceSettings.ALL, members),
-                members.text("password"),
-                members.text("password_file"));
+    private CompletableFuture<Reply<Source>> show(String name, SourceService.Added added) {
+        return sources.describe(name, added.warnings())
+                .thenApply(
+                        source -> Reply.of(added.existed() ? 200 : 201, source).withLogIndex(added.logIndex()));
     }
 
-    /** {@code POST /v1/sources/{source}/pause} and {@code resume}. */
-    CompletableFuture<Response> pause(Exchange exchange, boolean paused) {
-        exchange.request().onlyQuery();
-        String name = BackfillApi.source(exchange);
+    private CompletableFuture<Reply<Source>> pause(String name, boolean paused) {
         return service.pause(name, paused)
-                .thenCompose(index ->
-                        sources.show(name, 200, List.of()).thenApply(response -> response.withLogIndex(index)));
+                .thenCompose(index -> sources.show(name).thenApply(reply -> reply.withLogIndex(index)));
     }
 
-    /** {@code POST /v1/sources/{source}/take-slot}. */
-    CompletableFuture<Response> takeSlot(Exchange exchange) {
-        exchange.request().onlyQuery();
-        String name = BackfillApi.source(exchange);
-        return service.takeSlot(name).thenCompose(granted -> sources.show(name, 200, List.of()));
+    private CompletableFuture<Reply<Source>> takeSlot(String name) {
+        return service.takeSlot(name).thenCompose(granted -> sources.show(name));
     }
 
-    /** {@code POST /v1/cluster/resume}. */
-    CompletableFuture<Response> resumeCluster(Exchange exchange) {
-        exchange.request().onlyQuery();
-        return service.resumeCluster()
-                .thenApply(wasPaused -> Response.of(200, Response.JSON, Json.bytes(out -> {
-                    out.writeStartObject();
-                    out.writeBooleanField("was_paused", wasPaused);
-                    out.writeEndObject();
-                })));
+    private CompletableFuture<Reply<ForgottenTable>> forget(String name, ForgetTableRequest request) {
+        TableName table = BackfillApi.checkedTable(request.table());
+        return service.forget(name, table)
+                .thenApply(done ->
+                        Reply.ok(new ForgottenTable(table.text(), done.known())).withLogIndex(done.logIndex()));
     }
 
-    /** {@code POST /v1/sources/{source}/forget}: a table that is not in the publication any more, on purpose. */
-    CompletableFuture<Response> forget(Exchange exchange) {
-        exchange.request().onlyQuery();
-        JsonMembers members = JsonMembers.ofBody(exchange.request());
-        TableName table = BackfillApi.checkedTable(members.requiredText("table"));
-        members.end();
-        return service.forget(BackfillApi.source(exchange), table)
-                .thenApply(forgotten -> Response.of(200, Response.JSON, Json.bytes(out -> {
-                            out.writeStartObject();
-                            out.writeStringField("table", table.text());
-                            out.writeBooleanField("was_known", forgotten.known());
-                            out.writeEndObject();
-                        }))
-                        .withLogIndex(forgotten.logIndex()));
-    }
-
-    /** {@code DELETE /v1/sources/{source}?drop=true}. */
-    CompletableFuture<Response> remove(Exchange exchange) {
-        exchange.request().onlyQuery("drop");
-        Optional<String> drop = exchange.request().query("drop");
-        if (drop.isPresent() && !drop.get().matches("true|false")) {
-            throw HttpFailure.invalid("expected true or false for 'drop'");
-        }
-        String name = BackfillApi.source(exchange);
-        return service.remove(name, drop.equals(Optional.of("true")))
-                .thenApply(removed -> Response.of(200, Response.JSON, Json.bytes(out -> {
-                            out.writeStartObject();
-                            out.writeStringField("stream", name);
-                            out.writeStringField("slot", removed.slot());
-                            out.writeBooleanField("slot_dropped", removed.slotDropped());
-                            out.writeStringField("publication", removed.publication());
-                            out.writeBooleanField("publication_dropped", removed.publicationDropped());
-                            out.writeStringField("detail", removed.detail().isEmpty() ? null : removed.detail());
-                            out.writeEndObject();
-                        }))
-                        .withLogIndex(removed.logIndex()));
+    private CompletableFuture<Reply<RemovedSource>> remove(Removal wanted) {
+        return service.remove(wanted.source(), wanted.drop())
+                .thenApply(done -> Reply.ok(new RemovedSource(
+                                wanted.source(),
+                                done.slot(),
+                                done.slotDropped(),
+                                done.publication(),
+                                done.publicationDropped(),
+                                done.detail().isEmpty() ? null : done.detail()))
+                        .withLogIndex(done.logIndex()));
     }
 }

@@ -21,7 +21,7 @@ import dev.penstock.broker.features.sources.FilterCheck;
 import dev.penstock.broker.features.sources.NewSource;
 import dev.penstock.broker.features.sources.SourceService;
 import dev.penstock.broker.features.sources.SourceSetups;
-import dev.penstock.broker.http.JsonMembers;
+import dev.penstock.broker.http.bind.RecordReader;
 import dev.penstock.broker.http.route.GroupNames;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.AddedSource;
@@ -69,7 +69,7 @@ public record SourceResources(AppliedState state, SourceService sources, FilterC
                     .byDefault(SourceSetups.DEFAULT_NAME),
             Member.of(
                             "tables",
-                            Member.set(0, SourceChanges.MAX_TABLES, table -> table),
+                            Member.set(0, SourceRequests.MAX_TABLES, table -> table),
                             "The tables that the publication must have. Missing ones are added to it.")
                     .byDefault(Member.array(List.of())));
 
@@ -189,7 +189,8 @@ public record SourceResources(AppliedState state, SourceService sources, FilterC
         if (!source.named().contains("slot")) {
             members.remove("slot");
         }
-        return SourceChanges.described(source.name(), JsonMembers.of(members));
+        return RecordReader.readPart(SourceRequests.Connection.class, members)
+                .toSource(GroupNames.checked(source.name(), "source"));
     }
 
     /** Returns the tables that a change adds to a source. Its others may have been dropped since. */

@@ -1,6 +1,5 @@
 package dev.penstock.broker.features.streams.api;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.broker.http.bind.As;
 import dev.penstock.broker.http.bind.Codec;
@@ -77,12 +76,7 @@ public record Event(
     public static final class OrMessage implements Codec<JsonSlice> {
         @Override
         public ObjectNode schema(Schemas schemas) {
-            return schemas.named(
-                    "EventOrMessage",
-                    () -> Schemas.anyOf(List.of(schemas.of(Event.class), schemas.of(JsonNode.class)))
-                            .put(
-                                    "description",
-                                    "An event, or any JSON value if a transform has a `format` or a `body`."));
+            return schemas.orTransformed("EventOrMessage", Event.class);
         }
     }
 }
