@@ -57,6 +57,12 @@ export const trace = (stream, event, query) => get(['streams', stream, 'events',
 /** @type {(stream: string, table: string, key: string, cursor?: string) => Api.Query<Api.History>} */
 export const history = (stream, table, key, cursor) => getRows(['streams', stream, 'rows'], {table, key, cursor, limit: 25});
 
+/** @type {(stream: string, search?: string, cursor?: string) => Api.Query<Api.TablePage>} */
+export const streamTables = (stream, search, cursor) => get(['streams', stream, 'tables'], {search, cursor, limit: 50});
+
+/** @type {(stream: string, table: string, cursor?: string) => Api.Query<Api.TableHistory>} */
+export const tableHistory = (stream, table, cursor) => get(['streams', stream, 'tables', table], {cursor, limit: 25});
+
 /** @type {(query: QueryValues & {limit: number}) => Api.Query<Api.GroupPage>} */
 export const groups = (query) => get(['groups'], query);
 

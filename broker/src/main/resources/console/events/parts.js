@@ -90,16 +90,18 @@ export const cutNotice = ({cut}, downloadButton) => cut && notice('info',
 
 /**
  * Finds the stream of a page: the one in its address, else the first that the key may read.
- * @type {Component<{route: Route, view: (stream: string, choice: Child) => Child}>}
+ * A page that shows no rows sets `forView`, which lets in the scope view.
+ * @type {Component<{route: Route, forView?: boolean, view: (stream: string, choice: Child) => Child}>}
  */
-export const WithStream = component(({route, view}) => {
-    const refused = refusal(me(), ['read']);
+export const WithStream = component(({route, forView, view}) => {
+    const refused = refusal(me(), forView ? ['view', 'read'] : ['read']);
     const state = useQuery(!refused && queries.streams());
     if (refused) {
-        return card({}, empty('lock', 'Your key cannot see the contents of rows', refused));
+        return card({}, empty('lock', `Your key cannot see ${forView ? 'the tables' : 'the contents of rows'}`, refused));
     }
     return loaded(state, ({streams}) => {
-        const names = streams.map(({name}) => name).filter((name) => allows(me().scopes, 'read', name));
+        const names = streams.map(({name}) => name)
+            .filter((name) => allows(me().scopes, 'read', name) || (forView && allows(me().scopes, 'view')));
         const stream = route.query.stream ?? names.find((name) => name === 'main') ?? names[0];
         if (stream === undefined) {
             return card({}, empty('source', 'There are no events yet', 'Once a database is connected, each change of a row appears here.',

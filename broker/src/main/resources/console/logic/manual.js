@@ -17,6 +17,7 @@ export const TOPICS = {
     pulse: 'recipes/pulse.md',
     typeScript: 'recipes/typescript.md',
     queues: 'reference/sqs.md#queues-for-your-own-messages',
+    migrations: 'production/migrations.md',
     members: 'production/members.md',
     security: 'production/security.md',
     backups: 'production/backup.md',

@@ -15,6 +15,7 @@ const SECTIONS = [
     ['Sources', 'source', ['sources', 'connect']],
     ['Events', 'events', ['events']],
     ['Row history', 'history', ['history']],
+    ['Table history', 'table', ['tables']],
     ['Groups', 'consumer', ['consumers', 'new-consumer', 'new-queue', 'try']],
     ['Cluster', 'cluster', ['cluster']],
     ['Backups', 'backup', ['backups']],

@@ -9,6 +9,7 @@ const PAGES = {
     'events': () => import('../events/list.js'),
     'events/*/*': () => import('../events/event.js'),
     'history': () => import('../events/history.js'),
+    'tables': () => import('../events/tables.js'),
     'consumers': () => import('../consumers/list.js'),
     'consumers/*': () => import('../consumers/consumer.js'),
     'new-consumer': () => import('../walk/new-consumer.js'),

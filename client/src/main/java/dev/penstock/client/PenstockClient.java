@@ -425,6 +425,10 @@ public final class PenstockClient {
         return new StreamTokens(requests);
     }
 
+    public TableVersions tables(String stream) {
+        return new TableVersions(requests, stream);
+    }
+
     public Audit audit() {
         return new Audit(requests, Map.of());
     }

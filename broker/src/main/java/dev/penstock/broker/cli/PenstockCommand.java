@@ -37,6 +37,7 @@ import dev.penstock.broker.cli.streams.FiltersCommand;
 import dev.penstock.broker.cli.streams.StreamsCommand;
 import dev.penstock.broker.cli.streams.TailCommand;
 import dev.penstock.broker.cli.streams.TransformsCommand;
+import dev.penstock.broker.cli.tables.TablesCommand;
 import dev.penstock.broker.cli.tables.TypesCommand;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -119,7 +120,8 @@ public final class PenstockCommand extends ParentCommand implements CliEnvironme
         commands.put("soak", SoakCommand::new);
         commands.put("doctor", () -> new DoctorCommand(cli));
         commands.put("completion", CompletionCommand::new);
-        commands.put("types", () -> new TypesCommand(cli));
+        commands.put("types", TypesCommand::new);
+        commands.put("tables", TablesCommand::new);
         commands.put("status", StatusCommand::new);
         commands.put("stats", StatsCommand::new);
         commands.put("cluster", ClusterCommand::new);

@@ -24,6 +24,7 @@ import dev.penstock.broker.features.members.api.MemberRoutes;
 import dev.penstock.broker.features.sources.SourceTables;
 import dev.penstock.broker.features.sources.api.SourceRoutes;
 import dev.penstock.broker.features.streams.api.LeaderWarnings;
+import dev.penstock.broker.features.tables.api.TableApi;
 import dev.penstock.broker.http.HttpLimits;
 import dev.penstock.broker.http.auth.Authenticator;
 import dev.penstock.broker.http.auth.KeyCatchUp;
@@ -185,6 +186,7 @@ final class NodeHttp implements AutoCloseable {
                 services.sourceAdministration,
                 services.backfills,
                 readers));
+        routes.addAll(new TableApi(services.ports, services.sourceAdministration.doctor(), readers).routes());
         routes.addAll(ConsoleRoutes.of(readers));
         routes.add(AuditApi.route(services.audit, network.peers()::others, network.client(), network.handlers()));
         routes.addAll(MemberRoutes.of(services.members, services.upgrade));

@@ -41,6 +41,7 @@ import dev.penstock.broker.features.sources.api.SourceRoutes;
 import dev.penstock.broker.features.streams.FilterTrial;
 import dev.penstock.broker.features.streams.StreamRetention;
 import dev.penstock.broker.features.streams.api.LeaderWarnings;
+import dev.penstock.broker.features.tables.api.TableApi;
 import dev.penstock.broker.http.audit.AuditTrail;
 import dev.penstock.broker.http.auth.ApiKey;
 import dev.penstock.broker.http.auth.Authenticator;
@@ -299,8 +300,10 @@ public final class TestNode implements AutoCloseable {
                 main);
         List<Route> routes = new ArrayList<>(ApiRoutes.of(ports, readers, responses));
 
-        routes.addAll(SourceRoutes.of(
-                stored, new FixedCluster(), source -> gap, List::of, sourceService(masterKey), backfills, readers));
+        SourceService sources = sourceService(masterKey);
+        routes.addAll(new TableApi(stored, sources.doctor(), readers).routes());
+        routes.addAll(
+                SourceRoutes.of(stored, new FixedCluster(), source -> gap, List::of, sources, backfills, readers));
         keys = new KeyService(keyLog, keyLog, keyLog, masterKey, Set.of("ADMIN"));
         trailDirectory = Files.createTempDirectory("penstock-audit");
         trail = new AuditTrail(id, trailDirectory, Clock.systemUTC());

@@ -19,13 +19,19 @@ public final class ColumnFinder {
 
     /** Before 15 the view has no columns, and all but generated ones are published. */
     private static final String COLUMNS = """
-            select p.schemaname, p.tablename, a.attname, cast(a.atttypid as bigint), a.attnotnull
+            select p.schemaname, p.tablename, a.attname, cast(a.atttypid as bigint), a.attnotnull, a.attndims, coalesce(k.has, false),
+                   a.attstorage in ('x', 'e') and not coalesce(k.has, false)
+                   and (c.relkind = 'p' or (c.reltoastrelid <> 0 and c.relreplident <> 'f'))
             from pg_catalog.pg_publication_tables p
             join pg_catalog.pg_namespace n on n.nspname = p.schemaname
             join pg_catalog.pg_class c on c.relnamespace = n.oid and c.relname = p.tablename
             join pg_catalog.pg_attribute a on a.attrelid = c.oid and a.attnum > 0 and not a.attisdropped
             cross join lateral (select pg_catalog.to_jsonb(p) -> 'attnames' as names) published
-            where p.pubname = ?
+            left join lateral (select a.attnum = any ((cast(i.indkey as smallint[]))[0:i.indnkeyatts - 1]) as has
+                                   from pg_catalog.pg_index i
+                                  where i.indrelid = c.oid and (i.indisprimary or i.indisreplident)
+                                  order by i.indisprimary desc limit 1) k on true
+             where p.pubname = ?
               and case when names is null then a.attgenerated = '' else pg_catalog.jsonb_exists(names, cast(a.attname as text)) end
             order by 1, 2, a.attnum
             """;
@@ -35,10 +41,29 @@ public final class ColumnFinder {
 
     private ColumnFinder() {}
 
-    /** A published column. */
-    public record Column(String name, boolean nullable, JsonForm form) {}
+    /**
+     * A published column.
+     *
+     * @param dimensions with which an array was declared. Postgres does not enforce them
+     * @param mayBeUnchanged whether an update can lack it, because Postgres does not send a large value again
+     */
+    public record Column(
+            String name, boolean nullable, JsonForm form, int dimensions, boolean isKey, boolean mayBeUnchanged) {
 
-    private record Found(String table, String name, int type, boolean nullable) {}
+        /** Makes a column outside the key that every update has. */
+        public Column(String name, boolean nullable, JsonForm form) {
+            this(name, nullable, form, 0, false, false);
+        }
+    }
+
+    private record Found(
+            String table,
+            String name,
+            int type,
+            boolean nullable,
+            int dimensions,
+            boolean isKey,
+            boolean mayBeUnchanged) {}
 
     /** Columns by table, in their order; empty if the publication has no tables or does not exist. Blocks. */
     public static Map<String, List<Column>> find(PgSettings settings, NumberForms forms) throws SourceFault {
@@ -51,7 +76,12 @@ public final class ColumnFinder {
             for (Found column : found) {
                 tables.computeIfAbsent(column.table(), table -> new ArrayList<>())
                         .add(new Column(
-                                column.name(), column.nullable(), JsonForm.of(column.type(), types, enums, forms)));
+                                column.name(),
+                                column.nullable(),
+                                JsonForm.of(column.type(), types, enums, forms),
+                                column.dimensions(),
+                                column.isKey(),
+                                column.mayBeUnchanged()));
             }
             return tables;
         } catch (SQLException e) {
@@ -81,7 +111,10 @@ public final class ColumnFinder {
                             TableName.text(row.getString(1), row.getString(2)),
                             row.getString(3),
                             (int) row.getLong(4),
-                            !row.getBoolean(5)));
+                            !row.getBoolean(5),
+                            row.getInt(6),
+                            row.getBoolean(7),
+                            row.getBoolean(8)));
                 }
             }
         }

@@ -17,6 +17,9 @@ public sealed interface JsonForm {
         ANY
     }
 
+    /** @param type its name in the catalog, such as {@code int4} */
+    record BuiltIn(String type, Scalar scalar) implements JsonForm {}
+
     record ListOf(JsonForm element) implements JsonForm {}
 
     record ObjectOf(List<Member> members) implements JsonForm {
@@ -73,11 +76,11 @@ public sealed interface JsonForm {
                     .toList());
         }
         return Integer.compareUnsigned(oid, TypeRenderers.FIRST_ASSIGNED_OID) < 0
-                ? builtIn(definition.name(), forms)
+                ? new BuiltIn(definition.name(), builtIn(definition.name(), forms))
                 : ofExtension(definition.name());
     }
 
-    private static JsonForm builtIn(String name, NumberForms forms) {
+    private static Scalar builtIn(String name, NumberForms forms) {
         return switch (name) {
             case "bool" -> Scalar.BOOLEAN;
             case "int2", "int4", "oid", "xid", "float4", "float8" -> Scalar.NUMBER;
@@ -88,7 +91,7 @@ public sealed interface JsonForm {
         };
     }
 
-    private static JsonForm number(NumberForm form) {
+    private static Scalar number(NumberForm form) {
         return switch (form) {
             case TEXT -> Scalar.TEXT;
             case NUMBER -> Scalar.NUMBER;

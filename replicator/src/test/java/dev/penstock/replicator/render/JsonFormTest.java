@@ -52,7 +52,10 @@ class JsonFormTest {
                                             : first == 't'
                                                     ? List.of(JsonForm.Scalar.BOOLEAN)
                                                     : List.of(JsonForm.Scalar.NUMBER, JsonForm.Scalar.NUMBER_OR_TEXT))
-                            .contains((JsonForm.Scalar) declared));
+                            .contains(
+                                    declared instanceof JsonForm.BuiltIn builtIn
+                                            ? builtIn.scalar()
+                                            : (JsonForm.Scalar) declared));
         }
     }
 }

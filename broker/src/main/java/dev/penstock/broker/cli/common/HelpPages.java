@@ -21,7 +21,9 @@ public final class HelpPages {
 
     public static final List<Section> SECTIONS = List.of(
             new Section("Set up", List.of("init", "certificates", "start", "doctor", "completion")),
-            new Section("See", List.of("status", "stats", "cluster", "streams", "tail", "events", "history", "trace")),
+            new Section(
+                    "See",
+                    List.of("status", "stats", "cluster", "streams", "tables", "tail", "events", "history", "trace")),
             new Section(
                     "Consume",
                     List.of(

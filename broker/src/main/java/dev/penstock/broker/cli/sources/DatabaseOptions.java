@@ -48,6 +48,11 @@ public final class DatabaseOptions {
             description = "Publication. Default: from --config, else penstock.")
     private @Nullable String publication;
 
+    /** Returns whether the user has named a database, its role or its publication. */
+    public boolean isGiven() {
+        return url != null || config != null || publication != null || !user.isEmpty();
+    }
+
     /**
      * @param command name of the command, for the error message
      * @param numbers form of numbers, unless {@code --config} has it

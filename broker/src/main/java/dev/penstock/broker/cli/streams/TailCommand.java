@@ -146,7 +146,7 @@ public final class TailCommand extends ClientCommand implements Runnable {
     }
 
     /** @param argument the one that names a stream */
-    static String onlyOne(List<StreamInfo> streams, String argument) {
+    public static String onlyOne(List<StreamInfo> streams, String argument) {
         if (streams.size() != 1) {
             throw new CommandFailed(
                     ExitCode.USAGE,

@@ -10,7 +10,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** Threads that wait for databases, with a bounded queue before them. Only operators cause their work. Thread-safe. */
+/** Threads that wait for databases, with a bounded queue before them. No delivery waits for them. Thread-safe. */
 final class DatabaseThreads implements AutoCloseable {
 
     private static final int MAX_WAITING = 16;

@@ -2,6 +2,7 @@ package dev.penstock.broker.features.sources;
 
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.doctor.Report;
+import dev.penstock.replicator.postgres.ColumnFinder;
 import dev.penstock.replicator.postgres.FullIdentity;
 import dev.penstock.replicator.postgres.Removal;
 import dev.penstock.replicator.postgres.ServerIdentity;
@@ -9,6 +10,7 @@ import dev.penstock.replicator.postgres.TableList;
 import dev.penstock.replicator.setup.FixResult;
 import dev.penstock.replicator.setup.SourcePreflight;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Checks and changes the databases of sources. Blocks. */
@@ -23,6 +25,9 @@ public interface Databases {
 
     /** Throws {@link dev.penstock.replicator.flow.NotAccepted} if the database cannot be asked. */
     TableList tables(SourceConfig source);
+
+    /** Returns the columns of each published table, and throws as {@link #tables} does. */
+    Map<String, List<ColumnFinder.Column>> columns(SourceConfig source);
 
     /** Looks at the source's tables, and throws as {@link #tables} does. */
     FullIdentity fullIdentity(SourceConfig source);

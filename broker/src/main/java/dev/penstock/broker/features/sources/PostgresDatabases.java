@@ -2,6 +2,7 @@ package dev.penstock.broker.features.sources;
 
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.doctor.Report;
+import dev.penstock.replicator.postgres.ColumnFinder;
 import dev.penstock.replicator.postgres.FullIdentity;
 import dev.penstock.replicator.postgres.Removal;
 import dev.penstock.replicator.postgres.ServerIdentity;
@@ -9,9 +10,11 @@ import dev.penstock.replicator.postgres.TableList;
 import dev.penstock.replicator.setup.CatalogTables;
 import dev.penstock.replicator.setup.Doctor;
 import dev.penstock.replicator.setup.FixResult;
+import dev.penstock.replicator.setup.PublishedColumns;
 import dev.penstock.replicator.setup.SourcePreflight;
 import dev.penstock.replicator.setup.SourceRemoval;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Checks and changes the databases of sources. Stateless. */
@@ -50,5 +53,10 @@ public final class PostgresDatabases implements Databases {
     @Override
     public FullIdentity fullIdentity(SourceConfig source) {
         return CatalogTables.fullIdentity(source);
+    }
+
+    @Override
+    public Map<String, List<ColumnFinder.Column>> columns(SourceConfig source) {
+        return PublishedColumns.of(source);
     }
 }

@@ -8,10 +8,12 @@ import dev.penstock.replicator.doctor.Finding;
 import dev.penstock.replicator.doctor.Fix;
 import dev.penstock.replicator.doctor.Report;
 import dev.penstock.replicator.flow.NotAccepted;
+import dev.penstock.replicator.postgres.ColumnFinder;
 import dev.penstock.replicator.postgres.FullIdentity;
 import dev.penstock.replicator.postgres.TableList;
 import dev.penstock.replicator.setup.FixResult;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -102,6 +104,20 @@ public final class SourceDoctor {
                 return databases.tables(configOf(target));
             } catch (NotAccepted unreachable) {
                 throw new Refused(ErrorCode.SOURCE_UNAVAILABLE, String.valueOf(unreachable.getMessage()));
+            }
+        });
+    }
+
+    /** Completes with the columns of each published table. Readers may ask, so its error does not quote the database. */
+    public CompletableFuture<Map<String, List<ColumnFinder.Column>>> columns(String source) {
+        return threads.run(() -> {
+            try {
+                return databases.columns(sources.named(source).config());
+            } catch (NotAccepted unreachable) {
+                throw new Refused(
+                        ErrorCode.SOURCE_UNAVAILABLE,
+                        "cannot read the catalog of the source '" + source
+                                + "'; penstock status shows the state of its connection");
             }
         });
     }

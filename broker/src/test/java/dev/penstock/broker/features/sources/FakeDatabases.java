@@ -2,10 +2,12 @@ package dev.penstock.broker.features.sources;
 
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.doctor.Report;
+import dev.penstock.replicator.postgres.ColumnFinder;
 import dev.penstock.replicator.postgres.FullIdentity;
 import dev.penstock.replicator.postgres.Removal;
 import dev.penstock.replicator.postgres.ServerIdentity;
 import dev.penstock.replicator.postgres.TableList;
+import dev.penstock.replicator.render.JsonForm;
 import dev.penstock.replicator.setup.FixResult;
 import dev.penstock.replicator.setup.SetupProblem;
 import dev.penstock.replicator.setup.SourcePreflight;
@@ -70,5 +72,12 @@ public final class FakeDatabases implements Databases {
     @Override
     public FullIdentity fullIdentity(SourceConfig source) {
         return new FullIdentity(List.of(), List.of());
+    }
+
+    @Override
+    public Map<String, List<ColumnFinder.Column>> columns(SourceConfig source) {
+        return Map.of(
+                "public.orders",
+                List.of(new ColumnFinder.Column("id", false, new JsonForm.BuiltIn("int4", JsonForm.Scalar.NUMBER))));
     }
 }

@@ -1,4 +1,4 @@
-package dev.penstock.broker.cli.tables;
+package dev.penstock.broker.features.tables;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.penstock.broker.cli.tables;
+package dev.penstock.broker.features.tables;
 
 import dev.penstock.replicator.postgres.ColumnFinder.Column;
 import dev.penstock.replicator.render.JsonForm;
@@ -19,8 +19,7 @@ final class TypeScriptText {
                 text.append("        ")
                         .append(name(column.name()))
                         .append(": ")
-                        .append(type(column.form()))
-                        .append(column.nullable() && column.form() != JsonForm.Scalar.ANY ? " | null" : "")
+                        .append(column.nullable() ? nullable(column.form()) : type(column.form()))
                         .append(";\n");
             }
             text.append("    };\n");
@@ -29,6 +28,9 @@ final class TypeScriptText {
     }
 
     private static String type(JsonForm form) {
+        if (form instanceof JsonForm.BuiltIn builtIn) {
+            return type(builtIn.scalar());
+        }
         if (form instanceof JsonForm.ListOf list) {
             return "(" + nullable(list.element()) + ")[]";
         }
@@ -51,7 +53,8 @@ final class TypeScriptText {
 
     /** Elements of arrays and members of composite types can always be null. */
     private static String nullable(JsonForm form) {
-        return form == JsonForm.Scalar.ANY ? type(form) : type(form) + " | null";
+        String type = type(form);
+        return type.equals("unknown") ? type : type + " | null";
     }
 
     private static String name(String column) {

@@ -1,0 +1,126 @@
+package dev.penstock.broker.features.tables;
+
+import dev.penstock.broker.base.ports.ErrorCode;
+import dev.penstock.broker.base.ports.Refused;
+import dev.penstock.broker.base.text.DidYouMean;
+import dev.penstock.broker.base.text.Excerpt;
+import dev.penstock.storage.model.StreamTables;
+import dev.penstock.storage.model.TableChange;
+import dev.penstock.storage.model.TableColumn;
+import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.model.TableVersion;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The stored versions of a stream by the last names of their tables. A table that was dropped and created again has one history,
+ * because users know it by one name. Immutable.
+ */
+public final class TableHistories {
+
+    private static final int MAX_SUGGESTIONS = 5;
+
+    private final StreamTables tables;
+
+    /** The newest version of each table with the name. That of the present table is the first. */
+    private final NavigableMap<String, List<TableVersion>> byName;
+
+    public TableHistories(StreamTables tables) {
+        this.tables = tables;
+        this.byName = tables.latest().stream()
+                .sorted(Comparator.comparing(TableVersion::isDropped)
+                        .thenComparing(TableVersion::number, Comparator.reverseOrder()))
+                .collect(Collectors.groupingBy(version -> version.name().text(), TreeMap::new, Collectors.toList()));
+    }
+
+    /** Returns the newest version for each name that follows {@code after} and contains the text, in the order of the names. */
+    public Stream<TableVersion> newest(String after, String text) {
+        String wanted = text.toLowerCase(Locale.ROOT);
+        return byName.tailMap(after, false).entrySet().stream()
+                .filter(table -> table.getKey().toLowerCase(Locale.ROOT).contains(wanted))
+                .map(table -> table.getValue().get(0));
+    }
+
+    /** Returns the newest version of the table that has or had this name, which may lack its schema. Throws {@link Refused}. */
+    public TableVersion find(String text) {
+        TableName exact = parse(text);
+        Predicate<TableVersion> isExact = version -> version.name().equals(exact);
+        Predicate<TableVersion> hasName =
+                isExact.or(version -> version.name().table().equals(text));
+        Predicate<TableVersion> hadName =
+                version -> tables.history(version.tableId()).stream().anyMatch(hasName);
+        for (Predicate<TableVersion> fits : List.of(isExact, hasName, hadName)) {
+            List<TableVersion> found =
+                    newest("", "").filter(fits).limit(MAX_SUGGESTIONS).toList();
+            if (found.size() == 1) {
+                return found.get(0);
+            }
+            if (!found.isEmpty()) {
+                throw new Refused(
+                        ErrorCode.INVALID_REQUEST,
+                        "'" + Excerpt.of(text) + "' can mean several tables, such as "
+                                + found.stream()
+                                        .map(version -> version.name().text())
+                                        .collect(Collectors.joining(", ")));
+            }
+        }
+        throw new Refused(
+                ErrorCode.NOT_FOUND,
+                "the stream has no version of a table '" + Excerpt.of(text) + "'"
+                        + DidYouMean.nearest(
+                                        Excerpt.of(exact.table()),
+                                        tables.latest(),
+                                        version -> version.name().table())
+                                .map(version ->
+                                        "; did you mean " + version.name().text() + "?")
+                                .orElse(""));
+    }
+
+    private static TableName parse(String text) {
+        try {
+            return TableName.parseOrPublic(text);
+        } catch (IllegalArgumentException e) {
+            throw new Refused(
+                    ErrorCode.INVALID_REQUEST, "expected " + TableName.RULE + ", but got '" + Excerpt.of(text) + "'");
+        }
+    }
+
+    /** Returns the versions of all tables whose last name this is, the newest first. */
+    public Stream<TableVersion> versions(TableName name) {
+        return byName.getOrDefault(name.text(), List.of()).stream()
+                .flatMap(table -> tables.history(table.tableId()).stream())
+                .sorted(Comparator.comparingInt(TableVersion::number).reversed());
+    }
+
+    public StreamTables.Stored stored(TableVersion version) {
+        return tables.stored(version.number()).orElseThrow();
+    }
+
+    /** Returns how the version differs from the stored one before it. */
+    public List<TableChange> changes(TableVersion version) {
+        List<TableChange> ofFirst = version.replaces().isEmpty()
+                ? List.of()
+                : List.of(new TableChange(
+                        TableChange.Kind.TABLE_REPLACED, "", "", version.name().text()));
+        return tables.previous(version)
+                .map(before -> TableChange.between(before, version))
+                .orElse(ofFirst);
+    }
+
+    /** Returns the names of the earlier columns that this one may be, because Postgres left that open. */
+    public List<String> doubts(TableVersion version, TableColumn column) {
+        return column.mayBe().stream()
+                .flatMap(id -> tables.history(version.tableId()).stream()
+                        .filter(earlier -> earlier.number() < version.number())
+                        .flatMap(earlier -> earlier.column(id).stream()))
+                .map(TableColumn::name)
+                .distinct()
+                .toList();
+    }
+}

@@ -1,0 +1,176 @@
+package dev.penstock.broker.features.tables;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.penstock.broker.cli.CliRun;
+import dev.penstock.broker.protocols.sqs.QueueCluster;
+import dev.penstock.client.Event;
+import dev.penstock.client.PenstockClient;
+import dev.penstock.storage.model.TableName;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The commands {@code tables} and {@code types} against real nodes and a real Postgres. */
+@Tag("slow")
+class TablesIT {
+
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final String TOKEN = "ADMIN." + QueueCluster.SECRET;
+
+    private static QueueCluster cluster;
+    private static int follower;
+    private static PenstockClient client;
+
+    @TempDir
+    Path home;
+
+    @BeforeAll
+    static void start() throws Exception {
+        cluster = new QueueCluster();
+        follower = (cluster.leader() + 1) % 3;
+        client = new PenstockClient(cluster.uri(follower, ""), TOKEN);
+    }
+
+    @AfterAll
+    static void stop() throws IOException {
+        cluster.close();
+    }
+
+    private CliRun run(String... arguments) {
+        Stream<String> connection = Stream.of("--url", cluster.uri(follower, "").toString(), "--token", TOKEN);
+        return CliRun.of(home, Stream.concat(Stream.of(arguments), connection).toArray(String[]::new));
+    }
+
+    private String output(String... arguments) {
+        CliRun run = run(arguments);
+        assertThat(run.exitCode()).as(run.err()).isZero();
+        return run.out();
+    }
+
+    private static void publish(String table, String columns) throws Exception {
+        cluster.sql("create table " + table + " (" + columns + "); alter publication penstock add table " + table);
+    }
+
+    private static List<Event> events(String table, int count) {
+        return await().atMost(TIMEOUT)
+                .until(
+                        () -> client.events("main", null, 1_000, Duration.ZERO).events().stream()
+                                .filter(event -> event.table().equals(table))
+                                .toList(),
+                        events -> events.size() == count);
+    }
+
+    private URLClassLoader compileRecords() throws IOException {
+        Path file = Files.writeString(home.resolve("Tables.java"), output("types", "--java", "--package", "my.shop"));
+        ByteArrayOutputStream errors = new ByteArrayOutputStream();
+        int status = ToolProvider.getSystemJavaCompiler()
+                .run(
+                        null,
+                        errors,
+                        errors,
+                        "-proc:none",
+                        "-encoding",
+                        "US-ASCII",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        "-d",
+                        home.toString(),
+                        file.toString());
+        assertThat(status).as(errors.toString(StandardCharsets.UTF_8)).isZero();
+        return new URLClassLoader(new URL[] {home.toUri().toURL()}, getClass().getClassLoader());
+    }
+
+    private static Class<? extends Record> record(ClassLoader loader, String name) throws ClassNotFoundException {
+        return loader.loadClass("my.shop.Tables$" + name).asSubclass(Record.class);
+    }
+
+    @Test
+    void shouldWriteRecordsThatTakeEveryEventOfTheirTable() throws Exception {
+        cluster.sql(
+                "create type mood as enum ('ok'); create type spot as (x int, at date); create domain price as numeric(7,2)");
+        publish("order_lines", """
+                shop text, id bigint, total price not null, made_at timestamptz, u uuid, f real, mood mood, spot spot, grid int[][],
+                doc jsonb, raw bytea, span interval, note text, primary key (shop, id) include (f)""");
+        cluster.sql(
+                "alter table order_lines alter note set storage external",
+                """
+                insert into order_lines values ('a', 9007199254740993, 19.9, '2026-01-02 03:04:05+00', gen_random_uuid(), 0.1, 'ok',
+                    '(1,2026-01-02)', '{{1,2},{3,NULL}}', '{"a":1}', '\\xff', '1 day', repeat('x', 9000))""",
+                "update order_lines set total = 1",
+                "delete from order_lines",
+                "insert into order_lines values ('b', 2, 0)");
+        List<Event> events = events("order_lines", 4);
+
+        try (URLClassLoader loader = compileRecords()) {
+            Class<? extends Record> line = record(loader, "OrderLines");
+            assertThat(events.get(0).row(line).toString())
+                    .contains(
+                            "id=9007199254740993, total=19.90, madeAt=Optional[2026-01-02T03:04:05Z]",
+                            "Spot[x=Optional[1], at=Optional[2026-01-02]]",
+                            "[[1, 2], [3, null]]");
+            assertThat(events.get(1).row(line).toString()).contains("note=Column[isPresent=false");
+            assertThat(events.get(2).key(record(loader, "OrderLines$Key")).toString())
+                    .isEqualTo("Key[shop=a, id=9007199254740993]");
+            assertThat(events.get(3).row(line).toString()).contains("madeAt=Optional.empty");
+        }
+    }
+
+    @Test
+    void shouldWriteRecordsForAnyNamesAndAnyNumberOfColumns() throws Exception {
+        List<String> names =
+                List.of("class", "to_string", "a_b", "aB", "1st", "line_2", "\u540d", "x\"\\u000a\n*/", "TABLE");
+        publish(
+                "list",
+                names.stream()
+                        .map(name -> TableName.quoted(name) + " int not null")
+                        .collect(Collectors.joining(", ")));
+        publish(
+                "tables",
+                IntStream.range(0, 300)
+                        .mapToObj(i -> "c" + i + " bigint not null default " + i)
+                        .collect(Collectors.joining(", ")));
+        publish("\"Tables\"", "id int primary key");
+        cluster.sql("insert into list values (1, 2, 3, 4, 5, 6, 7, 8, 9)", "insert into tables default values");
+
+        try (URLClassLoader loader = compileRecords()) {
+            assertThat(events("list", 1).get(0).row(record(loader, "ListRow")).toString())
+                    .isEqualTo(
+                            "ListRow[classValue=1, toStringValue=2, aB=3, aB2=4, column1st=5, line2=6, column=7, xU000a=8, table=9]");
+            assertThat(events("tables", 1)
+                            .get(0)
+                            .row(record(loader, "TablesRow2Part3"))
+                            .toString())
+                    .endsWith("c299=299]");
+        }
+    }
+
+    @Test
+    void shouldWriteTypeScriptWithTheNumbersOfTheSourceBeforeATableHasEvents() throws Exception {
+        publish("fresh", "id bigint primary key");
+
+        assertThat(output("types", "--typescript")).containsIgnoringWhitespaces("'public.fresh': { id: number; };");
+        assertThat(List.of(
+                        run("types"),
+                        run("types", "--java", "--package", "my.class"),
+                        run("types", "--java", "--stream", "none")))
+                .map(CliRun::exitCode)
+                .containsExactly(2, 2, 3);
+    }
+}
