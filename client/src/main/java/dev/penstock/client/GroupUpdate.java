@@ -1,6 +1,7 @@
 package dev.penstock.client;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -85,7 +86,8 @@ public final class GroupUpdate {
         return new GroupUpdate(copy);
     }
 
-    Map<String, Object> toJson() {
-        return members;
+    /** Returns the members of the request, which the updates of sinks and webhooks take too. */
+    public Map<String, Object> toJson() {
+        return Collections.unmodifiableMap(members);
     }
 }

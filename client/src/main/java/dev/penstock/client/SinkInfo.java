@@ -80,6 +80,11 @@ public record SinkInfo(@JsonValue ObjectNode json) {
         return json.path("warnings").valueStream().map(JsonNode::asText).toList();
     }
 
+    /** The signing secret of a webhook, in the response that creates it; else empty. */
+    public String secret() {
+        return json.path("secret").asText("");
+    }
+
     @Override
     public String toString() {
         return Json.text(json);

@@ -1,13 +1,15 @@
 package dev.penstock.client;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sinks of a cluster: groups whose messages it writes to Kafka, Postgres or a search engine. Settings are given by their
+ * Sinks of a cluster: groups whose messages it writes to other systems, webhooks among them. Settings are given by their
  * names in the HTTP API, with values that Jackson can write. Thread-safe.
  */
 public final class Sinks {
@@ -37,13 +39,13 @@ public final class Sinks {
     }
 
     /**
-     * Creates a sink without testing its destination. Returns an existing one with the same settings.
+     * Creates a sink without testing its destination. Returns an existing one with the same settings, unless it is a webhook.
      *
      * @param group name, start, filter and the other settings of a group; it is ordered by key unless it says otherwise
      * @param type such as {@code kafka} or {@code postgres}
      */
     public SinkInfo create(GroupSpec group, String type, Map<String, ?> settings) {
-        return requests.call("POST", PATH, body(group, type, settings), true, SinkInfo.class);
+        return requests.call("POST", PATH, body(group, type, settings), !type.equals("webhook"), SinkInfo.class);
     }
 
     /** Tests the destination of a sink that is not saved. */
@@ -60,6 +62,11 @@ public final class Sinks {
         return requests.call("POST", path(sink, "/test"), Json.write(changes), LONGEST_TEST, true, Tested.class);
     }
 
+    public List<SinkInfo> listWithWebhooks() {
+        return requests.list(PATH + "?all=true", "sinks", SinkInfo.class);
+    }
+
+    /** Returns the sinks of all types but {@code webhook}. */
     public List<SinkInfo> list() {
         return requests.list(PATH, "sinks", SinkInfo.class);
     }
@@ -80,6 +87,29 @@ public final class Sinks {
     /** Resumes a sink that is paused or disabled, and sends the events that wait for a retry at once. */
     public SinkInfo resume(String sink) {
         return post(sink, "/resume", true);
+    }
+
+    /**
+     * Returns the last batches that the present leader has sent, newest first.
+     *
+     * @param event the id or offset of an event that they must have; null for all
+     */
+    public List<Webhooks.Attempt> attempts(String sink, @Nullable String event) {
+        return Webhooks.attempts(requests, path(sink, "/attempts"), event);
+    }
+
+    /**
+     * Sends the events that wait after a failed attempt at once, and returns their number.
+     *
+     * @param offset of the only event to send; empty for all
+     */
+    public long retryNow(String sink, OptionalLong offset) {
+        return Retried.request(requests, path(sink, "/retry-now"), offset);
+    }
+
+    /** Redrives all dead letters since a time, and returns their number. */
+    public long recover(String sink, Instant since) {
+        return Webhooks.recover(requests, path(sink, "/recover"), since);
     }
 
     /** Ends the alert about a gap that has reached the sink. The client does not repeat this request. */

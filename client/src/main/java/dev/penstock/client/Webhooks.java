@@ -67,7 +67,8 @@ public final class Webhooks {
             return toJson().isEmpty();
         }
 
-        Map<String, @Nullable Object> toJson() {
+        /** Returns the given settings by their names in the HTTP API. */
+        public Map<String, @Nullable Object> toJson() {
             Map<String, @Nullable Object> members = new LinkedHashMap<>();
             members.put("url", url);
             members.put("method", method);
@@ -144,7 +145,7 @@ public final class Webhooks {
     }
 
     /**
-     * Request to an endpoint.
+     * A request to an endpoint, or a batch of another sink, which has no status, body or headers.
      *
      * @param events ids of its events
      * @param deliveryCount deliveries of the first event, including this one
@@ -219,7 +220,7 @@ public final class Webhooks {
         return update(webhook, changed, Map.of());
     }
 
-    /** @param further members by their names in the HTTP API, such as {@code path} and {@code event_headers} */
+    /** @param further members by their names in the HTTP API, such as {@code path} and {@code filter} */
     public WebhookInfo update(String webhook, Settings changed, Map<String, ?> further) {
         Map<String, @Nullable Object> body = new LinkedHashMap<>(changed.toJson());
         body.putAll(further);
@@ -256,7 +257,12 @@ public final class Webhooks {
 
     /** Sends a test event to an endpoint that is not saved. Its signature has a secret that nobody else knows. */
     public Tested testEndpoint(Settings endpoint) {
-        return requests.call("POST", PATH + "/test", Json.write(endpoint.toJson()), LONGEST_TEST, false, Tested.class);
+        return testEndpoint(endpoint.toJson());
+    }
+
+    /** @param settings by their names in the HTTP API */
+    public Tested testEndpoint(Map<String, ? extends @Nullable Object> settings) {
+        return requests.call("POST", PATH + "/test", Json.write(settings), LONGEST_TEST, false, Tested.class);
     }
 
     /**
@@ -265,9 +271,12 @@ public final class Webhooks {
      * @param event id of an event; null = all
      */
     public List<Attempt> attempts(String webhook, @Nullable String event) {
+        return attempts(requests, path(webhook, "/attempts"), event);
+    }
+
+    static List<Attempt> attempts(Requests requests, String path, @Nullable String event) {
         String query = event == null ? "" : "?event=" + Requests.encoded(event);
-        return requests.call("GET", path(webhook, "/attempts" + query), null, true, Attempts.class)
-                .attempts();
+        return requests.call("GET", path + query, null, true, Attempts.class).attempts();
     }
 
     /**
@@ -281,11 +290,14 @@ public final class Webhooks {
 
     /** Redrives all dead letters since a time, and returns their number. */
     public long recover(String webhook, Instant since) {
+        return recover(requests, path(webhook, "/recover"), since);
+    }
+
+    static long recover(Requests requests, String path, Instant since) {
         long redriven = 0;
         Map<String, Object> body = new LinkedHashMap<>(Map.of("since", since.toString()));
         while (true) {
-            Recovered recovered =
-                    requests.call("POST", path(webhook, "/recover"), Json.write(body), false, Recovered.class);
+            Recovered recovered = requests.call("POST", path, Json.write(body), false, Recovered.class);
             redriven += recovered.redriven();
             if (recovered.next() == null) {
                 return redriven;

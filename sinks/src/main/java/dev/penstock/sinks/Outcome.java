@@ -1,13 +1,27 @@
 package dev.penstock.sinks;
 
+import java.util.Map;
+import java.util.Optional;
+
 /**
  * What became of one event at the destination.
  *
  * @param reason is shown to users, so it must contain neither secrets nor values of rows
  * @param counts whether the event has used up one of its {@code max_deliveries}
  * @param retryAfterMillis how long the destination asks to be left alone, or 0
+ * @param response is shown with the attempt or the test, for a sink that sends each batch as one HTTP request
  */
-public record Outcome(Fault fault, String reason, boolean counts, long retryAfterMillis) {
+public record Outcome(Fault fault, String reason, boolean counts, long retryAfterMillis, Optional<Response> response) {
+
+    /**
+     * What came of an HTTP request. Only keys with the scope admin see the headers and the body.
+     *
+     * @param status 0 if the head of a response did not arrive
+     * @param failure why there is no response, or why its body could not be read; or empty
+     * @param headers the header fields that explain the response
+     * @param body the beginning of the body
+     */
+    public record Response(int status, String failure, long millis, Map<String, String> headers, String body) {}
 
     /** Says whose fault a failure is. The gravest fault of a batch, which is the last one here, sets the sink's pace. */
     public enum Fault {
@@ -23,6 +37,10 @@ public record Outcome(Fault fault, String reason, boolean counts, long retryAfte
     }
 
     public static final Outcome ACCEPTED = new Outcome(Fault.NONE, "", false, 0);
+
+    public Outcome(Fault fault, String reason, boolean counts, long retryAfterMillis) {
+        this(fault, reason, counts, retryAfterMillis, Optional.empty());
+    }
 
     /** The destination works, but refuses this event. It becomes a dead letter when its deliveries are used up. */
     public static Outcome rejected(String reason) {
@@ -56,5 +74,9 @@ public record Outcome(Fault fault, String reason, boolean counts, long retryAfte
 
     public boolean isAccepted() {
         return fault == Fault.NONE;
+    }
+
+    public Outcome with(Response got) {
+        return new Outcome(fault, reason, counts, retryAfterMillis, Optional.of(got));
     }
 }

@@ -53,7 +53,7 @@ public abstract class SinkContract {
         events.insert("orders", "\"\\\"'; \\n Zo\u00eb\"");
 
         assertThat(send(this::newSink, 0, 100)).hasSize(100).allMatch(Outcome::isAccepted);
-        assertThat(send(this::newSink, 100, 1)).containsExactly(Outcome.ACCEPTED);
+        assertThat(send(this::newSink, 100, 1)).hasSize(1).allMatch(Outcome::isAccepted);
 
         assertThat(storedOffsets()).isEqualTo(LongStream.range(0, 101).boxed().toList());
     }
@@ -65,7 +65,7 @@ public abstract class SinkContract {
         calls.close();
         term++;
 
-        assertThat(send(this::newSink, 1, 2)).containsExactly(Outcome.ACCEPTED, Outcome.ACCEPTED);
+        assertThat(send(this::newSink, 1, 2)).hasSize(2).allMatch(Outcome::isAccepted);
 
         assertThat(storedOffsets()).startsWith(0L, 1L).endsWith(2L);
     }
@@ -82,7 +82,7 @@ public abstract class SinkContract {
         });
         setReachable(true);
 
-        assertThat(send(this::newSink, 1, 2)).containsExactly(Outcome.ACCEPTED, Outcome.ACCEPTED);
+        assertThat(send(this::newSink, 1, 2)).hasSize(2).allMatch(Outcome::isAccepted);
         assertThat(storedOffsets()).containsExactly(0L, 1L, 2L);
     }
 
@@ -105,10 +105,10 @@ public abstract class SinkContract {
         send(this::newSink, 0, 1);
         Sink checked = newSink();
 
-        assertThat(checked.check().join()).isEqualTo(Outcome.ACCEPTED);
+        assertThat(checked.check().join()).matches(Outcome::isAccepted);
         checked.close();
 
-        assertThat(send(this::newSink, 1, 1)).containsExactly(Outcome.ACCEPTED);
+        assertThat(send(this::newSink, 1, 1)).hasSize(1).allMatch(Outcome::isAccepted);
         assertThat(storedOffsets()).containsExactly(0L, 1L);
     }
 }

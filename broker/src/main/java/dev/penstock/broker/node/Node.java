@@ -237,8 +237,8 @@ public final class Node implements AutoCloseable {
                 config.cluster().id(),
                 new DiskShareInputs(config.cluster().diskSharePercent(), formedAtLevel, disks::smallestDiskBytes));
         open.add("leader tasks", services.tasks);
-        services.webhooks.task().start();
-        open.add("webhooks", services.webhooks.task());
+        services.sinks.task().start();
+        open.add("sinks", services.sinks.task());
         open.add("backups", services.backups).start(started);
         HistoryCopy copy = new HistoryCopy(
                 services.sampler.history(),
@@ -252,7 +252,7 @@ public final class Node implements AutoCloseable {
         Handover handover = new Handover(
                 started,
                 services.groups,
-                services.webhooks.task(),
+                services.sinks.task(),
                 config.timeouts().shutdownMillis() / 5);
         // Closed before Raft, which hands the leadership over.
         open.add("the leader's own leases", () -> handover.prepare().get());

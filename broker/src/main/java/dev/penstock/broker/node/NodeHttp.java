@@ -7,6 +7,7 @@ import dev.penstock.broker.engine.events.EventSearch;
 import dev.penstock.broker.engine.settings.SettingCodec;
 import dev.penstock.broker.features.backups.api.BackupRoutes;
 import dev.penstock.broker.features.console.ConsoleRoutes;
+import dev.penstock.broker.features.destinations.api.SinkApi;
 import dev.penstock.broker.features.destinations.api.SinkRoutes;
 import dev.penstock.broker.features.destinations.api.WebhookRoutes;
 import dev.penstock.broker.features.groups.GroupService;
@@ -199,10 +200,10 @@ final class NodeHttp implements AutoCloseable {
         ClusterKeyUses uses = new ClusterKeyUses(
                 services.keyRing.uses(), services.ports, network.peers()::others, network.client(), network.handlers());
         routes.addAll(new KeyApi(services.keys, NodeSettings.keys(config), uses, readers).routes());
-        routes.addAll(WebhookRoutes.of(
-                groups, services.backfills, services.webhooks.service(), services.webhooks.sinks(), readers, stream));
-        routes.addAll(SinkRoutes.of(
-                groups, services.backfills, services.sinks.service(), services.sinks.stored(), readers, stream));
+        SinkApi sinks = new SinkApi(
+                groups, services.backfills, services.sinks.service(), services.sinks.stored(), readers, stream);
+        routes.addAll(new WebhookRoutes(sinks).routes());
+        routes.addAll(new SinkRoutes(sinks).routes());
         routes.addAll(resourceSections(config, services, stream).routes(services.audit));
         SqsDefaults sqs = new SqsDefaults(
                 config.sqs().account(), config.sqs().region(), config.limits().purgeIntervalMillis(), stream);
@@ -223,7 +224,6 @@ final class NodeHttp implements AutoCloseable {
                 services.retention,
                 services.groups,
                 services.backfills,
-                services.webhooks.service(),
                 services.sinks.service(),
                 services.keys,
                 NodeSettings.masterKey(config),

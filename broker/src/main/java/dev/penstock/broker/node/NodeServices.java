@@ -91,7 +91,7 @@ final class NodeServices {
     final GroupService groups;
     final Sampler sampler;
     final NodeSinks sinks;
-    final NodeWebhooks webhooks;
+
     final SendService sending;
     final UnreachableSources unreachableSources = new UnreachableSources(OwnStatus::nowMillis);
     private final NodeSamples samples;
@@ -133,10 +133,16 @@ final class NodeServices {
         metrics.countWith(groups.activities()::counts, sampler::tables);
         metrics.countWith(groups.delivery().policyCounts());
         metrics.watchBackups(backups::status);
-        var endpoints = open.add("endpoint connections", NodeWebhooks.openClient(config, network.loops()));
-        sinks = NodeSinks.open(config, ports, groups, endpoints, sources, logins, metrics.sinks());
-        webhooks = NodeWebhooks.open(
-                config, ports, groups, masterKey, network, metrics.webhooks(), sinks.stored(), endpoints);
+        var endpoints = open.add("endpoint connections", NodeSinks.openClient(config, network.loops()));
+        sinks = NodeSinks.open(
+                config,
+                ports,
+                groups,
+                endpoints,
+                sources,
+                logins,
+                metrics,
+                network.counters().responseMemory());
         status = open.add("status", openStatus(config, disk, network));
         report = open.add("alerts", new NodeReport(config, ports, network.peers(), status));
         upgrade = new UpgradeTask(
@@ -170,12 +176,8 @@ final class NodeServices {
 
     private OwnStatus openStatus(NodeConfig config, DiskGuard disk, NodeNetwork network) {
         StateSurveyor.LeaderKnowledge leader = new StateSurveyor.LeaderKnowledge(
-                backfills::missing,
-                groups::filterFailures,
-                webhooks.sinks()::attempts,
-                webhooks.service()::isUnreadable,
-                sinks.stored()::seen,
-                backfills::wait);
+                backfills::missing, groups::filterFailures, sinks.stored()::seen, backfills::wait);
+
         StateSurveyor surveyor = new StateSurveyor(ports, leader, Clock.systemUTC(), OwnStatus::nowMillis);
         return new OwnStatus(
                 config,

@@ -5,24 +5,33 @@ import dev.penstock.broker.base.config.DatabaseUrl;
 import dev.penstock.broker.base.config.NodeConfig;
 import dev.penstock.broker.base.httpclient.AddressRule;
 import dev.penstock.broker.base.httpclient.EndpointClient;
+import dev.penstock.broker.base.httpclient.EndpointProxy;
+import dev.penstock.broker.base.httpclient.HttpEndpointClient;
+import dev.penstock.broker.base.net.EventLoops;
 import dev.penstock.broker.base.ports.CommandExecutor;
+import dev.penstock.broker.engine.events.ResponseMemory;
 import dev.penstock.broker.engine.settings.SettingCodec;
+import dev.penstock.broker.engine.sinks.SinkParts;
+import dev.penstock.broker.engine.sinks.SinkTask;
 import dev.penstock.broker.features.destinations.SinkDestinations;
-import dev.penstock.broker.features.destinations.SinkObserver;
 import dev.penstock.broker.features.destinations.SinkService;
 import dev.penstock.broker.features.destinations.SinkTypes;
 import dev.penstock.broker.features.destinations.StoredSinks;
 import dev.penstock.broker.features.destinations.types.SinkPorts;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.features.sources.ClusterSources;
+import dev.penstock.broker.node.metrics.NodeMetrics;
+import dev.penstock.broker.raft.disk.StartRefused;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.Reply;
+import java.io.IOException;
 import java.time.Clock;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
 
-/** Wires the sinks other than webhooks. The task of {@link NodeWebhooks} runs both. */
-record NodeSinks(SinkService service, StoredSinks stored) {
+/** Wires the sinks: their service, and the leader task that sends. */
+record NodeSinks(SinkService service, StoredSinks stored, SinkTask task) {
 
     static NodeSinks open(
             NodeConfig config,
@@ -31,7 +40,8 @@ record NodeSinks(SinkService service, StoredSinks stored) {
             EndpointClient client,
             ClusterSources sources,
             RdsLogins logins,
-            SinkObserver observer) {
+            NodeMetrics metrics,
+            ResponseMemory memory) {
         AddressRule rule = AddressRule.allowing(config.allowedNetworks());
         SinkPorts sinkPorts = new SinkPorts(
                 rule::allows,
@@ -44,10 +54,33 @@ record NodeSinks(SinkService service, StoredSinks stored) {
         SettingCodec codec = new SettingCodec(ports::hasFeatureLevel, NodeSettings.masterKey(config));
         SinkService service = new SinkService(
                 groups,
-                ports,
                 new SinkDestinations(
                         SinkTypes.ALL, sinkPorts, codec, config.cluster().id()));
-        return new NodeSinks(service, new StoredSinks(service, ports, observer, Clock.systemUTC()));
+        StoredSinks stored = new StoredSinks(service, metrics.sinks(), metrics.webhooks());
+        SinkParts parts = new SinkParts(
+                groups.delivery(),
+                ports,
+                config.webhooks().disableAfterMillis(),
+                Clock.systemUTC(),
+                () -> ThreadLocalRandom.current().nextDouble(),
+                SinkTask.newThread("penstock-sinks"),
+                group -> SinkTask.newThread("penstock-sink-" + group));
+        return new NodeSinks(
+                service,
+                stored,
+                new SinkTask(parts, ports, stored, memory, config.limits().webhookConnections()));
+    }
+
+    static HttpEndpointClient openClient(NodeConfig config, EventLoops loops) throws StartRefused {
+        AddressRule rule = AddressRule.allowing(config.allowedNetworks());
+        EndpointProxy proxy = EndpointProxy.parse(
+                config.webhooks().proxy().map(url -> url.reveal().strip()).orElse(EndpointProxy.NONE));
+        try {
+            return HttpEndpointClient.open(loops, rule, config.webhooks().authoritiesFile(), proxy);
+        } catch (IOException e) {
+            throw new StartRefused(
+                    StartRefused.Reason.TLS, "The file of webhooks.ca_file is of no use: " + e.getMessage() + ".", e);
+        }
     }
 
     /** A sweep of no rows changes nothing, and is applied only if this node gets it committed in that term. */

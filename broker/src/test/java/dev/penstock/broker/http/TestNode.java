@@ -17,10 +17,10 @@ import dev.penstock.broker.features.backups.api.BackupRoutes;
 import dev.penstock.broker.features.console.ConsoleRoutes;
 import dev.penstock.broker.features.destinations.ServedSinks;
 import dev.penstock.broker.features.destinations.SinkTypes;
+import dev.penstock.broker.features.destinations.api.SinkApi;
 import dev.penstock.broker.features.destinations.api.SinkRoutes;
 import dev.penstock.broker.features.destinations.api.WebhookRoutes;
 import dev.penstock.broker.features.destinations.webhook.ServedWebhooks;
-import dev.penstock.broker.features.destinations.webhook.WebhookService;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.features.groups.api.FollowerReads;
 import dev.penstock.broker.features.groups.api.GroupCache;
@@ -322,7 +322,8 @@ public final class TestNode implements AutoCloseable {
                         new ClusterKeyUses(ring.uses(), keyLog, () -> peers, peerClient, peerHandlers),
                         readers)
                 .routes());
-        routes.addAll(WebhookRoutes.of(webhooks.groups, backfills, webhooks.service, webhooks.sinks, readers, main));
+        SinkApi running = new SinkApi(webhooks.groups, backfills, webhooks.service, webhooks.sinks, readers, main);
+        routes.addAll(new WebhookRoutes(running).routes());
         ServedSinks sinks = new ServedSinks(service, stored, masterKey, groups.sinkTypes);
         routes.addAll(new ResourceSections(
                         stored,
@@ -330,14 +331,17 @@ public final class TestNode implements AutoCloseable {
                         ports.retention(),
                         service,
                         backfills,
-                        new WebhookService(service, stored, masterKey, clock, "demo"),
                         sinks.service,
                         keys,
                         masterKey,
                         main,
                         () -> 1)
                 .routes(trail));
-        routes.addAll(SinkRoutes.of(service, backfills, sinks.service, sinks.stored, readers, main));
+        routes.addAll(new SinkRoutes(
+                        groups.runsSinks
+                                ? running
+                                : new SinkApi(service, backfills, sinks.service, sinks.stored, readers, main))
+                .routes());
         routes.addAll(SqsRoutes.of(
                 service, groupCache, readers, responses, groups.sending::send, SqsDefaults.defaults(main)));
         routes.addAll(SequinRoutes.of(service, responses, stream -> Optional.of("db.internal")));

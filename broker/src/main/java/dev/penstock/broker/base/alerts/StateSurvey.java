@@ -55,7 +55,6 @@ public record StateSurvey(
      * @param missing tables and columns that the group needs and its source does not publish
      * @param filterFailures events on which its filter failed within the last seconds
      * @param waits whether it has not got past an event that is older than {@link #WAITING_MILLIS}
-     * @param endpoint empty unless the group is a webhook's
      * @param sink empty unless the group is a sink's
      */
     public record Group(
@@ -67,7 +66,7 @@ public record StateSurvey(
             List<String> missing,
             long filterFailures,
             boolean waits,
-            Optional<Endpoint> endpoint,
+
             Optional<Sink> sink) {
 
         public Group {
@@ -80,31 +79,19 @@ public record StateSurvey(
                     || !missing.isEmpty()
                     || filterFailures > 0
                     || waits
-                    || sink.filter(Sink::hasSomethingToReport).isPresent()
-                    || endpoint.filter(one ->
-                                    !one.disabled().isEmpty() || !one.failure().isEmpty())
-                            .isPresent();
+                    || sink.filter(Sink::hasSomethingToReport).isPresent();
         }
 
         public Subject subject() {
-            if (sink.isPresent()) {
-                return new Subject(Subject.Kind.SINK, name);
-            }
-            return new Subject(endpoint.isPresent() ? Subject.Kind.WEBHOOK : Subject.Kind.GROUP, name);
+            return new Subject(
+                    sink.map(one -> one.isWebhook ? Subject.Kind.WEBHOOK : Subject.Kind.SINK)
+                            .orElse(Subject.Kind.GROUP),
+                    name);
         }
     }
 
     /**
-     * The texts have no address and nothing of a response's body, because keys without {@code admin} read them.
-     *
-     * @param disabled why the cluster has disabled the webhook; empty if it has not
-     * @param failure why its messages are not delivered now; empty if they are
-     * @param sinceWallMillis since when it is disabled, or fails; 0 if that is unknown
-     */
-    public record Endpoint(String disabled, String failure, long sinceWallMillis) {}
-
-    /**
-     * The texts have neither secrets nor values of rows.
+     * The texts have neither secrets nor values of rows. Those of a webhook have no words of its endpoint either.
      *
      * @param disabled why the cluster has disabled the sink; empty if it has not
      * @param failure why its messages are not delivered now; empty if they are
@@ -113,6 +100,7 @@ public record StateSurvey(
      * @param stale why its copies may differ from their sources after a migration; empty if nothing is known
      */
     public record Sink(
+            boolean isWebhook,
             String disabled,
             String failure,
             long sinceWallMillis,

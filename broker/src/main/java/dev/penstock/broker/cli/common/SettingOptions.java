@@ -12,7 +12,6 @@ import dev.penstock.broker.engine.settings.SinkSettings;
 import dev.penstock.broker.engine.settings.ValueType;
 import dev.penstock.broker.features.destinations.SinkTypes;
 import dev.penstock.broker.features.destinations.types.SinkType;
-import dev.penstock.broker.features.destinations.webhook.RouteSettings;
 import dev.penstock.client.GroupUpdate;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -58,34 +57,28 @@ public final class SettingOptions {
         }
     }
 
-    public static SettingOptions ofSink(SinkType type) {
-        return new SettingOptions(
-                Stream.concat(type.settings().stream(), SinkSettings.SHARED.stream())
-                        .toList(),
-                " Default: ");
+    public static SettingOptions ofSink(Stream<Setting<?>> settings) {
+        return new SettingOptions(settings.toList(), " Default: ");
     }
 
     /** Returns the options of all types of sinks. Settings of several types that have one name share an option. */
     public static SettingOptions ofAnySink() {
-        Map<String, Setting<?>> byName = new LinkedHashMap<>();
-        SinkSettings.SHARED.forEach(setting -> byName.put(setting.name(), setting));
-        SinkTypes.ALL.forEach(type -> type.settings().forEach(setting -> byName.putIfAbsent(setting.name(), setting)));
-        return new SettingOptions(List.copyOf(byName.values()), setting -> {
+        Map<String, Setting<?>> byOption = new LinkedHashMap<>();
+        SinkSettings.SHARED.forEach(setting -> byOption.put(setting.option(), setting));
+        SinkTypes.ALL.forEach(
+                type -> type.settings().forEach(setting -> byOption.putIfAbsent(setting.option(), setting)));
+        return new SettingOptions(List.copyOf(byOption.values()), setting -> {
             String types = SinkTypes.ALL.stream()
-                    .filter(type ->
-                            type.settings().stream().anyMatch(one -> one.name().equals(setting.name())))
+                    .filter(type -> type.settings().stream()
+                            .anyMatch(one -> one.option().equals(setting.option())))
                     .map(SinkType::name)
                     .collect(Collectors.joining(", "));
-            return types.isEmpty() ? setting.description() : "For " + types + ".";
+            return SinkSettings.SHARED.contains(setting) ? setting.description() : "For " + types + ".";
         });
     }
 
     public static SettingOptions ofGroup(List<Setting<?>> settings) {
         return new SettingOptions(settings, " Default of a new group: ");
-    }
-
-    public static SettingOptions ofWebhook() {
-        return new SettingOptions(RouteSettings.ALL, " Default of a new webhook: ");
     }
 
     public static SettingOptions ofSource() {

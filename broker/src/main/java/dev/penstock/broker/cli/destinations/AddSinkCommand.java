@@ -9,15 +9,16 @@ import dev.penstock.broker.cli.common.SettingOptions;
 import dev.penstock.broker.cli.groups.NewBackfillOptions;
 import dev.penstock.broker.cli.groups.NewGroupOptions;
 import dev.penstock.broker.cli.streams.TransformOptions;
-import dev.penstock.broker.engine.settings.SinkSettings;
 import dev.penstock.broker.features.destinations.SinkTypes;
 import dev.penstock.broker.features.destinations.types.SinkType;
+import dev.penstock.broker.features.destinations.webhook.EndpointSettings;
 import dev.penstock.client.GroupSpec;
 import dev.penstock.client.GroupUpdate;
 import dev.penstock.client.Sinks;
 import dev.penstock.client.Transform;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -72,12 +73,12 @@ final class AddSinkCommand extends ParentCommand {
         @Option(
                 names = "--ordering",
                 paramLabel = "none|key",
-                defaultValue = "key",
-                description = "key: write a change only after the earlier changes of its row. Default: key.")
-        private Ordering ordering = Ordering.key;
+                description =
+                        "key: write a change only after the earlier changes of its row. Default: key, but none for a webhook.")
+        private @Nullable Ordering ordering;
 
         @Mixin
-        private final SettingOptions groupSettings = SettingOptions.ofGroup(SinkSettings.OF_GROUP);
+        private final SettingOptions groupSettings;
 
         @Mixin
         private final TransformOptions transform = new TransformOptions.WithFormat();
@@ -96,13 +97,17 @@ final class AddSinkCommand extends ParentCommand {
 
         OfType(SinkType type) {
             this.type = type;
-            this.settings = SettingOptions.ofSink(type);
+            // The option --format is that of the transform, which has every format of a webhook too.
+            this.settings = SettingOptions.ofSink(
+                    type.allSettings().stream().filter(setting -> !setting.equals(EndpointSettings.FORMAT)));
+            this.groupSettings = SettingOptions.ofGroup(type.groupSettings());
         }
 
         @Override
         public Integer call() {
-            GroupUpdate ordered =
-                    transform.with(groupSettings, Transform::none).withSettings(Map.of("ordering", ordering.name()));
+            GroupUpdate ordered = transform
+                    .with(groupSettings, Transform::none)
+                    .withSettings(ordering == null ? Map.of() : Map.of("ordering", ordering.name()));
             GroupSpec group = newGroup.of(sink).with(ordered);
             // Standard input can be read only once.
             Map<String, Object> given = settings.given();
@@ -113,7 +118,7 @@ final class AddSinkCommand extends ParentCommand {
             if (!skipsTest) {
                 require(sinks.test(group, type.name(), given));
             }
-            SinksCommand.show(session, sinks.create(backfill.applyTo(group, session, consent), type.name(), given));
+            SinkTables.show(session, sinks.create(backfill.applyTo(group, session, consent), type.name(), given));
             return ExitCode.OK;
         }
 
@@ -121,7 +126,7 @@ final class AddSinkCommand extends ParentCommand {
             if (!tested.ok()) {
                 throw new CommandFailed(
                         ExitCode.FAILURE,
-                        SinksCommand.plain("the leader cannot use " + tested.destination() + ": " + tested.failure()),
+                        SinkTables.plain("the leader cannot use " + tested.destination() + ": " + tested.failure()),
                         "nothing was saved; to create the sink all the same, add --no-test");
             }
         }

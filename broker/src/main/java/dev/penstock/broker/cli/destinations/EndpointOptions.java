@@ -4,27 +4,26 @@ import dev.penstock.broker.base.config.Secret;
 import dev.penstock.broker.cli.common.CommandFailed;
 import dev.penstock.broker.cli.common.ExitCode;
 import dev.penstock.broker.cli.common.PasswordFile;
+import dev.penstock.broker.cli.common.SettingOptions;
+import dev.penstock.broker.features.destinations.SinkTypes;
 import dev.penstock.client.Webhooks;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Options for the endpoint of a webhook. */
+/** The options of {@code penstock webhooks} for an endpoint. A setting that has no option written here gets a generated one. */
 final class EndpointOptions {
 
-    /** Methods of HTTP. */
-    private enum Method {
-        POST,
-        PUT
-    }
+    private static final List<String> WRITTEN = List.of("url", "format", "headers", "proxy", "client_certificate");
 
-    @Option(names = "--method", paramLabel = "POST|PUT", description = "HTTP method. Default: POST.")
-    private @Nullable Method method;
+    @Mixin
+    final SettingOptions generated = SettingOptions.ofSink(
+            SinkTypes.WEBHOOK.allSettings().stream().filter(setting -> !WRITTEN.contains(setting.name())));
 
     @Option(
             names = "--format",
@@ -32,24 +31,6 @@ final class EndpointOptions {
             description =
                     "Format of the body. Default: native, the events as in the HTTP API. row, debezium and sequin are a part of the group's transform, which penstock groups update changes.")
     private @Nullable String format;
-
-    @Option(
-            names = "--timeout",
-            paramLabel = "DURATION",
-            description = "Time limit of a request, up to 1h. Default: 15s.")
-    private @Nullable Duration timeout;
-
-    @Option(
-            names = "--batch-size",
-            paramLabel = "N",
-            description = "Maximum number of events in a request, 1 to 100. Above 1 the body is an array. Default: 1.")
-    private @Nullable Integer batchSize;
-
-    @Option(
-            names = "--concurrency",
-            paramLabel = "N",
-            description = "Maximum number of concurrent requests, 1 to 256. Default: 16.")
-    private @Nullable Integer concurrency;
 
     @Option(
             names = "--header",
@@ -85,14 +66,15 @@ final class EndpointOptions {
         return Optional.ofNullable(format).filter(List.of("row", "debezium", "sequin")::contains);
     }
 
+    /** Returns all but the generated options. */
     Webhooks.Settings settings(@Nullable String url) {
         return new Webhooks.Settings(
                 url,
-                method == null ? null : method.name(),
+                null,
                 formatOfTransform().isPresent() ? null : format,
-                timeout,
-                batchSize,
-                concurrency,
+                null,
+                null,
+                null,
                 headers(),
                 proxy(),
                 clientCertificate());

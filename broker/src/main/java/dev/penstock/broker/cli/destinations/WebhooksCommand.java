@@ -1,6 +1,5 @@
 package dev.penstock.broker.cli.destinations;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.penstock.broker.cli.common.ClientCommand;
 import dev.penstock.broker.cli.common.CommandFailed;
 import dev.penstock.broker.cli.common.ConfirmOption;
@@ -8,17 +7,19 @@ import dev.penstock.broker.cli.common.ExitCode;
 import dev.penstock.broker.cli.common.ParentCommand;
 import dev.penstock.broker.cli.common.Session;
 import dev.penstock.broker.cli.common.SettingOptions;
-import dev.penstock.broker.cli.common.TextTable;
+import dev.penstock.broker.cli.groups.FilterChangeOptions;
 import dev.penstock.broker.cli.groups.NewBackfillOptions;
 import dev.penstock.broker.cli.groups.NewGroupOptions;
 import dev.penstock.broker.cli.streams.TransformOptions;
 import dev.penstock.broker.engine.settings.GroupSettings;
 import dev.penstock.client.GroupSpec;
+import dev.penstock.client.SinkInfo;
 import dev.penstock.client.Transform;
 import dev.penstock.client.WebhookInfo;
 import dev.penstock.client.Webhooks;
-import java.util.ArrayList;
-import java.util.List;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -32,53 +33,21 @@ import picocli.CommandLine.Parameters;
         subcommands = {
             WebhooksCommand.Add.class,
             WebhooksCommand.Ls.class,
-            WebhooksCommand.Show.class,
+            SharedCommands.Show.class,
             WebhooksCommand.Update.class,
-            WebhookCommands.Test.class,
-            WebhookCommands.Attempts.class,
-            WebhookCommands.Pause.class,
-            WebhookCommands.Resume.class,
-            WebhookCommands.RetryNow.class,
-            WebhookCommands.RotateSecret.class,
-            WebhookCommands.Recover.class,
-            WebhookCommands.Delete.class
+            WebhooksCommand.Test.class,
+            SharedCommands.Attempts.class,
+            SharedCommands.Pause.class,
+            SharedCommands.Resume.class,
+            SharedCommands.RetryNow.class,
+            WebhooksCommand.RotateSecret.class,
+            SharedCommands.Recover.class,
+            SharedCommands.Delete.class
         })
 public final class WebhooksCommand extends ParentCommand {
 
-    static void print(Session session, List<WebhookInfo> webhooks) {
-        WebhookTables.webhooks(session.out(), webhooks);
-        for (WebhookInfo one : webhooks) {
-            if (!one.reason().isEmpty() && !one.state().equals("disabled")) {
-                session.err().println(one.name() + " gets no events: " + one.reason());
-            } else if (!one.reason().isEmpty()) {
-                session.err().println(one.name() + " is disabled: " + one.reason());
-                session.err().println("  when the endpoint works again: penstock webhooks resume " + one.name());
-            } else if (!one.failingSince().isEmpty()) {
-                session.err()
-                        .println(one.name() + " has failed since " + one.failingSince()
-                                + ": see penstock webhooks attempts " + one.name());
-            }
-            if (!one.pausedUntil().isEmpty()) {
-                session.err()
-                        .println(one.name() + " gets no requests until " + one.pausedUntil() + ", or until"
-                                + " penstock webhooks resume " + one.name());
-            }
-        }
-    }
-
-    static void show(Session session, WebhookInfo webhook) {
-        if (session.isJson()) {
-            session.out().println(webhook);
-        } else {
-            print(session, List.of(webhook));
-        }
-        webhook.warnings().forEach(warning -> session.err().println("warning: " + warning));
-        if (!webhook.secret().isEmpty()) {
-            if (!session.isJson()) {
-                session.out().println("signing secret: " + webhook.secret());
-            }
-            session.err().println("The secret is shown only this time. The endpoint verifies signatures with it.");
-        }
+    private static void show(Session session, WebhookInfo webhook) {
+        SinkTables.show(session, new SinkInfo(webhook.json()));
     }
 
     @Command(
@@ -132,14 +101,11 @@ public final class WebhooksCommand extends ParentCommand {
         @Mixin
         private final EndpointOptions endpoint = new EndpointOptions();
 
-        @Mixin
-        private final SettingOptions routes = SettingOptions.ofWebhook();
-
         @Override
         public void run() {
             GroupSpec group = newGroup.of(webhook)
                     .with(transform.withFormat(endpoint.formatOfTransform()).with(settings, Transform::none));
-            group = (ordering == Ordering.key ? group.inOrder() : group).with(routes.update());
+            group = (ordering == Ordering.key ? group.inOrder() : group).with(endpoint.generated.update());
             group = backfill.applyTo(group, session, consent);
             show(session, session.client().webhooks().create(group, endpoint.settings(url)));
             session.err().println("next: penstock webhooks test " + webhook);
@@ -154,47 +120,22 @@ public final class WebhooksCommand extends ParentCommand {
             if (session.isJson()) {
                 session.out().println(session.client().json("/v1/webhooks"));
             } else {
-                print(session, session.client().webhooks().list());
+                SinkTables.list(
+                        session,
+                        session.client().webhooks().list().stream()
+                                .map(one -> new SinkInfo(one.json()))
+                                .toList(),
+                        true);
             }
-        }
-    }
-
-    @Command(name = "show", description = "Shows a webhook with its settings.")
-    static final class Show extends OfWebhook implements Runnable {
-
-        @Override
-        public void run() {
-            WebhookInfo shown = session.client().webhooks().show(webhook);
-            if (session.isJson()) {
-                session.out().println(shown);
-                return;
-            }
-            TextTable table = new TextTable("property", "value");
-            shown.json().properties().forEach(one -> table.row(one.getKey().replace('_', ' '), text(one.getValue())));
-            table.print(session.out());
-        }
-
-        private static String text(JsonNode value) {
-            if (value.isContainerNode()) {
-                List<String> items = new ArrayList<>();
-                if (value.isArray()) {
-                    value.forEach(item -> items.add(item.asText()));
-                }
-                value.properties()
-                        .forEach(one -> items.add(one.getKey().replace('_', ' ') + " "
-                                + one.getValue().asText()));
-                return String.join(", ", items);
-            }
-            return value.isNull() ? "" : value.asText();
         }
     }
 
     @Command(
             name = "update",
             description =
-                    "Changes the given settings of the endpoint. For filter and retries, use penstock groups update.",
+                    "Changes the given settings or the filter of a webhook. For its transform and retries, use penstock groups update.",
             footer = {"", "Example: penstock webhooks update orders --endpoint https://example.com/new --timeout 5s"})
-    static final class Update extends OfWebhook implements Runnable {
+    static final class Update extends SharedCommands.OfOne implements Runnable {
 
         private static final String WHICH_URL =
                 "--endpoint is the new URL of the endpoint, --url that of a node; see: penstock webhooks update --help";
@@ -206,7 +147,7 @@ public final class WebhooksCommand extends ParentCommand {
         private final EndpointOptions endpoint = new EndpointOptions();
 
         @Mixin
-        private final SettingOptions routes = SettingOptions.ofWebhook();
+        private final FilterChangeOptions filter = new FilterChangeOptions();
 
         @Override
         public void run() {
@@ -214,24 +155,79 @@ public final class WebhooksCommand extends ParentCommand {
                 throw new CommandFailed(
                         ExitCode.USAGE,
                         format + " is a format of the group's transform",
-                        "run: penstock groups update " + webhook + " --format " + format);
+                        "run: penstock groups update " + name + " --format " + format);
             });
             Webhooks.Settings settings = endpoint.settings(url);
-            if (settings.isNone() && routes.given().isEmpty()) {
+            Map<String, Object> further =
+                    filter.addTo(endpoint.generated.update()).toJson();
+            if (settings.isNone() && further.isEmpty()) {
                 throw new CommandFailed(ExitCode.USAGE, "nothing to change was given", WHICH_URL);
             }
             // An endpoint that is given as --url by mistake would get the key.
             if (url == null && session.urlIsOfNoNode()) {
                 throw new CommandFailed(ExitCode.USAGE, "no node of Penstock responds at --url", WHICH_URL);
             }
-            WebhooksCommand.show(session, session.client().webhooks().update(webhook, settings, routes.given()));
+            show(session, session.client().webhooks().update(name, settings, further));
         }
     }
 
-    /** Command for one webhook. */
-    abstract static class OfWebhook extends ClientCommand {
+    @Command(
+            name = "test",
+            description = "Sends a test event to a webhook, or to a URL that is not saved, and shows the response.",
+            footer = {
+                "",
+                "Example: penstock webhooks test --endpoint https://example.com/hook --header 'authorization: @token.txt'"
+            })
+    static final class Test extends ClientCommand implements Callable<Integer> {
 
-        @Parameters(index = "0", paramLabel = "WEBHOOK", description = "Name of the webhook.")
-        String webhook = "";
+        @Parameters(index = "0", arity = "0..1", paramLabel = "WEBHOOK", description = "Name of the webhook.")
+        private @Nullable String webhook;
+
+        @Option(
+                names = "--endpoint",
+                paramLabel = "URL",
+                description = "Endpoint to test instead, with the options below.")
+        private @Nullable String url;
+
+        @Mixin
+        private final EndpointOptions endpoint = new EndpointOptions();
+
+        @Override
+        public Integer call() {
+            Map<String, @Nullable Object> settings = endpoint.settings(url).toJson();
+            settings.putAll(endpoint.generated.given());
+            if (webhook == null ? url == null : !settings.isEmpty()) {
+                throw new CommandFailed(
+                        ExitCode.USAGE, "expected either the name of a webhook, or --endpoint and its options", "");
+            }
+            Webhooks webhooks = session.client().webhooks();
+            Webhooks.Tested tested = webhook == null ? webhooks.testEndpoint(settings) : webhooks.test(webhook);
+            if (session.isJson()) {
+                session.out().println(tested.toJson());
+            } else {
+                SinkTables.tested(session.out(), tested);
+            }
+            return tested.ok() ? ExitCode.OK : ExitCode.FAILURE;
+        }
+    }
+
+    @Command(
+            name = "rotate-secret",
+            description =
+                    "Creates a new signing secret, and shows it once. During --overlap requests are signed with both secrets.",
+            footer = {"", "Example: penstock webhooks rotate-secret orders --overlap 1h"})
+    static final class RotateSecret extends SharedCommands.OfOne implements Runnable {
+
+        @Option(
+                names = "--overlap",
+                paramLabel = "DURATION",
+                defaultValue = "24h",
+                description = "Time for which the old secret also signs; 0 ends it at once. Default: ${DEFAULT-VALUE}.")
+        private Duration overlap = Duration.ofHours(24);
+
+        @Override
+        public void run() {
+            show(session, session.client().webhooks().rotateSecret(name, overlap));
+        }
     }
 }

@@ -10,10 +10,8 @@ import dev.penstock.broker.engine.settings.GroupSettings;
 import dev.penstock.client.GroupInfo;
 import dev.penstock.client.GroupUpdate;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /** Commands {@code groups update|pause|resume|retry-now}. Stateless. */
 final class GroupChangeCommands {
@@ -93,41 +91,13 @@ final class GroupChangeCommands {
         @Mixin
         private final TransformOptions transform = new TransformOptions.WithFormat();
 
-        @Option(
-                names = "--table",
-                paramLabel = "SCHEMA.TABLE",
-                split = ",",
-                description =
-                        "Only events of this table, or of a pattern such as public.* or tenant_*.orders; may be repeated."
-                                + " Replaces the whole filter.")
-        private List<String> tables = List.of();
-
-        @Option(
-                names = "--action",
-                paramLabel = "ACTION",
-                split = ",",
-                description = "Only insert, update, delete, truncate, read or message. Replaces the whole filter.")
-        private List<String> actions = List.of();
-
-        @Option(
-                names = "--where",
-                paramLabel = "EXPRESSION",
-                description = "Only events for which this filter is true. Replaces the whole filter.")
-        private @Nullable String where;
-
-        @Option(names = "--no-filter", description = "Remove the filter.")
-        private boolean noFilter;
+        @Mixin
+        private final FilterChangeOptions filter = new FilterChangeOptions();
 
         @Override
         public void run() {
-            boolean filters = !tables.isEmpty() || !actions.isEmpty() || where != null;
-            if (filters && noFilter) {
-                throw new CommandFailed(
-                        ExitCode.USAGE, "--no-filter and a filter exclude each other", "give one of the two");
-            }
-            GroupUpdate update =
-                    transform.with(settings, () -> session.client().group(group).transform());
-            update = filters || noFilter ? update.filteredBy(tables, actions, where) : update;
+            GroupUpdate update = filter.addTo(
+                    transform.with(settings, () -> session.client().group(group).transform()));
             if (update.isNone()) {
                 throw new CommandFailed(
                         ExitCode.USAGE, "nothing to change was given", "see: penstock groups update --help");

@@ -105,6 +105,10 @@ public record Setting<T>(
     }
 
     public String option() {
+        // The option --url names the node that a command talks to.
+        if (name.equals("url")) {
+            return "--endpoint";
+        }
         return "--" + name.replace('_', '-') + (isReadFromFile() ? "-file" : "");
     }
 

@@ -80,6 +80,10 @@ public final class SettingCodec {
         return value.map(setting.type().writer());
     }
 
+    public Optional<MasterKey> masterKey() {
+        return masterKey;
+    }
+
     private byte[] encode(Setting<?> setting, String json, String owner, TaggedFields stored) {
         int level = setting.equals(GroupSettings.TRANSFORM)
                 ? GroupSettings.transformOf(json).featureLevel()

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** The valid values that a request gives to settings. The value null stands for the default. Immutable. */
 public final class SettingValues {
@@ -26,7 +27,8 @@ public final class SettingValues {
 
     private final Map<Setting<?>, JsonNode> given;
 
-    SettingValues(Map<Setting<?>, JsonNode> given) {
+    /** @param given values that the readers of their settings accept */
+    public SettingValues(Map<Setting<?>, JsonNode> given) {
         this.given = Collections.unmodifiableMap(given);
     }
 
@@ -67,6 +69,18 @@ public final class SettingValues {
         return Optional.ofNullable(given.get(setting))
                 .filter(value -> !value.isNull())
                 .map(setting::read);
+    }
+
+    public <T> SettingValues with(Setting<T> setting, T value) {
+        Map<Setting<?>, JsonNode> more = new LinkedHashMap<>(given);
+        more.put(setting, setting.type().writer().apply(value));
+        return new SettingValues(more);
+    }
+
+    public SettingValues only(Predicate<Setting<?>> wanted) {
+        Map<Setting<?>, JsonNode> some = new LinkedHashMap<>(given);
+        some.keySet().removeIf(wanted.negate());
+        return new SettingValues(some);
     }
 
     public SettingValues withoutNulls() {

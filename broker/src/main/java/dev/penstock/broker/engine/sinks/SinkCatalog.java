@@ -1,6 +1,5 @@
 package dev.penstock.broker.engine.sinks;
 
-import dev.penstock.sinks.Outcome;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -25,6 +24,6 @@ public interface SinkCatalog {
     /** Shows users whether a call of the sink goes on although it was interrupted. It is called every second. */
     default void showHanging(String group, boolean hangs) {}
 
-    /** Reports the end of a batch with this many events. There is an outcome at least for the first. */
-    default void sent(String group, int events, List<Outcome> outcomes, long millis) {}
+    /** Reports the end of a batch. */
+    default void sent(String group, Attempt attempt) {}
 }

@@ -172,7 +172,7 @@ final class SinkRunner {
     private void send(SinkBatch batch, Leases leases) {
         long sentMillis = now().millis();
         long sentTerm = term;
-        int events = batch.events().size();
+        Attempt.Begun attempt = new Attempt.Begun(batch, parts.wallClock().millis());
         CompletableFuture<List<Outcome>> outcomes = thread == null
                 ? sink.send(leases.spec.group(), leases.spec.sinks(), term, batch)
                 : new CompletableFuture<>();
@@ -187,7 +187,7 @@ final class SinkRunner {
         }
         CompletableFuture<?> unused = outcomes.thenAccept(all -> tell(() -> {
             calls.remove(leases);
-            catalog.sent(group, events, all, now().millis() - sentMillis);
+            catalog.sent(group, attempt.ended(all, leases.spec.ordered(), now().millis() - sentMillis));
             dispatcher.sent(leases, all, sentMillis, now(), parts.random().getAsDouble());
         }));
     }

@@ -4,7 +4,6 @@ import dev.penstock.broker.base.ports.LeaderView;
 import dev.penstock.broker.base.ports.Refused;
 import dev.penstock.broker.engine.events.ResponseMemory;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
@@ -29,11 +28,11 @@ public final class SinkTask implements AutoCloseable {
     private static final long DRAIN_MILLIS = 50;
 
     /** A sink that is created again may block although the earlier one, whose runner is still there, did not. */
-    private record Key(SinkCatalog catalog, String group, boolean blocks) {}
+    private record Key(String group, boolean blocks) {}
 
     private final SinkParts parts;
     private final LeaderView leader;
-    private final List<SinkCatalog> catalogs;
+    private final SinkCatalog catalog;
     private final PushMemory memory;
     private final ConnectionLimit connections;
     private final Map<Key, SinkRunner> runners = new LinkedHashMap<>();
@@ -53,11 +52,10 @@ public final class SinkTask implements AutoCloseable {
     }
 
     /** @param maxBatches the most batches that all sinks together have in flight */
-    public SinkTask(
-            SinkParts parts, LeaderView leader, List<SinkCatalog> catalogs, ResponseMemory memory, int maxBatches) {
+    public SinkTask(SinkParts parts, LeaderView leader, SinkCatalog catalog, ResponseMemory memory, int maxBatches) {
         this.parts = parts;
         this.leader = leader;
-        this.catalogs = List.copyOf(catalogs);
+        this.catalog = catalog;
         this.memory = new PushMemory(memory);
         this.connections = new ConnectionLimit(maxBatches);
     }
@@ -65,7 +63,7 @@ public final class SinkTask implements AutoCloseable {
     public void start() {
         Runnable changed = () -> parts.loop().execute(this::follow);
         leader.onChange(changed);
-        catalogs.forEach(catalog -> catalog.onChange(changed));
+        catalog.onChange(changed);
         parts.delivery().retries().onRetry(group -> parts.execute(group, () -> endPause(group)));
         ScheduledFuture<?> unused =
                 parts.loop().scheduleWithFixedDelay(this::follow, 0, LOOK_MILLIS, TimeUnit.MILLISECONDS);
@@ -114,11 +112,9 @@ public final class SinkTask implements AutoCloseable {
             LeaderView.Leadership leadership = leader.leadership();
             Map<Key, SinkSpec> active = new LinkedHashMap<>();
             boolean sends = leadership.leads() && !parts.state().takeover().paused();
-            for (SinkCatalog catalog : catalogs) {
-                catalog.active(sends)
-                        .forEach(spec -> active.put(
-                                new Key(catalog, spec.group(), spec.limits().blocks()), spec));
-            }
+            catalog.active(sends)
+                    .forEach(spec ->
+                            active.put(new Key(spec.group(), spec.limits().blocks()), spec));
             memory.shareAmong(active.size());
             connections.shareAmong(active.values());
             if (draining) {
@@ -127,7 +123,7 @@ public final class SinkTask implements AutoCloseable {
             active.forEach((key, spec) -> SinkParts.run(
                     key.group,
                     () -> runners.computeIfAbsent(
-                                    key, absent -> new SinkRunner(parts, key.catalog, spec, memory, connections))
+                                    key, absent -> new SinkRunner(parts, catalog, spec, memory, connections))
                             .follow(spec, leadership.term())));
             // A runner stays until it is idle, or else a sink that is resumed at once would exceed its concurrency.
             runners.entrySet()

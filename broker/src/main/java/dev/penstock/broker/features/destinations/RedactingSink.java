@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.destinations;
 
+import dev.penstock.broker.base.ports.Refused;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.Restore;
 import dev.penstock.sinks.Sink;
@@ -77,7 +78,8 @@ final class RedactingSink implements Sink {
                         outcome.fault(),
                         secrets.hideIn(outcome.reason()),
                         outcome.counts(),
-                        outcome.retryAfterMillis());
+                        outcome.retryAfterMillis(),
+                        outcome.response());
     }
 
     private <T> CompletableFuture<T> redacted(CompletableFuture<T> future, UnaryOperator<T> redact) {
@@ -93,6 +95,8 @@ final class RedactingSink implements Sink {
     private static <T> T call(Secrets secrets, Callable<T> call) {
         try {
             return call.call();
+        } catch (Refused ours) {
+            throw ours;
         } catch (Exception | LinkageError | AssertionError e) {
             throw new Failure(secrets.hideIn(e.toString()));
         }

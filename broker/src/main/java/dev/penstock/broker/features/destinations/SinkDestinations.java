@@ -1,27 +1,70 @@
 package dev.penstock.broker.features.destinations;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.BooleanNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.broker.base.ports.ErrorCode;
 import dev.penstock.broker.base.ports.Refused;
 import dev.penstock.broker.base.text.Excerpt;
 import dev.penstock.broker.engine.settings.Setting;
 import dev.penstock.broker.engine.settings.SettingCodec;
 import dev.penstock.broker.engine.settings.SettingValues;
-import dev.penstock.broker.engine.settings.SinkFields;
 import dev.penstock.broker.features.destinations.types.Destination;
 import dev.penstock.broker.features.destinations.types.SinkConfig;
 import dev.penstock.broker.features.destinations.types.SinkPorts;
 import dev.penstock.broker.features.destinations.types.SinkType;
+import dev.penstock.broker.features.destinations.types.StoredForm;
+import dev.penstock.broker.features.destinations.types.StoredSink;
+import dev.penstock.broker.features.destinations.webhook.EndpointRow;
 import dev.penstock.storage.model.GroupConfig;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Has the types make destinations of settings. Each method throws {@link Refused} if the settings cannot be used.
- * Thread-safe, and does no IO.
+ * Reads the settings of sinks, and has the types make destinations of them. Each method throws {@link Refused} if the settings
+ * cannot be used. Thread-safe, and contacts no destination.
  *
  * @param cluster the id of the cluster
  */
 public record SinkDestinations(List<SinkType> types, SinkPorts ports, SettingCodec codec, String cluster) {
+
+    /**
+     * The values of a stored sink, with its secrets in plain text.
+     *
+     * @param unreadable the secrets that another master key has encrypted, each with a message for the user
+     */
+    public record Opened(SinkType type, SettingValues values, Map<Setting<?>, String> unreadable) {
+
+        /** Returns the settings by name. An unreadable secret is {@code true}. */
+        public ObjectNode json() {
+            ObjectNode json = JsonNodeFactory.instance.objectNode();
+            for (Setting<?> setting : type.allSettings()) {
+                JsonNode value = unreadable.containsKey(setting)
+                        ? BooleanNode.TRUE
+                        : values.all().get(setting);
+                if (value != null) {
+                    json.set(setting.name(), value.deepCopy());
+                }
+            }
+            return json;
+        }
+
+        /** Returns the same with {@code true} for each secret, or for each of its parts. */
+        public ObjectNode withoutSecrets() {
+            ObjectNode json = json();
+            for (Setting<?> setting : type.allSettings()) {
+                if (setting.isSecret() && json.get(setting.name()) instanceof ObjectNode parts) {
+                    parts.properties().forEach(part -> part.setValue(BooleanNode.TRUE));
+                } else if (setting.isSecret() && json.has(setting.name())) {
+                    json.put(setting.name(), true);
+                }
+            }
+            return json;
+        }
+    }
 
     public SinkType type(String name) {
         return types.stream()
@@ -33,16 +76,62 @@ public record SinkDestinations(List<SinkType> types, SinkPorts ports, SettingCod
                                 + " for 'type', but got '" + Excerpt.of(name) + "'"));
     }
 
-    /** Returns the destination that a stored sink has if the given values replace its own. */
-    Destination of(String name, String stream, GroupConfig group, SettingValues given) {
-        SinkFields fields = SinkFields.of(group);
-        SinkType type = type(fields.type());
-        SettingValues values = codec.open(type.settings(), SinkFields.owner(name), fields.settings(), given);
-        return of(type, name, stream, group, values);
+    StoredForm form(String type) {
+        return type.equals(StoredSink.WEBHOOK)
+                ? new EndpointRow(codec, ports.wallClock())
+                : new TaggedForm(codec, ports.state(), cluster);
     }
 
-    /** @param values all values of the type's settings */
-    Destination of(SinkType type, String name, String stream, GroupConfig group, SettingValues values) {
+    /** Returns the values that a stored sink has if the given ones replace its own. */
+    public Opened open(StoredSink sink, SettingValues given) {
+        SinkType type = type(sink.type());
+        StoredForm form = form(sink.type());
+        Map<Setting<?>, JsonNode> values = new LinkedHashMap<>();
+        Map<Setting<?>, String> unreadable = new LinkedHashMap<>();
+        for (Setting<?> setting : form.settings(type)) {
+            try {
+                form.read(sink, setting).ifPresent(value -> values.put(setting, value));
+            } catch (Refused otherMasterKey) {
+                unreadable.put(setting, String.valueOf(otherMasterKey.getMessage()));
+            }
+        }
+        unreadable.keySet().removeAll(given.all().keySet());
+        return new Opened(type, merged(values, given), unreadable);
+    }
+
+    /** Nobody can read a secret back, so one with parts is changed part by part: null removes a part, and true keeps it. */
+    static SettingValues merged(Map<Setting<?>, JsonNode> stored, SettingValues given) {
+        Map<Setting<?>, JsonNode> values = new LinkedHashMap<>(stored);
+        values.putAll(given.all());
+        given.only(Setting::isSecret).all().forEach((setting, value) -> {
+            if (value instanceof ObjectNode change) {
+                ObjectNode parts =
+                        stored.get(setting) instanceof ObjectNode before ? before.deepCopy() : change.objectNode();
+                change.forEachEntry((name, part) -> {
+                    if (!part.booleanValue()) {
+                        parts.set(name, part);
+                    } else if (!parts.has(name)) {
+                        throw new Refused(
+                                ErrorCode.INVALID_REQUEST,
+                                "expected a value for '" + setting.name() + "." + name + "'");
+                    }
+                });
+                values.put(setting, parts.removeNulls());
+            }
+        });
+        return new SettingValues(values);
+    }
+
+    /** Returns the destination of a stored sink whose group has this configuration. */
+    Destination of(StoredSink sink, GroupConfig group, Opened opened) {
+        if (!opened.unreadable.isEmpty()) {
+            throw new Refused(ErrorCode.MASTER_KEY, String.join("; and ", opened.unreadable.values()));
+        }
+        return of(opened.type, new SinkConfig(sink.name(), cluster, sink.stream(), group, opened.values));
+    }
+
+    Destination of(SinkType type, SinkConfig config) {
+        SettingValues values = config.values();
         for (Setting<?> setting : type.settings()) {
             if (setting.isRequired() && values.get(setting).isEmpty()) {
                 throw new Refused(
@@ -52,12 +141,13 @@ public record SinkDestinations(List<SinkType> types, SinkPorts ports, SettingCod
         }
         Destination made;
         try {
-            made = type.destination(new SinkConfig(name, cluster, stream, group, values), ports);
+            made = type.destination(config, ports);
         } catch (IllegalArgumentException e) {
             throw new Refused(
                     ErrorCode.INVALID_REQUEST, new Secrets(values, "").hideIn(String.valueOf(e.getMessage())));
         }
         Secrets secrets = new Secrets(values, made.address());
-        return new Destination(made.address(), made.limits(), () -> new RedactingSink(made.sinks(), secrets));
+        return new Destination(
+                made.address(), made.place(), made.limits(), () -> new RedactingSink(made.sinks(), secrets));
     }
 }

@@ -3,7 +3,6 @@ package dev.penstock.broker.features.destinations;
 import dev.penstock.broker.base.alerts.AlertCode;
 import dev.penstock.broker.base.alerts.Finding;
 import dev.penstock.broker.base.alerts.GroupRule;
-import dev.penstock.broker.base.alerts.StateSurvey.Endpoint;
 import dev.penstock.broker.base.alerts.StateSurvey.Group;
 import dev.penstock.broker.base.alerts.StateSurvey.Sink;
 import dev.penstock.broker.base.alerts.Words;
@@ -18,14 +17,22 @@ public final class SinkRules {
 
     public static List<GroupRule> all() {
         return List.of(
-                new GroupRule(
+                ofSinks(
                         AlertCode.WEBHOOK_DISABLED,
-                        group -> has(group, Endpoint::disabled),
+                        sink -> sink.isWebhook() && !sink.disabled().isEmpty(),
                         SinkRules::webhookDisabled),
-                new GroupRule(
-                        AlertCode.WEBHOOK_FAILING, group -> has(group, Endpoint::failure), SinkRules::webhookFailing),
-                ofSinks(AlertCode.SINK_DISABLED, sink -> !sink.disabled().isEmpty(), SinkRules::disabled),
-                ofSinks(AlertCode.SINK_FAILING, sink -> !sink.failure().isEmpty() && !sink.hangs(), SinkRules::failing),
+                ofSinks(
+                        AlertCode.WEBHOOK_FAILING,
+                        sink -> sink.isWebhook() && !sink.failure().isEmpty(),
+                        SinkRules::webhookFailing),
+                ofSinks(
+                        AlertCode.SINK_DISABLED,
+                        sink -> !sink.isWebhook() && !sink.disabled().isEmpty(),
+                        SinkRules::disabled),
+                ofSinks(
+                        AlertCode.SINK_FAILING,
+                        sink -> !sink.isWebhook() && !sink.failure().isEmpty() && !sink.hangs(),
+                        SinkRules::failing),
                 ofSinks(AlertCode.SINK_HANGING, Sink::hangs, SinkRules::hanging),
                 ofSinks(AlertCode.SINK_GAP, sink -> sink.gapWallMillis().isPresent(), SinkRules::gap),
                 ofSinks(AlertCode.SINK_STALE, sink -> !sink.stale().isEmpty(), SinkRules::stale));
@@ -35,12 +42,8 @@ public final class SinkRules {
         return new GroupRule(code, group -> group.sink().filter(applies).isPresent(), finding);
     }
 
-    private static boolean has(Group group, Function<Endpoint, String> text) {
-        return group.endpoint().map(text).filter(said -> !said.isEmpty()).isPresent();
-    }
-
     private static Finding webhookDisabled(Group group) {
-        Endpoint endpoint = group.endpoint().orElseThrow();
+        Sink endpoint = group.sink().orElseThrow();
         return new Finding(
                         AlertCode.WEBHOOK_DISABLED,
                         group.subject(),
@@ -51,7 +54,7 @@ public final class SinkRules {
     }
 
     private static Finding webhookFailing(Group group) {
-        Endpoint endpoint = group.endpoint().orElseThrow();
+        Sink endpoint = group.sink().orElseThrow();
         return new Finding(
                         AlertCode.WEBHOOK_FAILING,
                         group.subject(),

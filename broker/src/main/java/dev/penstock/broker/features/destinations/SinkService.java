@@ -9,29 +9,37 @@ import dev.penstock.broker.base.ports.SourceView.Published;
 import dev.penstock.broker.engine.settings.MigrationField;
 import dev.penstock.broker.engine.settings.SettingValues;
 import dev.penstock.broker.engine.settings.SinkFields;
-import dev.penstock.broker.engine.settings.SinkSettings;
 import dev.penstock.broker.features.destinations.types.Destination;
+import dev.penstock.broker.features.destinations.types.SinkConfig;
 import dev.penstock.broker.features.destinations.types.SinkType;
+import dev.penstock.broker.features.destinations.types.StoredForm;
+import dev.penstock.broker.features.destinations.types.StoredSink;
+import dev.penstock.broker.features.destinations.webhook.EndpointSettings;
+import dev.penstock.broker.features.destinations.webhook.SigningSecret;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.features.groups.GroupWriter;
 import dev.penstock.sinks.SourceTables;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.GroupParts;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.TableVersion;
 import dev.penstock.storage.model.TaggedFields;
-import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
- * Creates, changes and tests sinks. All else that a group can do is in {@link GroupService}. Thread-safe; on a ready leader
+ * Creates, changes and tests sinks of all types. All else that a group can do is in {@link GroupService}. Thread-safe; on a ready leader
  * only. Each method throws {@link Refused}, or its future completes exceptionally with it.
  */
 public final class SinkService {
@@ -39,10 +47,13 @@ public final class SinkService {
     /**
      * A sink as a request describes it.
      *
-     * @param group the settings of its group, with those that all sinks have
+     * @param group the settings of its group
      * @param values the values of the type's settings
      */
     public record Wanted(String name, String stream, SinkType type, GroupConfig group, SettingValues values) {}
+
+    /** @param secret the signing secret that was made for a webhook, which nobody can ask for again */
+    public record Created(GroupWriter.Created group, Optional<SigningSecret> secret) {}
 
     /**
      * A change of a sink.
@@ -51,15 +62,17 @@ public final class SinkService {
      */
     public record Change(int groupId, GroupChange group, SettingValues values) {}
 
+    public static final GroupChange NO_CHANGE = new GroupChange.Builder().build();
+
     private final GroupService groups;
     private final AppliedState state;
     private final SinkDestinations destinations;
     private final SinkTester tester = new SinkTester();
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
-    public SinkService(GroupService groups, AppliedState state, SinkDestinations destinations) {
+    public SinkService(GroupService groups, SinkDestinations destinations) {
         this.groups = groups;
-        this.state = state;
+        this.state = destinations.ports().state();
         this.destinations = destinations;
         groups.beforeChange(this::checkChangeOfGroup);
     }
@@ -73,60 +86,70 @@ public final class SinkService {
         listeners.add(listener);
     }
 
-    /** Returns the group of a sink. */
-    public GroupState named(String name) {
+    public Optional<StoredSink> find(String name) {
         try (MachineView view = state.openView()) {
-            GroupState group = GroupCommandExecutor.named(view, name);
-            if (!group.config().isSink()) {
-                throw new Refused(ErrorCode.UNKNOWN_GROUP, "expected a sink, but the group '" + name + "' is none")
-                        .withLogIndex(view.appliedIndex());
-            }
-            return group;
+            return view.group(name).flatMap(group -> StoredSink.of(view, group));
         }
     }
 
-    /** Refuses settings that do not fit together, without contacting the destination. */
+    public StoredSink named(String name) {
+        return named(name, "sink", sink -> true);
+    }
+
+    public StoredSink webhookNamed(String name) {
+        return named(name, "webhook", StoredSink::isWebhook);
+    }
+
+    private StoredSink named(String name, String kind, Predicate<StoredSink> isOfKind) {
+        try (MachineView view = state.openView()) {
+            return StoredSink.of(view, GroupCommandExecutor.named(view, name))
+                    .filter(isOfKind)
+                    .orElseThrow(() -> new Refused(
+                                    ErrorCode.UNKNOWN_GROUP,
+                                    "expected a " + kind + ", but the group '" + name + "' is none")
+                            .withLogIndex(view.appliedIndex()));
+        }
+    }
+
+    /** Refuses settings that do not fit together or cannot be stored, without contacting the destination. */
     public void check(Wanted sink) {
-        Destination unused = destination(sink);
+        StoredForm.Write unused = creation(sink, sink.values);
     }
 
-    /** Creates a sink, or returns the one that has the same settings. */
-    public CompletableFuture<GroupWriter.Created> create(Wanted sink, StartPosition start) {
-        if (!state.hasFeatureLevel(SinkSettings.LEVEL)) {
-            throw new Refused(
-                    ErrorCode.UPGRADE_UNFINISHED, "a sink can be created when the upgrade of the cluster is finished");
-        }
-        Destination unused = destination(sink);
-        Optional<GroupConfig> known =
-                groups.state(sink.name).map(GroupState::config).filter(GroupConfig::isSink);
-        TaggedFields stored =
-                known.map(group -> SinkFields.of(group).settings()).orElse(TaggedFields.NONE);
-        TaggedFields settings = TaggedFields.NONE.changedBy(
-                destinations.codec().change(sink.values, SinkFields.owner(sink.name), stored));
-        TaggedFields fields = sink.group
-                .settings()
-                .changedBy(SinkFields.storing(sink.type.name(), settings))
-                .changedBy(known.map(SinkFields::recordedIn)
-                        .orElseGet(() -> SinkFields.originating(origin(sink.stream))
-                                .changedBy(SinkFields.belongingTo(destinations.cluster()))));
-        fields = fields.changedBy(migrationMark(sink.group.withSettings(fields)).orElse(TaggedFields.NONE));
-        return groups.create(sink.name, sink.stream, start, sink.group.withSettings(fields))
-                .thenApply(this::changed)
-                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(explained(sink.name, failure)));
+    /** Creates a sink, or returns the one that has the same settings. A webhook is created only once, because of its secret. */
+    public CompletableFuture<Created> create(Wanted sink, StartPosition start) {
+        boolean isWebhook = sink.type.name().equals(StoredSink.WEBHOOK);
+        Optional<SigningSecret> secret =
+                isWebhook && sink.values.get(EndpointSettings.SECRET).isEmpty()
+                        ? Optional.of(SigningSecret.create(new SecureRandom()))
+                        : Optional.empty();
+        StoredForm.Write write = creation(
+                sink,
+                secret.map(made -> sink.values.with(EndpointSettings.SECRET, made.reveal()))
+                        .orElse(sink.values));
+        GroupConfig config = sink.group.withSettings(sink.group.settings().changedBy(write.fields()));
+        config = config.withSettings(
+                config.settings().changedBy(migrationMark(config).orElse(TaggedFields.NONE)));
+        return groups.create(sink.name, sink.stream, start, config, new TreeMap<>(), write.parts())
+                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(explained(sink.name, failure)))
+                .thenApply(created -> {
+                    // The state machine compares only the groups, and not their endpoints.
+                    if (isWebhook && created.existed()) {
+                        throw nameIsTaken(sink.name).withLogIndex(created.logIndex());
+                    }
+                    return changed(new Created(created, secret));
+                });
     }
 
-    /** A cluster that is set up again can have the same id and the same streams, but it reads from another slot. */
-    private String origin(String stream) {
-        try (MachineView view = state.openView()) {
-            return view.stream(stream)
-                    .flatMap(found -> view.source(found.id()))
-                    .filter(source -> !source.systemId().isEmpty())
-                    .map(source -> destinations.cluster() + "/" + source.streamId() + "/" + source.systemId() + "/"
-                            + source.consistentPoint())
-                    .map(text -> UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)))
-                    .orElseGet(UUID::randomUUID)
-                    .toString();
-        }
+    private StoredForm.Write creation(Wanted sink, SettingValues values) {
+        SinkConfig config = config(sink, values);
+        Destination unused = destinations.of(sink.type, config);
+        return destinations.form(sink.type.name()).create(sink.type, config, find(sink.name));
+    }
+
+    private SinkConfig config(Wanted sink, SettingValues values) {
+        return new SinkConfig(
+                sink.name, destinations.cluster(), sink.stream, sink.group, SinkDestinations.merged(Map.of(), values));
     }
 
     private Refused explained(String name, Throwable failure) {
@@ -135,48 +158,70 @@ public final class SinkService {
         if (refused.code() != ErrorCode.GROUP_EXISTS || known.isEmpty()) {
             return refused;
         }
-        return new Refused(
-                ErrorCode.GROUP_EXISTS,
-                known.get().config().isSink()
-                        ? "sink '" + name + "' exists with other settings; update it, or choose another name"
-                        : "expected another name: there is a group '" + name + "' already");
+        return known.get().config().isSink()
+                ? new Refused(
+                        ErrorCode.GROUP_EXISTS,
+                        "sink '" + name + "' exists with other settings; update it, or choose another name")
+                : nameIsTaken(name);
     }
 
-    /** Applies a change as a whole, or refuses it. Messages that wait for a retry are sent at once, because it may help. */
+    private static Refused nameIsTaken(String name) {
+        return new Refused(ErrorCode.GROUP_EXISTS, "expected another name: there is a group '" + name + "' already");
+    }
+
+    /**
+     * Changes a sink and its group in one command, so that no destination gets what was selected for another. If the change may have
+     * repaired the sink, the messages that wait for a retry are sent at once.
+     */
     public CompletableFuture<Long> update(String name, Change change) {
-        return write(name, change.groupId, group -> {
-                    Destination unused = destination(group, change);
-                    SinkFields before = SinkFields.of(group.config());
-                    TaggedFields settings = before.settings()
-                            .changedBy(destinations
-                                    .codec()
-                                    .change(change.values, SinkFields.owner(name), before.settings()));
-                    return settings.equals(before.settings())
-                            ? change.group
-                            : change.group.withSettings(change.group
-                                    .settings()
-                                    .followedBy(SinkFields.storing(before.type(), settings))
-                                    .followedBy(SinkFields.failingSince(0)));
+        AtomicBoolean mayRepair = new AtomicBoolean();
+        return write(name, change.groupId, sink -> {
+                    SettingValues values =
+                            checked(sink, change.group, change.values).only(change.values.all()::containsKey);
+                    StoredForm.Write write = destinations.form(sink.type()).change(sink, values);
+                    mayRepair.set(write.mayRepair() || !change.group.settings().isEmpty());
+                    return new GroupWriter.Edit(
+                            change.group.withSettings(change.group.settings().followedBy(write.fields())),
+                            write.parts());
                 })
-                .thenCompose(index -> groups.retries().afterRepair(name).thenApply(retried -> index));
+                .thenCompose(index -> retryIf(mayRepair.get(), name, index));
+    }
+
+    /** Returns all values after a change. It is not checked while a secret is unreadable, so that those can be replaced one by one. */
+    private SettingValues checked(StoredSink sink, GroupChange group, SettingValues given) {
+        SinkDestinations.Opened opened = destinations.open(sink, given);
+        if (opened.unreadable().isEmpty()) {
+            Destination unused =
+                    destinations.of(sink, group.applyTo(sink.group().config()), opened);
+        }
+        return opened.values();
+    }
+
+    private CompletableFuture<Long> retryIf(boolean repaired, String name, long logIndex) {
+        return repaired
+                ? groups.retries().afterRepair(name).thenApply(retried -> logIndex)
+                : CompletableFuture.completedFuture(logIndex);
     }
 
     /** Pauses or resumes a sink. Either way it is not disabled any more, so an operator can end that alert by a pause. */
     public CompletableFuture<Long> pause(String name, boolean paused) {
-        return groups.update(
-                        named(name).name(),
-                        new GroupChange.Builder().paused(paused).build().withSettings(SinkFields.RESUMED))
-                .thenApply(updated -> changed(updated.logIndex()));
+        GroupChange change = new GroupChange.Builder().paused(paused).build();
+        return write(name, sink -> sink.withHealth(change, Optional.empty(), 0))
+                .thenCompose(index -> retryIf(!paused, name, index));
+    }
+
+    /** @param overlapMillis how long the old signing secret of the webhook signs too */
+    public CompletableFuture<Long> rotate(String name, SigningSecret secret, long overlapMillis) {
+        SettingValues values = SettingValues.NONE
+                .with(EndpointSettings.SECRET, secret.reveal())
+                .with(EndpointSettings.OVERLAP, overlapMillis);
+        return update(name, new Change(webhookNamed(name).group().id(), NO_CHANGE, values));
     }
 
     public CompletableFuture<Long> acceptGap(String name) {
-        return write(
-                name,
-                named(name).id(),
-                group -> new GroupChange.Builder()
-                        .build()
-                        .withSettings(SinkFields.GAP_ACCEPTED.followedBy(
-                                MigrationField.of(group.config()).isPresent() ? freshMark() : TaggedFields.NONE)));
+        GroupState group = named(name).group();
+        TaggedFields mark = MigrationField.of(group.config()).isPresent() ? freshMark() : TaggedFields.NONE;
+        return write(name, group.id(), SinkFields.GAP_ACCEPTED.followedBy(mark));
     }
 
     /** Returns the change after which a sink's group gets the changes of tables exactly if its type follows them, unless none is needed. */
@@ -205,55 +250,58 @@ public final class SinkService {
 
     /** Tests the destination of a sink that is not saved. */
     public CompletableFuture<SinkTester.Tested> test(Wanted sink, Published published) {
-        return tester.test(destination(sink), SampleEvents.of(sink.stream, sink.group, published));
+        return tester.test(
+                destinations.of(sink.type, config(sink, sink.values)),
+                SampleEvents.of(sink.stream, sink.group, published),
+                SinkTester.MAX_MILLIS);
     }
 
     /** Tests the destination that a sink would have after the change, which is not saved. */
-    public CompletableFuture<SinkTester.Tested> test(
-            GroupState sink, Change change, String stream, Published published) {
+    public CompletableFuture<SinkTester.Tested> test(StoredSink sink, Change change, Published published) {
+        GroupConfig group = change.group.applyTo(sink.group().config());
         return tester.test(
-                destination(sink, change), SampleEvents.of(stream, change.group.applyTo(sink.config()), published));
+                destinations.of(sink, group, destinations.open(sink, change.values)),
+                SampleEvents.of(sink.stream(), group, published),
+                testMillis(sink.name()));
     }
 
-    CompletableFuture<Long> write(String name, int groupId, Function<GroupState, GroupChange> change) {
-        return write(name, group -> {
-            if (group.id() != groupId) {
+    /** Returns how long the test of a stored sink may take, as far as this node knows the sink. */
+    public long testMillis(String name) {
+        try {
+            return Math.max(
+                    SinkTester.MAX_MILLIS,
+                    find(name)
+                            .flatMap(StoredSink::row)
+                            .map(row -> row.effective().timeoutMillis())
+                            .orElse(0L));
+        } catch (Refused noState) {
+            return SinkTester.MAX_MILLIS;
+        }
+    }
+
+    CompletableFuture<Long> write(String name, int groupId, TaggedFields fields) {
+        return write(name, groupId, sink -> new GroupWriter.Edit(NO_CHANGE.withSettings(fields), GroupParts.NONE));
+    }
+
+    private CompletableFuture<Long> write(String name, int groupId, Function<StoredSink, GroupWriter.Edit> edit) {
+        return write(name, sink -> {
+            if (sink.group().id() != groupId) {
                 throw new Refused(ErrorCode.UNKNOWN_GROUP, "sink '" + name + "' was deleted meanwhile");
             }
-            return change.apply(group);
+            return edit.apply(sink);
         });
     }
 
-    /** @param change is called again if another change has overtaken this one */
-    CompletableFuture<Long> write(String name, Function<GroupState, GroupChange> change) {
-        return groups.update(name, change).thenApply(updated -> changed(updated.logIndex()));
+    /** @param edit is called again if another change has overtaken this one */
+    CompletableFuture<Long> write(String name, Function<StoredSink, GroupWriter.Edit> edit) {
+        return groups.edit(name, group -> edit.apply(named(name))).thenApply(updated -> changed(updated.logIndex()));
     }
 
     /** The routes of groups can change a sink's mode, filter or transform to one that its type cannot write. */
     private void checkChangeOfGroup(GroupState group, GroupChange change) {
-        if (!group.config().isSink() || change.applyTo(group.config()).equals(group.config())) {
-            return;
+        if (!change.applyTo(group.config()).equals(group.config())) {
+            find(group.name()).ifPresent(sink -> checked(sink, change, SettingValues.NONE));
         }
-        try {
-            Destination unused = destination(group, new Change(group.id(), change, SettingValues.NONE));
-        } catch (Refused refused) {
-            // A secret that cannot be opened has nothing to do with this change.
-            if (refused.code() != ErrorCode.MASTER_KEY) {
-                throw refused;
-            }
-        }
-    }
-
-    private Destination destination(Wanted sink) {
-        return destinations.of(sink.type, sink.name, sink.stream, sink.group, sink.values);
-    }
-
-    private Destination destination(GroupState sink, Change change) {
-        String stream;
-        try (MachineView view = state.openView()) {
-            stream = view.stream(sink.streamId()).orElseThrow().name();
-        }
-        return destinations.of(sink.name(), stream, change.group.applyTo(sink.config()), change.values);
     }
 
     private <T> T changed(T result) {

@@ -16,12 +16,12 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tests destinations, each on a thread that ends with the test. Thread-safe, never blocks. */
+/** Tests destinations. A sink that blocks gets a thread, which ends with the test. Thread-safe, never blocks. */
 public final class SinkTester {
 
     private static final Logger LOG = LoggerFactory.getLogger(SinkTester.class);
 
-    /** A test takes at most this long, whatever the timeout of the sink is. */
+    /** The test of a sink that blocks or is not saved takes at most this long, whatever its timeout is. */
     public static final long MAX_MILLIS = 60_000;
 
     /** A test that ignores its interrupt keeps its thread, so their number is limited. */
@@ -32,29 +32,54 @@ public final class SinkTester {
 
     private final Semaphore room = new Semaphore(MAX_TESTS);
 
-    CompletableFuture<Tested> test(Destination destination, List<SinkEvent> samples) {
+    /** @param maxMillis the limit for a sink that does not block, which keeps its own timeout by itself */
+    CompletableFuture<Tested> test(Destination destination, List<SinkEvent> samples, long maxMillis) {
+        long began = System.nanoTime();
+        CompletableFuture<Outcome> checked = destination.limits().blocks()
+                ? onThread(destination, samples)
+                : check(destination, samples).completeOnTimeout(late(maxMillis), maxMillis, TimeUnit.MILLISECONDS);
+        return checked.thenApply(
+                outcome -> new Tested(destination.address(), outcome, (System.nanoTime() - began) / 1_000_000));
+    }
+
+    private static Outcome late(long limitMillis) {
+        return Outcome.unavailable("the destination did not respond within " + DurationText.ofMillis(limitMillis));
+    }
+
+    private static CompletableFuture<Outcome> check(Destination destination, List<SinkEvent> samples) {
+        Sink sink = destination.sinks().get();
+        try {
+            return sink.check(samples)
+                    .exceptionally(failure -> Outcome.unavailable(String.valueOf(failure.getCause())))
+                    .whenComplete((outcome, failure) -> close(sink));
+        } catch (Exception e) {
+            close(sink);
+            return e instanceof Refused
+                    ? CompletableFuture.failedFuture(e)
+                    : CompletableFuture.completedFuture(Outcome.unavailable(e.toString()));
+        }
+    }
+
+    private CompletableFuture<Outcome> onThread(Destination destination, List<SinkEvent> samples) {
         if (!room.tryAcquire()) {
             return CompletableFuture.failedFuture(new Refused(
                     ErrorCode.OVERLOADED, MAX_TESTS + " tests of sinks are waiting for their destinations; try again"));
         }
-        long began = System.nanoTime();
         long limitMillis = Math.min(MAX_MILLIS, destination.limits().timeoutMillis());
-        Outcome late =
-                Outcome.unavailable("the destination did not respond within " + DurationText.ofMillis(limitMillis));
+        Outcome late = late(limitMillis);
         CompletableFuture<Outcome> checked = new CompletableFuture<>();
-        Thread thread = new Thread(() -> check(destination, samples, checked), "penstock-sink-test");
+        Thread thread = new Thread(() -> checkAndWait(destination, samples, checked), "penstock-sink-test");
         thread.setDaemon(true);
         thread.start();
         return checked.completeOnTimeout(late, limitMillis, TimeUnit.MILLISECONDS)
-                .thenApply(outcome -> {
-                    if (outcome.equals(late)) {
+                .whenComplete((outcome, failure) -> {
+                    if (late.equals(outcome)) {
                         thread.interrupt();
                     }
-                    return new Tested(destination.address(), outcome, (System.nanoTime() - began) / 1_000_000);
                 });
     }
 
-    private void check(Destination destination, List<SinkEvent> samples, CompletableFuture<Outcome> checked) {
+    private void checkAndWait(Destination destination, List<SinkEvent> samples, CompletableFuture<Outcome> checked) {
         try {
             Sink sink = destination.sinks().get();
             try {

@@ -6,13 +6,15 @@ import dev.penstock.broker.features.destinations.kafka.KafkaSinkType;
 import dev.penstock.broker.features.destinations.postgres.PostgresSinkType;
 import dev.penstock.broker.features.destinations.search.SearchType;
 import dev.penstock.broker.features.destinations.types.SinkType;
-import dev.penstock.broker.features.destinations.webhook.RouteSettings;
+import dev.penstock.broker.features.destinations.webhook.WebhookType;
 import dev.penstock.storage.model.GroupConfig;
 import java.util.List;
 import java.util.Map;
 
 /** Lists the types of sinks. */
 public final class SinkTypes {
+
+    public static final SinkType WEBHOOK = new WebhookType();
 
     /** The console and the command line offer them in this order. */
     public static final List<SinkType> ALL = List.of(
@@ -21,14 +23,15 @@ public final class SinkTypes {
             SearchType.ELASTICSEARCH,
             SearchType.OPENSEARCH,
             SearchType.MEILISEARCH,
-            SearchType.TYPESENSE);
+            SearchType.TYPESENSE,
+            WEBHOOK);
 
     private SinkTypes() {}
 
     /** Returns what the destination of a group reads of each event, by the name of the setting. */
     public static Map<String, ValueExpression> expressions(GroupConfig config) {
         if (!config.isSink()) {
-            return RouteSettings.expressions(config.settings());
+            return WEBHOOK.expressions(setting -> setting.in(config.settings()));
         }
         SinkFields sink = SinkFields.of(config);
         return ALL.stream()

@@ -1,27 +1,22 @@
 package dev.penstock.broker.features.destinations;
 
-import dev.penstock.broker.base.ports.AppliedState;
 import dev.penstock.broker.base.ports.ErrorCode;
 import dev.penstock.broker.base.ports.ReadWhenApplied;
 import dev.penstock.broker.base.ports.Refused;
 import dev.penstock.broker.engine.settings.SettingValues;
-import dev.penstock.broker.engine.settings.SinkFields;
+import dev.penstock.broker.engine.sinks.Attempt;
 import dev.penstock.broker.engine.sinks.SinkCatalog;
 import dev.penstock.broker.engine.sinks.SinkSpec;
 import dev.penstock.broker.features.destinations.types.Destination;
+import dev.penstock.broker.features.destinations.types.SinkPorts;
+import dev.penstock.broker.features.destinations.types.StoredSink;
+import dev.penstock.broker.features.groups.GroupWriter;
 import dev.penstock.sinks.Outcome;
-import dev.penstock.sinks.Outcome.Fault;
-import dev.penstock.sinks.Restore;
-import dev.penstock.sinks.SinkBatch;
-import dev.penstock.storage.machine.MachineView;
-import dev.penstock.storage.model.ClusterHistory;
 import dev.penstock.storage.model.ErrorText;
 import dev.penstock.storage.model.ForeignText;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
-import dev.penstock.storage.model.Numbering;
-import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.model.TaggedFields;
 import java.time.Clock;
 import java.util.List;
@@ -30,64 +25,61 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Presents the stored sinks to the runner, and keeps what the leader has seen of each. The revision of a sink is the plan
- * version of its group. All methods are thread-safe.
- */
+/** Presents the stored sinks to the runner, and keeps what the leader has seen of each. All methods are thread-safe. */
 public final class StoredSinks implements SinkCatalog {
 
     private static final Logger LOG = LoggerFactory.getLogger(StoredSinks.class);
-
-    private static final Outcome RESTORED = Outcome.misconfigured("the cluster was restored from a backup, and the"
-            + " indexes ignore events with lower offsets than they have; if the source has a gap, or a backfill ran"
-            + " after the backup, delete the indexes before you resume the sink, and then backfill them");
 
     /**
      * One revision of a sink, with its secrets opened.
      *
      * @param spec empty if there is a fault
      */
-    private record Opened(GroupState group, Optional<SinkSpec> spec, String address, String fault) {}
+    private record Opened(StoredSink sink, Optional<SinkSpec> spec, String address, String fault) {}
 
     private final SinkService service;
-    private final AppliedState state;
-    private final SinkObserver observer;
+    private final SinkPositions positions;
+    private final SinkObserver sinkObserver;
+    private final SinkObserver webhookObserver;
     private final Clock wallClock;
-    private final ReadWhenApplied<List<GroupState>> stored;
+    private final ReadWhenApplied<List<StoredSink>> stored;
     private final Map<String, Opened> opened = new ConcurrentHashMap<>();
-    private final Map<String, String> failures = new ConcurrentHashMap<>();
-    private final Map<String, Long> pauses = new ConcurrentHashMap<>();
+    private final Map<String, SinkActivity> activities = new ConcurrentHashMap<>();
     private final Set<Integer> marking = ConcurrentHashMap.newKeySet();
-    private final Set<String> hanging = ConcurrentHashMap.newKeySet();
 
-    public StoredSinks(SinkService service, AppliedState state, SinkObserver observer, Clock wallClock) {
+    /** Webhooks have metrics with names of their own, and so they have their own observer. */
+    public StoredSinks(SinkService service, SinkObserver sinkObserver, SinkObserver webhookObserver) {
+        SinkPorts ports = service.destinations().ports();
         this.service = service;
-        this.state = state;
-        this.observer = observer;
-        this.wallClock = wallClock;
-        this.stored = new ReadWhenApplied<>(state, MachineView::sinks);
+        this.positions = new SinkPositions(service, ports.state());
+        this.sinkObserver = sinkObserver;
+        this.webhookObserver = webhookObserver;
+        this.wallClock = ports.wallClock();
+        this.stored = new ReadWhenApplied<>(ports.state(), StoredSink::all);
     }
 
     @Override
     public List<SinkSpec> active(boolean leads) {
-        List<GroupState> sinks = leads ? stored.get() : List.of();
+        List<StoredSink> sinks = leads ? stored.get() : List.of();
         Set<String> names = names(sinks, sink -> true);
         opened.keySet().retainAll(names);
-        failures.keySet().retainAll(names(sinks, sink -> !sink.paused()));
-        observer.existing(
-                names,
-                names(
-                        sinks,
-                        sink -> sink.paused()
-                                && !SinkFields.of(sink.config()).disabled().isEmpty()));
+        activities.entrySet().removeIf(one -> !names.contains(one.getKey()) && !one.getValue().hangs);
+        names(sinks, sink -> sink.group().paused())
+                .forEach(name -> activity(name).forgetFailure());
+        sinks.stream()
+                .collect(Collectors.partitioningBy(StoredSink::isWebhook))
+                .forEach((isWebhook, some) -> observer(isWebhook)
+                        .existing(
+                                names(some, sink -> true),
+                                names(some, sink -> !sink.disabled().isEmpty())));
         return sinks.stream()
-                .filter(sink -> isMarked(sink) && !sink.paused())
+                .filter(sink -> isMarked(sink.group()) && !sink.group().paused())
                 .flatMap(sink -> opened(sink).spec.stream())
                 .toList();
     }
@@ -96,61 +88,90 @@ public final class StoredSinks implements SinkCatalog {
     private boolean isMarked(GroupState sink) {
         Optional<TaggedFields> mark = service.migrationMark(sink.config());
         if (mark.isPresent() && marking.add(sink.id())) {
-            CompletableFuture<?> unused = service.write(sink.name(), sink.id(), group -> changing(mark.get()))
+            CompletableFuture<?> unused = service.write(sink.name(), sink.id(), mark.get())
                     .whenComplete((index, failure) -> marking.remove(sink.id()));
         }
         return mark.isEmpty();
     }
 
-    private static Set<String> names(List<GroupState> sinks, Predicate<GroupState> wanted) {
-        return sinks.stream().filter(wanted).map(GroupState::name).collect(Collectors.toSet());
+    private static Set<String> names(List<StoredSink> sinks, Predicate<StoredSink> wanted) {
+        return sinks.stream().filter(wanted).map(StoredSink::name).collect(Collectors.toSet());
     }
 
-    /** Returns the groups of all sinks. Reads the store. */
-    public List<GroupState> all() {
+    private SinkObserver observer(boolean isWebhook) {
+        return isWebhook ? webhookObserver : sinkObserver;
+    }
+
+    private SinkActivity activity(String name) {
+        return activities.computeIfAbsent(name, absent -> new SinkActivity());
+    }
+
+    /** Reads the store. */
+    public List<StoredSink> all() {
         return stored.get();
     }
 
+    /** Returns the latest attempts since this node has become the leader, newest first. */
+    public List<Attempt> attempts(String sink) {
+        return activity(sink).attempts();
+    }
+
     /** Returns the status on the leader, and opens the settings of the sink if the runner has not. */
-    public SinkStatus status(GroupState sink) {
+    public SinkStatus status(StoredSink sink) {
         return status(sink, opened(sink));
     }
 
     /** Returns what the runner of this node has seen, which is nothing unless it leads. */
-    public SinkStatus seen(GroupState sink) {
+    public SinkStatus seen(StoredSink sink) {
         return status(sink, opened.getOrDefault(sink.name(), new Opened(sink, Optional.empty(), "", "")));
     }
 
-    private SinkStatus status(GroupState sink, Opened now) {
-        long pausedUntil = pauses.getOrDefault(sink.name(), 0L);
-        // A sink without messages does not fail, whatever became of its last batch.
-        boolean waits = !sink.paused() && sink.unsettledRows() > 0;
+    private SinkStatus status(StoredSink sink, Opened now) {
+        SinkActivity activity = activity(sink.name());
+        long pausedUntil = activity.pausedUntilWallMillis;
         return new SinkStatus(
                 now.address,
                 now.fault,
-                waits ? failures.getOrDefault(sink.name(), "") : "",
-                hanging.contains(sink.name()),
+                failure(sink, activity),
+                activity.hangs,
                 pausedUntil > wallClock.millis() ? pausedUntil : 0);
     }
 
-    /** A plan version is an index of the Raft log, so it also tells a sink from an earlier one with its name. */
-    private Opened opened(GroupState sink) {
+    /** A sink without messages does not fail, whatever became of its last batch. */
+    private String failure(StoredSink sink, SinkActivity activity) {
+        if (sink.group().paused() || sink.group().unsettledRows() == 0) {
+            return "";
+        }
+        if (sink.failingSinceWallMillis() != 0 && activity.attempts().isEmpty()) {
+            return "its requests fail";
+        }
+        return activity.failure(wallClock.millis())
+                .map(outcome -> sink.isWebhook() ? withStatusOnly(outcome) : ErrorText.cut(outcome.reason()))
+                .orElse("");
+    }
+
+    /** Keys without the scope admin read the alerts about webhooks as they are. */
+    private static String withStatusOnly(Outcome failure) {
+        int status = failure.response().map(Outcome.Response::status).orElse(0);
+        return status == 0
+                ? "its last request got no response"
+                : "its endpoint did not accept the last request (status " + status + ")";
+    }
+
+    private Opened opened(StoredSink sink) {
         Opened known = opened.get(sink.name());
-        if (known != null && known.group.planVersion() == sink.planVersion()) {
+        if (known != null && known.sink.revision() == sink.revision()) {
             return known;
         }
         Opened now = open(sink);
-        opened.merge(sink.name(), now, (one, other) -> one.group.planVersion() > sink.planVersion() ? one : other);
+        opened.merge(sink.name(), now, (one, other) -> one.sink.revision() > sink.revision() ? one : other);
         return now;
     }
 
-    private Opened open(GroupState sink) {
-        String stream;
-        try (MachineView view = state.openView()) {
-            stream = view.stream(sink.streamId()).map(StreamState::name).orElse("");
-        }
+    private Opened open(StoredSink sink) {
+        SinkDestinations destinations = service.destinations();
         try {
-            Destination to = service.destinations().of(sink.name(), stream, sink.config(), SettingValues.NONE);
+            Destination to = destinations.of(sink, sink.group().config(), destinations.open(sink, SettingValues.NONE));
             return new Opened(sink, Optional.of(spec(sink, to)), to.address(), "");
         } catch (RuntimeException e) {
             // The other sinks go on even if the type has a bug, whose message could quote a secret.
@@ -161,83 +182,18 @@ public final class StoredSinks implements SinkCatalog {
         }
     }
 
-    private SinkSpec spec(GroupState sink, Destination to) {
+    /** A webhook needs no position, and its endpoint learns of a gap from the event itself. */
+    private SinkSpec spec(StoredSink sink, Destination to) {
         return new SinkSpec(
                 sink.name(),
-                sink.planVersion(),
-                to.address(),
-                sink.config().ordering() == GroupConfig.Ordering.KEY,
-                SinkFields.of(sink.config()).failingSinceWallMillis(),
+                sink.revision(),
+                to.place(),
+                sink.group().config().ordering() == GroupConfig.Ordering.KEY,
+                sink.failingSinceWallMillis(),
                 to.limits(),
-                () -> new PositionedSink(
-                        to.sinks().get(),
-                        refusal(sink),
-                        origins(sink),
-                        service.tablesOf(sink),
-                        generation -> lowWatermark(sink.id(), generation),
-                        gap -> service.write(sink.name(), sink.id(), group -> changing(SinkFields.recording(gap)))));
-    }
-
-    /** A version without histories has used offsets again when it restored a cluster. */
-    private Optional<Outcome> refusal(GroupState sink) {
-        SinkFields fields = SinkFields.of(sink.config());
-        boolean restored = !fields.cluster().equals(cluster())
-                && state.history().flatMap(ClusterHistory::parent).isEmpty();
-        return restored && service.destinations().type(fields.type()).usesOffsetsAsVersions()
-                ? Optional.of(RESTORED)
-                : Optional.empty();
-    }
-
-    private String cluster() {
-        return service.destinations().cluster();
-    }
-
-    /** The offsets of a restored stream can jump while the sink is open. */
-    private Supplier<SinkBatch.Origin> origins(GroupState sink) {
-        SinkBatch.Origin plain = origin(sink);
-        Optional<ClusterHistory> restored =
-                state.history().filter(history -> history.parent().isPresent());
-        return () ->
-                new SinkBatch.Origin(plain.stream(), plain.group(), restored.map(history -> restore(sink, history)));
-    }
-
-    private Restore restore(GroupState sink, ClusterHistory history) {
-        try (MachineView view = state.openView()) {
-            return new Restore(
-                    history.id(),
-                    history.ancestors().stream()
-                            .flatMap(ancestor -> ancestor.id().stream())
-                            .toList(),
-                    history.index(),
-                    view.numbering(sink.streamId()).jumps().stream()
-                            .map(Numbering.Jump::shown)
-                            .toList(),
-                    SinkFields.of(sink.config()).cluster().equals(restoredAs()));
-        }
-    }
-
-    /** Tells this restore from any other, even if the id of a cluster is used again. */
-    private String restoredAs() {
-        return cluster()
-                + state.history()
-                        .filter(history -> history.parent().isPresent())
-                        .map(history -> "/" + history.id())
-                        .orElse("");
-    }
-
-    private SinkBatch.Origin origin(GroupState sink) {
-        String stream = SinkFields.of(sink.config()).streamOrigin();
-        return new SinkBatch.Origin(
-                stream, stream + "/" + restoredAs() + "/" + sink.id() + "/" + sink.createdWallMillis());
-    }
-
-    private long lowWatermark(int groupId, long generation) {
-        try (MachineView view = state.openView()) {
-            return view.group(groupId)
-                    .filter(group -> group.generation() == generation)
-                    .map(group -> view.numbering(group.streamId()).shown(view.lowWatermark(group)))
-                    .orElse(0L);
-        }
+                sink.isWebhook()
+                        ? to.sinks()
+                        : () -> positions.around(to.sinks().get(), sink.group()));
     }
 
     @Override
@@ -246,66 +202,54 @@ public final class StoredSinks implements SinkCatalog {
     }
 
     @Override
-    public CompletableFuture<?> disable(SinkSpec sink, String reason) {
-        TaggedFields fields = SinkFields.disabling(reason);
-        if (reason.equals(RESTORED.reason()) || reason.equals(Restore.UNCERTAIN.reason())) {
-            // A restore stops the sink only once, so that the operator can resume it.
-            fields = fields.changedBy(SinkFields.belongingTo(restoredAs()));
-        }
-        GroupChange pause = new GroupChange.Builder().paused(true).build().withSettings(fields);
-        return write(sink, pause)
+    public CompletableFuture<?> disable(SinkSpec spec, String reason) {
+        GroupChange pause = new GroupChange.Builder().paused(true).build().withSettings(positions.recordedWith(reason));
+        return write(spec, sink -> {
+                    String shown = sink.isWebhook() && reason.endsWith("status 410")
+                            ? "the endpoint answered 410 Gone"
+                            : reason;
+                    return sink.withHealth(pause, Optional.of(shown), sink.failingSinceWallMillis());
+                })
                 .thenRun(() -> LOG.warn(
                         "Sink {} is disabled: {}; 'penstock sinks show' has the whole reason. Resume it once its test succeeds",
-                        sink.group(),
+                        spec.group(),
                         ForeignText.knownWords(reason)));
     }
 
     @Override
-    public CompletableFuture<?> recordFailingSince(SinkSpec sink, long wallMillis) {
-        return write(sink, changing(SinkFields.failingSince(wallMillis)));
+    public CompletableFuture<?> recordFailingSince(SinkSpec spec, long wallMillis) {
+        return write(spec, sink -> sink.withHealth(SinkService.NO_CHANGE, Optional.empty(), wallMillis));
     }
 
-    private static GroupChange changing(TaggedFields fields) {
-        return new GroupChange.Builder().build().withSettings(fields);
-    }
-
-    private CompletableFuture<?> write(SinkSpec sink, GroupChange change) {
-        return service.write(sink.group(), group -> {
-            if (group.planVersion() != sink.revision()) {
-                throw new Refused(ErrorCode.GROUP_CHANGED, "sink '" + sink.group() + "' was changed meanwhile");
+    private CompletableFuture<?> write(SinkSpec spec, Function<StoredSink, GroupWriter.Edit> edit) {
+        return service.write(spec.group(), sink -> {
+            if (sink.revision() != spec.revision()) {
+                throw new Refused(ErrorCode.GROUP_CHANGED, "sink '" + sink.name() + "' was changed meanwhile");
             }
-            return change;
+            return edit.apply(sink);
         });
     }
 
     @Override
     public void showPause(String group, long untilWallMillis) {
-        pauses.compute(group, (name, before) -> untilWallMillis == 0 ? null : untilWallMillis);
+        activity(group).pausedUntilWallMillis = untilWallMillis;
     }
 
     @Override
     public void showHanging(String group, boolean hangs) {
-        if (!hangs) {
-            hanging.remove(group);
-        } else if (hanging.add(group)) {
+        SinkActivity activity = activity(group);
+        if (hangs && !activity.hangs) {
             LOG.warn("A call of sink {} has outlasted its timeout, and does not react to an interrupt", group);
         }
+        activity.hangs = hangs;
     }
 
     @Override
-    public void sent(String group, int events, List<Outcome> outcomes, long millis) {
-        int accepted = count(outcomes, Fault.NONE);
-        int invalid = count(outcomes, Fault.INVALID_EVENT);
-        int rejected = (int) outcomes.stream().filter(Outcome::counts).count();
-        observer.sent(group, accepted, rejected, events - accepted - rejected, millis);
-        if (accepted + invalid > 0) {
-            failures.remove(group);
-        } else if (outcomes.get(0).fault() != Fault.BATCH_SIZE) {
-            failures.put(group, ErrorText.cut(outcomes.get(0).reason()));
+    public void sent(String group, Attempt attempt) {
+        Opened known = opened.get(group);
+        if (known != null) {
+            activity(group).add(attempt);
+            observer(known.sink.isWebhook()).sent(group, attempt);
         }
-    }
-
-    private static int count(List<Outcome> outcomes, Fault fault) {
-        return (int) outcomes.stream().filter(one -> one.fault() == fault).count();
     }
 }

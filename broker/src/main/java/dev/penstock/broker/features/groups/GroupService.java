@@ -190,6 +190,11 @@ public final class GroupService implements AutoCloseable {
 
     /** Applies a change that depends on the group. It is made again if another change has overtaken it. */
     public CompletableFuture<GroupWriter.Updated> update(String name, Function<GroupState, GroupChange> change) {
+        return edit(name, group -> new GroupWriter.Edit(change.apply(group), GroupParts.NONE));
+    }
+
+    /** Does the same for a change that has parts. */
+    public CompletableFuture<GroupWriter.Updated> edit(String name, Function<GroupState, GroupWriter.Edit> change) {
         return writer.update(name, change);
     }
 

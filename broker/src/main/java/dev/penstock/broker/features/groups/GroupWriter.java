@@ -44,6 +44,9 @@ public final class GroupWriter {
     /** @param existed true if the same group was there already */
     public record Created(long logIndex, GroupState group, boolean existed) {}
 
+    /** A change of a group together with its parts. */
+    public record Edit(GroupChange change, GroupParts parts) {}
+
     /** A group after a change. */
     public record Updated(long logIndex, GroupState group, String stream) {}
 
@@ -143,8 +146,11 @@ public final class GroupWriter {
                 : updated);
     }
 
-    CompletableFuture<Updated> update(String name, Function<GroupState, GroupChange> change) {
-        return submit(name, group -> command(group, change.apply(group), same -> GroupParts.NONE));
+    CompletableFuture<Updated> update(String name, Function<GroupState, Edit> edits) {
+        return submit(name, group -> {
+            Edit edit = edits.apply(group);
+            return command(group, edit.change, same -> edit.parts);
+        });
     }
 
     private CompletableFuture<Updated> submit(String name, Function<GroupState, Command> command) {

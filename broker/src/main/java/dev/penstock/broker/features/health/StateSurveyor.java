@@ -2,10 +2,9 @@ package dev.penstock.broker.features.health;
 
 import dev.penstock.broker.base.alerts.StateSurvey;
 import dev.penstock.broker.base.ports.AppliedState;
-import dev.penstock.broker.engine.settings.SinkFields;
 import dev.penstock.broker.features.destinations.SinkStatus;
 import dev.penstock.broker.features.destinations.StaleCopies;
-import dev.penstock.broker.features.destinations.webhook.Attempt;
+import dev.penstock.broker.features.destinations.types.StoredSink;
 import dev.penstock.broker.features.groups.AcceptedLoss;
 import dev.penstock.broker.features.sources.warnings.GroupNeeds;
 import dev.penstock.storage.machine.MachineView;
@@ -13,8 +12,6 @@ import dev.penstock.storage.model.BackfillState;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.model.TableName;
-import dev.penstock.storage.model.Webhook;
-import dev.penstock.storage.model.WebhookState;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -29,7 +26,6 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.IntToLongFunction;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -42,23 +38,16 @@ public final class StateSurveyor {
     private static final int REST_TIMES_WORK = 100;
     private static final long LONGEST_REST_MILLIS = 5_000;
 
-    /** A busy endpoint that fails now and then does not count as failing. */
-    private static final long RECENT_SUCCESS_MILLIS = 3_000;
-
     /**
      * What only the leader knows of a group or a backfill. On other nodes there is nothing.
      *
      * @param missing tables and columns that a group needs and the source of this name does not publish
      * @param filterFailures by group id, since this node's start
-     * @param attempts of the webhook of this name, newest first
-     * @param cannotSend whether the secrets of the webhook of this name cannot be opened
      */
     public record LeaderKnowledge(
             BiFunction<GroupState, String, GroupNeeds> missing,
             IntToLongFunction filterFailures,
-            Function<String, List<Attempt>> attempts,
-            Predicate<String> cannotSend,
-            Function<GroupState, SinkStatus> sinks,
+            Function<StoredSink, SinkStatus> sinks,
             BiFunction<String, BackfillState, Optional<String>> backfillWaits) {}
 
     private final AppliedState state;
@@ -123,8 +112,8 @@ public final class StateSurveyor {
         List<GroupState> all = view.groups();
         Map<Integer, String> streams =
                 view.streams().stream().collect(Collectors.toMap(StreamState::id, StreamState::name));
-        Map<Integer, Webhook> webhooks =
-                view.webhooks().stream().collect(Collectors.toMap(WebhookState::groupId, WebhookState::webhook));
+        Map<String, StateSurvey.Sink> sinks =
+                StoredSink.all(view).stream().collect(Collectors.toMap(StoredSink::name, sink -> sink(view, sink)));
         Set<Integer> waiting = StalledGroups.of(view, all, wallClock.millis() - StateSurvey.WAITING_MILLIS);
         Map<Integer, Long> failures = recentFilterFailures(all, now);
         return all.stream()
@@ -139,8 +128,7 @@ public final class StateSurveyor {
                             leader.missing.apply(group, stream).all(),
                             failures.getOrDefault(group.id(), 0L),
                             waiting.contains(group.id()),
-                            Optional.ofNullable(webhooks.get(group.id())).map(webhook -> endpoint(group, webhook)),
-                            group.config().isSink() ? Optional.of(sink(view, group)) : Optional.empty());
+                            Optional.ofNullable(sinks.get(group.name())));
                 })
                 .filter(StateSurvey.Group::hasSomethingToReport)
                 .sorted(Comparator.comparing(StateSurvey.Group::name))
@@ -162,51 +150,20 @@ public final class StateSurveyor {
         return recent;
     }
 
-    private StateSurvey.Sink sink(MachineView view, GroupState group) {
+    private StateSurvey.Sink sink(MachineView view, StoredSink sink) {
+        GroupState group = sink.group();
         String stale = StaleCopies.reason(view, group).orElse("");
-        SinkFields fields = SinkFields.of(group.config());
-        SinkStatus status = leader.sinks.apply(group);
-        OptionalLong gap =
-                fields.gap().map(found -> OptionalLong.of(found.wallMillis())).orElse(OptionalLong.empty());
+        SinkStatus status = leader.sinks.apply(sink);
+        OptionalLong gap = sink.fields()
+                .gap()
+                .map(found -> OptionalLong.of(found.wallMillis()))
+                .orElse(OptionalLong.empty());
         if (group.paused()) {
-            return new StateSurvey.Sink(fields.disabled(), "", group.changedWallMillis(), status.hangs(), gap, stale);
+            return new StateSurvey.Sink(
+                    sink.isWebhook(), sink.disabled(), "", group.changedWallMillis(), status.hangs(), gap, stale);
         }
         String failure = status.fault().isEmpty() ? status.failure() : status.fault();
-        return new StateSurvey.Sink("", failure, fields.failingSinceWallMillis(), status.hangs(), gap, stale);
-    }
-
-    private StateSurvey.Endpoint endpoint(GroupState group, Webhook webhook) {
-        if (group.paused()) {
-            return new StateSurvey.Endpoint(webhook.disabled(), "", group.changedWallMillis());
-        }
-        return new StateSurvey.Endpoint("", failure(group, webhook), webhook.failingSinceWallMillis());
-    }
-
-    /** A webhook without messages that wait for a retry does not fail, whatever its last response was. */
-    private String failure(GroupState group, Webhook webhook) {
-        if (leader.cannotSend.test(group.name())) {
-            return "the leader cannot open its secrets with cluster.master_key";
-        }
-        if (group.unsettledRows() == 0) {
-            return "";
-        }
-        List<Attempt> attempts = leader.attempts.apply(group.name());
-        if (attempts.isEmpty()) {
-            return webhook.failingSinceWallMillis() == 0 ? "" : "its requests fail";
-        }
-        Attempt newest = attempts.get(0);
-        long recentMillis = wallClock.millis() - RECENT_SUCCESS_MILLIS;
-        if (delivered(newest)
-                || attempts.stream()
-                        .anyMatch(one -> one.wallMillis() + one.millis() > recentMillis && delivered(one))) {
-            return "";
-        }
-        return newest.status() == 0
-                ? "its last request got no response"
-                : "its endpoint did not accept the last request (status " + newest.status() + ")";
-    }
-
-    private static boolean delivered(Attempt attempt) {
-        return attempt.failed() < attempt.events().size();
+        return new StateSurvey.Sink(
+                sink.isWebhook(), "", failure, sink.failingSinceWallMillis(), status.hangs(), gap, stale);
     }
 }

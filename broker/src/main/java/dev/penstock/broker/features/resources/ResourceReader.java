@@ -92,6 +92,10 @@ public final class ResourceReader {
     }
 
     private Resource resource(Kind kind, String key, ObjectNode given) {
+        // A webhook is the same resource in both sections, so that moving its entry does not replace it.
+        if (kind == Kind.SINK && given.path("type").asText().equals(Kind.WEBHOOK.word())) {
+            return resource(Kind.WEBHOOK, key, given.without("type"));
+        }
         List<Setting<?>> settings = definitions.of(kind, given);
         Map<String, String> types = definitions.of(kind).types();
         if (types.isEmpty() || types.containsKey(given.path("type").asText())) {
@@ -138,11 +142,22 @@ public final class ResourceReader {
             return Optional.of(value);
         }
         try {
-            return Optional.of(setting.canonical(value));
+            return Optional.of(canonical(setting, value));
         } catch (RuntimeException failure) {
             report(setting, value, key, String.valueOf(Refusals.refusal(failure).getMessage()));
             return Optional.empty();
         }
+    }
+
+    /** In a request an empty part of a secret removes that part. In a file it is more likely a variable that is not set. */
+    private static JsonNode canonical(Setting<?> setting, JsonNode value) {
+        JsonNode canonical = setting.canonical(value);
+        if (setting.isSecret()) {
+            canonical.forEachEntry(
+                    (name, part) -> ValueType.require(!part.isNull(), "a value", setting.name() + "." + name));
+            ValueType.require(canonical.size() == value.size(), "each name once", setting.name());
+        }
+        return canonical;
     }
 
     /** A parser stops at the first mistake in a nested value, so each part is tried alone to find the others and their keys. */
@@ -156,7 +171,7 @@ public final class ResourceReader {
             value.forEachEntry((name, part) -> {
                 // hold_bytes is valid only beside another limit.
                 if ((known == null || known.contains(name)) && !name.equals("hold_bytes")) {
-                    Refusals.of(() -> setting.canonical(Member.object().set(name, part)))
+                    Refusals.of(() -> canonical(setting, Member.object().set(name, part)))
                             .ifPresent(why -> problems.add(new Problem(key + "." + Excerpt.of(name), why)));
                 }
             });

@@ -40,6 +40,12 @@ public final class RecordReader {
         return create(type, object, "");
     }
 
+    /** Reads a body whose further members, which have these names, the caller reads itself. */
+    public static <T> T readBeside(Class<T> type, JsonNode object, List<String> further) {
+        refuseUnknown(type, object, "", further);
+        return create(type, object, "");
+    }
+
     /** Reads the query, and those parameters of the path that the record names. A list has commas between its items. */
     public static <T> T parameters(Class<T> type, Request request, Map<String, String> path) {
         List<RecordMember> members = flattened(type).toList();
@@ -92,7 +98,7 @@ public final class RecordReader {
             return map(form, json, name);
         } else if (Schemas.isObject(form.type())) {
             Scalars.require(json.isObject(), "an object", name);
-            refuseUnknown(form.type(), json, name);
+            refuseUnknown(form.type(), json, name, List.of());
             return create(form.type(), json, name);
         }
         return Scalars.read(form, json, name);
@@ -132,8 +138,8 @@ public final class RecordReader {
         return values;
     }
 
-    private static void refuseUnknown(Class<?> type, JsonNode object, String name) {
-        Set<String> known = new TreeSet<>();
+    private static void refuseUnknown(Class<?> type, JsonNode object, String name, List<String> further) {
+        Set<String> known = new TreeSet<>(further);
         flattened(type)
                 .forEach(member -> known.addAll(
                         member.isUnwrapped() ? member.codec().orElseThrow().names(object) : List.of(member.name())));

@@ -7,11 +7,8 @@ import dev.penstock.broker.engine.resources.Kind;
 import dev.penstock.broker.engine.resources.ResourceStore;
 import dev.penstock.broker.engine.resources.StoredValues;
 import dev.penstock.broker.features.destinations.SinkService;
-import dev.penstock.broker.features.destinations.api.SinkMembers;
 import dev.penstock.broker.features.destinations.api.SinkResources;
-import dev.penstock.broker.features.destinations.api.WebhookResources;
 import dev.penstock.broker.features.destinations.types.SinkType;
-import dev.penstock.broker.features.destinations.webhook.WebhookService;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.features.groups.api.ConsumerResources;
 import dev.penstock.broker.features.groups.api.GroupResources;
@@ -44,7 +41,7 @@ public record ResourceSections(
         StreamRetention retention,
         GroupService groups,
         BackfillService backfills,
-        WebhookService webhooks,
+
         SinkService sinks,
         KeyService keys,
         Optional<MasterKey> masterKey,
@@ -62,7 +59,7 @@ public record ResourceSections(
                 Kind.QUEUE,
                 GroupResources.definition(Kind.QUEUE, QueueRules.OF_RESOURCES),
                 Kind.WEBHOOK,
-                WebhookResources.DEFINITION,
+                SinkResources.WEBHOOKS,
                 Kind.SINK,
                 new SinkResources.Definition(sinkTypes),
                 Kind.KEY,
@@ -87,9 +84,9 @@ public record ResourceSections(
                 Kind.QUEUE,
                 new GroupResources(Kind.QUEUE, groups, consumers, QueueRules.OF_RESOURCES),
                 Kind.WEBHOOK,
-                new WebhookResources(webhooks, consumers, values),
+                new SinkResources(Kind.WEBHOOK, sinks, defaultStream, consumers),
                 Kind.SINK,
-                new SinkResources(sinks, new SinkMembers(sinks.destinations(), defaultStream), consumers, values),
+                new SinkResources(Kind.SINK, sinks, defaultStream, consumers),
                 Kind.KEY,
                 new KeyResources(keys, values));
         return new ClusterResources(

@@ -6,7 +6,6 @@ import dev.penstock.broker.base.status.BackupStatus;
 import dev.penstock.broker.engine.delivery.Activities;
 import dev.penstock.broker.engine.delivery.PolicyCounts;
 import dev.penstock.broker.features.destinations.SinkObserver;
-import dev.penstock.broker.features.destinations.webhook.WebhookObserver;
 import dev.penstock.broker.features.groups.stats.TableEvents;
 import dev.penstock.storage.command.CommandCodec;
 import io.micrometer.core.instrument.Counter;
@@ -67,8 +66,8 @@ public final class NodeMetrics implements AutoCloseable {
     private static final Samples.Http NO_HTTP = new Samples.Http(Map.of(), Map.of(), 0, 0, 0, 0, 0, 0, 0, 0);
 
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-    private final WebhookMeters webhooks = new WebhookMeters(registry);
-    private final SinkMeters sinks = new SinkMeters(registry);
+    private final SinkMeters webhooks = SinkMeters.ofWebhooks(registry);
+    private final SinkMeters sinks = SinkMeters.ofSinks(registry);
     private final Samples samples;
     private final JvmGcMetrics garbageCollection = new JvmGcMetrics();
     private final Map<Metric, MultiGauge> labelled = new EnumMap<>(Metric.class);
@@ -252,7 +251,7 @@ public final class NodeMetrics implements AutoCloseable {
         backups = status;
     }
 
-    public WebhookObserver webhooks() {
+    public SinkObserver webhooks() {
         return webhooks;
     }
 

@@ -1,6 +1,8 @@
 package dev.penstock.broker.node.metrics;
 
+import dev.penstock.broker.engine.sinks.Attempt;
 import dev.penstock.broker.features.destinations.SinkObserver;
+import dev.penstock.sinks.Outcome;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
@@ -9,57 +11,68 @@ import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 
-/** Measures the batches of sinks. Thread-safe, never blocks. */
+/** Measures the batches of sinks, or the requests of webhooks. Thread-safe, never blocks. */
 final class SinkMeters implements SinkObserver {
 
-    /** Further sinks share the name {@link #OTHER}, because each name has a histogram. */
+    /** Further sinks share the name {@link #OTHER}, because each name has histograms. */
     private static final int MAX_SINKS = 100;
 
     private static final String OTHER = "other";
     private static final Duration[] BUCKETS = NodeMetrics.millis(5, 20, 100, 500, 2_000, 10_000);
 
-    private record Meters(Timer batches, Counter accepted, Counter rejected, Counter failed) {}
-
     private final MeterRegistry registry;
+    private final String label;
     private final MultiGauge disabled;
+    private final BiConsumer<Meters, Attempt> measure;
     private final Map<String, Meters> meters = new ConcurrentHashMap<>();
     private volatile Set<String> lastDisabled = Set.of();
 
-    SinkMeters(MeterRegistry registry) {
+    private SinkMeters(MeterRegistry registry, String label, Metric disabled, BiConsumer<Meters, Attempt> measure) {
         this.registry = registry;
-        this.disabled = MultiGauge.builder(Metric.SINK_DISABLED.meterName())
-                .description(Metric.SINK_DISABLED.doc())
+        this.label = label;
+        this.disabled = MultiGauge.builder(disabled.meterName())
+                .description(disabled.doc())
                 .register(registry);
+        this.measure = measure;
+    }
+
+    static SinkMeters ofSinks(MeterRegistry registry) {
+        return new SinkMeters(registry, "sink", Metric.SINK_DISABLED, (meters, attempt) -> {
+            meters.time(Metric.SINK_BATCHES, attempt.millis());
+            meters.count(Metric.SINK_EVENTS, attempt.accepted(), "outcome", "accepted");
+            meters.count(Metric.SINK_EVENTS, attempt.rejected(), "outcome", "rejected");
+            meters.count(
+                    Metric.SINK_EVENTS,
+                    attempt.events().size() - attempt.accepted() - attempt.rejected(),
+                    "outcome",
+                    "failed");
+        });
+    }
+
+    static SinkMeters ofWebhooks(MeterRegistry registry) {
+        return new SinkMeters(registry, "webhook", Metric.WEBHOOK_DISABLED, (meters, attempt) -> {
+            Optional<Integer> status = attempt.outcome().response().map(Outcome.Response::status);
+            if (status.isPresent()) {
+                meters.time(
+                        Metric.WEBHOOK_REQUESTS,
+                        attempt.millis(),
+                        "status",
+                        status.get() == 0 ? "none" : status.get() / 100 + "xx");
+                meters.count(Metric.WEBHOOK_FAILURES, attempt.failed());
+            }
+        });
     }
 
     @Override
-    public void sent(String sink, int accepted, int rejected, int failed, long millis) {
-        Meters of = meters.computeIfAbsent(
-                meters.containsKey(sink) || meters.size() < MAX_SINKS ? sink : OTHER, this::register);
-        of.batches.record(millis, TimeUnit.MILLISECONDS);
-        of.accepted.increment(accepted);
-        of.rejected.increment(rejected);
-        of.failed.increment(failed);
-    }
-
-    private Meters register(String sink) {
-        Timer batches = Timer.builder(Metric.SINK_BATCHES.meterName())
-                .description(Metric.SINK_BATCHES.doc())
-                .serviceLevelObjectives(BUCKETS)
-                .tags("sink", sink)
-                .register(registry);
-        return new Meters(batches, counter(sink, "accepted"), counter(sink, "rejected"), counter(sink, "failed"));
-    }
-
-    private Counter counter(String sink, String outcome) {
-        return Counter.builder(Metric.SINK_EVENTS.meterName())
-                .description(Metric.SINK_EVENTS.doc())
-                .tags("sink", sink, "outcome", outcome)
-                .register(registry);
+    public void sent(String sink, Attempt attempt) {
+        String name = meters.containsKey(sink) || meters.size() < MAX_SINKS ? sink : OTHER;
+        measure.accept(meters.computeIfAbsent(name, Meters::new), attempt);
     }
 
     @Override
@@ -67,16 +80,50 @@ final class SinkMeters implements SinkObserver {
         meters.forEach((name, gone) -> {
             if (!sinks.contains(name) && !name.equals(OTHER)) {
                 meters.remove(name);
-                List.of(gone.batches, gone.accepted, gone.rejected, gone.failed).forEach(registry::remove);
+                gone.timers.values().forEach(registry::remove);
+                gone.counters.values().forEach(registry::remove);
             }
         });
         if (!disabledSinks.equals(lastDisabled)) {
             lastDisabled = Set.copyOf(disabledSinks);
             disabled.register(
                     disabledSinks.stream()
-                            .map(sink -> MultiGauge.Row.of(Tags.of("sink", sink), 1))
+                            .map(sink -> MultiGauge.Row.of(Tags.of(label, sink), 1))
                             .toList(),
                     true);
+        }
+    }
+
+    /** The meters of one name, by their further tags. */
+    private final class Meters {
+
+        private final String name;
+        private final Map<List<String>, Timer> timers = new ConcurrentHashMap<>();
+        private final Map<List<String>, Counter> counters = new ConcurrentHashMap<>();
+
+        Meters(String name) {
+            this.name = name;
+        }
+
+        void time(Metric metric, long millis, String... tags) {
+            timers.computeIfAbsent(
+                            List.of(tags),
+                            absent -> Timer.builder(metric.meterName())
+                                    .description(metric.doc())
+                                    .serviceLevelObjectives(BUCKETS)
+                                    .tags(Tags.of(tags).and(label, name))
+                                    .register(registry))
+                    .record(millis, TimeUnit.MILLISECONDS);
+        }
+
+        void count(Metric metric, int events, String... tags) {
+            counters.computeIfAbsent(
+                            List.of(tags),
+                            absent -> Counter.builder(metric.meterName())
+                                    .description(metric.doc())
+                                    .tags(Tags.of(tags).and(label, name))
+                                    .register(registry))
+                    .increment(events);
         }
     }
 }

@@ -2,7 +2,7 @@ package dev.penstock.broker.engine.settings;
 
 import dev.penstock.broker.Released;
 import dev.penstock.broker.features.destinations.SinkTypes;
-import dev.penstock.broker.features.destinations.webhook.RouteSettings;
+import dev.penstock.broker.features.destinations.webhook.EndpointSettings;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +35,9 @@ class ReleasedSettingsTest {
     void shouldKeepTagsTypesAndDefaults() throws IOException {
         gather("group", GroupSettings.FURTHER);
         gather("source", AddedSourceSettings.ALL);
-        gather("webhook", RouteSettings.ALL);
+        gather(
+                "webhook",
+                EndpointSettings.ALL.stream().filter(Setting::isTagged).toList());
         gather("sink", SinkSettings.SHARED);
         SinkTypes.ALL.forEach(type -> gather("sink " + type.name(), type.settings()));
 

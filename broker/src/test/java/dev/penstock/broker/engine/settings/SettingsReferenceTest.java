@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.penstock.broker.features.destinations.SinkTypes;
 import dev.penstock.broker.features.destinations.types.SinkType;
-import dev.penstock.broker.features.destinations.webhook.RouteSettings;
+import dev.penstock.broker.features.destinations.webhook.EndpointSettings;
 import dev.penstock.storage.command.CommandCodec;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -52,7 +52,7 @@ class SettingsReferenceTest {
     @Test
     void shouldGiveEachSettingItsOwnNameAndTagAndAKnownLevel() {
         for (List<Setting<?>> settings : List.of(
-                Stream.concat(GroupSettings.ALL.stream(), RouteSettings.ALL.stream())
+                Stream.concat(GroupSettings.ALL.stream(), EndpointSettings.ALL.stream())
                         .toList(),
                 AddedSourceSettings.ALL)) {
             assertThat(settings.stream().map(Setting::name)).doesNotHaveDuplicates();
@@ -85,9 +85,9 @@ class SettingsReferenceTest {
             case "new group" -> GroupSettings.ALL.stream().map(setting -> request(setting, true));
             case "change of a group" -> GroupSettings.ALL.stream().map(setting -> request(setting, false));
             case "new webhook" -> GroupSettings.OF_WEBHOOKS.stream().map(setting -> request(setting, true));
-            case "routes of a webhook" -> RouteSettings.ALL.stream().map(setting -> request(setting, false));
-            case "webhook" -> RouteSettings.ALL.stream().map(SettingsReferenceTest::response);
-            case "webhooks" -> table(RouteSettings.ALL);
+            case "routes of a webhook" -> EndpointSettings.ALL.stream().map(setting -> request(setting, false));
+            case "webhook" -> EndpointSettings.ALL.stream().map(SettingsReferenceTest::response);
+            case "webhooks" -> table(EndpointSettings.ALL);
             case "new sink" ->
                 Stream.concat(SinkSettings.SHARED.stream(), SinkSettings.OF_GROUP.stream())
                         .map(setting -> request(setting, true));
@@ -120,7 +120,6 @@ class SettingsReferenceTest {
                         "| Of | Settings |",
                         "| --- | --- |",
                         tags("groups", GroupSettings.ALL),
-                        tags("webhooks", RouteSettings.ALL),
                         tags("sources", AddedSourceSettings.ALL),
                         tags("all sinks", SinkSettings.SHARED)),
                 SinkTypes.ALL.stream().map(type -> tags(type.name(), type.settings())));

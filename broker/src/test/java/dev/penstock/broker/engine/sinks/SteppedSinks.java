@@ -54,7 +54,7 @@ public class SteppedSinks {
             SinkCatalog catalog, DoubleSupplier random, int maxBatches, Function<String, ExecutorService> threads) {
         SinkParts parts =
                 new SinkParts(groups.service().delivery(), log, Long.MAX_VALUE, wallClock, random, loop, threads);
-        return new SinkTask(parts, log, List.of(catalog), memory, maxBatches);
+        return new SinkTask(parts, log, catalog, memory, maxBatches);
     }
 
     /** Returns a stand-in for the thread of a sink, whose tasks take turns with those of the loop. */

@@ -2,6 +2,7 @@ package dev.penstock.broker.features.destinations;
 
 import dev.penstock.broker.base.httpclient.EndpointClient;
 import dev.penstock.broker.base.httpclient.EndpointResponse;
+import dev.penstock.broker.base.ports.AppliedState;
 import dev.penstock.broker.base.ports.LocalLog;
 import dev.penstock.broker.engine.settings.Setting;
 import dev.penstock.broker.engine.settings.ValueType;
@@ -53,12 +54,16 @@ public final class MemorySinkType implements SinkType {
 
     /** Returns the ports of a node without sources. */
     public static SinkPorts ports(EndpointClient http, Clock clock) {
+        return ports(http, clock, new LocalLog(new Machine(new InMemoryStore())));
+    }
+
+    public static SinkPorts ports(EndpointClient http, Clock clock, AppliedState state) {
         return new SinkPorts(
                 address -> false,
                 http,
                 CompletableFuture::completedFuture,
                 clock,
-                new LocalLog(new Machine(new InMemoryStore())),
+                state,
                 List::of,
                 (url, password) -> password);
     }

@@ -1,30 +1,129 @@
 package dev.penstock.broker.features.destinations;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.penstock.broker.base.ports.AppliedState;
+import dev.penstock.broker.base.ports.SourceView;
 import dev.penstock.broker.base.secrets.MasterKey;
 import dev.penstock.broker.engine.settings.SettingCodec;
+import dev.penstock.broker.engine.settings.SettingValues;
+import dev.penstock.broker.engine.sinks.Attempt;
+import dev.penstock.broker.engine.sinks.SinkSpec;
+import dev.penstock.broker.features.destinations.types.SinkPorts;
 import dev.penstock.broker.features.destinations.types.SinkType;
+import dev.penstock.broker.features.destinations.webhook.EndpointSettings;
+import dev.penstock.broker.features.destinations.webhook.SigningSecret;
 import dev.penstock.broker.features.groups.GroupService;
+import dev.penstock.sinks.Outcome;
+import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.StartPosition;
+import java.security.SecureRandom;
 import java.time.Clock;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 
-/** The sinks of a node. They can be stored and tested, but nothing runs them. */
-public final class ServedSinks implements SinkObserver {
+/** The sinks of a node. They can be stored and tested, and a task that is given {@link #stored} runs them. */
+public final class ServedSinks {
 
+    /** Keeps what the metrics would get. */
+    public static final class Observed implements SinkObserver {
+
+        public final Queue<String> counted = new ConcurrentLinkedQueue<>();
+        public volatile Set<String> disabled = Set.of();
+
+        @Override
+        public void sent(String sink, Attempt attempt) {
+            counted.add(sink + " " + attempt.accepted() + " " + attempt.rejected() + " " + attempt.failed());
+        }
+
+        @Override
+        public void existing(Set<String> sinks, Set<String> disabledNow) {
+            disabled = disabledNow;
+        }
+    }
+
+    public static final String MASTER_KEY = "a master key of 32 characters or more";
+
+    public final Observed ofSinks = new Observed();
+    public final Observed ofWebhooks = new Observed();
     public final SinkService service;
     public final StoredSinks stored;
 
     public ServedSinks(GroupService groups, AppliedState state, Optional<MasterKey> masterKey, List<SinkType> types) {
-        SettingCodec codec = new SettingCodec(state::hasFeatureLevel, masterKey);
-        service = new SinkService(groups, state, new SinkDestinations(types, MemorySinkType.PORTS, codec, "demo"));
-        stored = new StoredSinks(service, state, this, Clock.systemUTC());
+        this(groups, MemorySinkType.ports(MemorySinkType.PORTS.http(), Clock.systemUTC(), state), masterKey, types);
     }
 
-    @Override
-    public void sent(String sink, int accepted, int rejected, int failed, long millis) {}
+    public ServedSinks(GroupService groups, SinkPorts ports, String masterKey) {
+        this(groups, ports, Optional.of(new MasterKey(masterKey)), List.of(new MemorySinkType(), SinkTypes.WEBHOOK));
+    }
 
-    @Override
-    public void existing(Set<String> sinks, Set<String> disabled) {}
+    private ServedSinks(GroupService groups, SinkPorts ports, Optional<MasterKey> masterKey, List<SinkType> types) {
+        service = new SinkService(
+                groups,
+                new SinkDestinations(
+                        types, ports, new SettingCodec(ports.state()::hasFeatureLevel, masterKey), "demo"));
+        stored = new StoredSinks(service, ofSinks, ofWebhooks);
+    }
+
+    public static SettingValues ofWebhook(Map<String, ?> members) {
+        return SettingValues.read(EndpointSettings.ALL, new ObjectMapper().<JsonNode>valueToTree(members));
+    }
+
+    /** Returns an attempt with this many events that the endpoint answers with this status. */
+    public static Attempt attempt(long wallMillis, int events, int status) {
+        int failed = status == 200 ? 0 : events;
+        Outcome outcome = (failed == 0 ? Outcome.ACCEPTED : Outcome.rejected("no"))
+                .with(new Outcome.Response(status, "", 3, Map.of(), ""));
+        return new Attempt(
+                wallMillis,
+                3,
+                Collections.nCopies(events, "01H"),
+                Collections.nCopies(events, 0L),
+                1,
+                events - failed,
+                failed,
+                failed,
+                outcome);
+    }
+
+    public CompletableFuture<SinkService.Created> createWebhook(
+            String name, String stream, StartPosition start, GroupConfig config, Map<String, ?> settings) {
+        return service.create(
+                new SinkService.Wanted(name, stream, SinkTypes.WEBHOOK, config, ofWebhook(settings)), start);
+    }
+
+    public CompletableFuture<Long> update(String webhook, Map<String, ?> settings) {
+        return service.update(webhook, change(webhook, settings));
+    }
+
+    public CompletableFuture<SinkTester.Tested> test(String name) {
+        return service.test(service.named(name), change(name, Map.of()), SourceView.Published.UNKNOWN);
+    }
+
+    private SinkService.Change change(String name, Map<String, ?> settings) {
+        return new SinkService.Change(service.named(name).group().id(), SinkService.NO_CHANGE, ofWebhook(settings));
+    }
+
+    public SigningSecret rotate(String webhook, long overlapMillis) {
+        SigningSecret secret = SigningSecret.create(new SecureRandom());
+        service.rotate(webhook, secret, overlapMillis).join();
+        return secret;
+    }
+
+    public SinkStatus status(String name) {
+        return stored.status(service.named(name));
+    }
+
+    public SinkSpec spec(String name) {
+        return stored.active(true).stream()
+                .filter(spec -> spec.group().equals(name))
+                .findFirst()
+                .orElseThrow();
+    }
 }

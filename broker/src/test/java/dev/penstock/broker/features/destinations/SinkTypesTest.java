@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.broker.engine.settings.GroupSettings;
 import dev.penstock.broker.engine.settings.Setting;
-import dev.penstock.broker.engine.settings.SinkSettings;
 import dev.penstock.broker.engine.settings.ValueType;
 import dev.penstock.broker.features.destinations.types.SinkType;
 import dev.penstock.storage.command.CommandCodec;
@@ -26,13 +25,18 @@ class SinkTypesTest {
     void shouldGiveEachSettingItsOwnNameAndTagAndAKnownLevel() {
         assertThat(SinkTypes.ALL).map(SinkType::name).doesNotHaveDuplicates();
         for (SinkType type : SinkTypes.ALL) {
-            Stream<String> names = Stream.of(type.settings(), SinkSettings.SHARED, GroupSettings.ALL)
+            Stream<String> names = Stream.of(type.allSettings(), GroupSettings.ALL)
                     .flatMap(List::stream)
                     .map(Setting::name);
             assertThat(names).as(type.name()).doesNotHaveDuplicates().doesNotContainAnyElementsOf(MEMBERS);
-            assertThat(type.settings()).as(type.name()).map(Setting::tag).doesNotHaveDuplicates();
             assertThat(type.settings())
-                    .allMatch(setting -> setting.isTagged() && setting.level() <= CommandCodec.FEATURE_LEVEL);
+                    .as(type.name())
+                    .filteredOn(Setting::isTagged)
+                    .map(Setting::tag)
+                    .doesNotHaveDuplicates();
+            assertThat(type.settings())
+                    .allMatch(setting -> (setting.isTagged() || type.equals(SinkTypes.WEBHOOK))
+                            && setting.level() <= CommandCodec.FEATURE_LEVEL);
         }
     }
 

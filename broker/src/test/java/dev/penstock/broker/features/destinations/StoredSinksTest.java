@@ -14,6 +14,7 @@ import dev.penstock.broker.engine.events.Events;
 import dev.penstock.broker.engine.settings.SettingCodec;
 import dev.penstock.broker.engine.settings.SettingValues;
 import dev.penstock.broker.engine.settings.SinkFields;
+import dev.penstock.broker.engine.sinks.Attempt;
 import dev.penstock.broker.engine.sinks.SinkTask;
 import dev.penstock.broker.engine.sinks.SteppedSinks;
 import dev.penstock.sinks.Outcome;
@@ -43,7 +44,7 @@ class StoredSinksTest implements SinkObserver {
     private final Events events = Events.open(stepped.log);
     private final MemorySinkType type = new MemorySinkType();
     private final SinkService service = service(stepped, MASTER_KEY);
-    private final StoredSinks sinks = new StoredSinks(service, stepped.log, this, stepped.wallClock);
+    private final StoredSinks sinks = new StoredSinks(service, this, new ServedSinks.Observed());
     private final ExecutorService thread = SinkTask.newThread("hanging");
     private final List<String> counted = new ArrayList<>();
     private Set<String> disabled = Set.of();
@@ -65,11 +66,7 @@ class StoredSinksTest implements SinkObserver {
         stepped.pass(2_000);
         SinkDestinations old = service.destinations();
         SinkDestinations destinations = new SinkDestinations(old.types(), old.ports(), old.codec(), cluster);
-        run(new StoredSinks(
-                new SinkService(stepped.groups.service(), stepped.log, destinations),
-                stepped.log,
-                this,
-                stepped.wallClock));
+        run(new StoredSinks(new SinkService(stepped.groups.service(), destinations), this, new ServedSinks.Observed()));
     }
 
     @AfterEach
@@ -78,7 +75,10 @@ class StoredSinksTest implements SinkObserver {
     }
 
     @Override
-    public void sent(String sink, int accepted, int rejected, int failed, long millis) {
+    public void sent(String sink, Attempt attempt) {
+        int accepted = attempt.accepted();
+        int rejected = attempt.rejected();
+        int failed = attempt.events().size() - accepted - rejected;
         counted.add(sink + " " + accepted + " " + rejected + " " + failed);
     }
 
@@ -90,7 +90,12 @@ class StoredSinksTest implements SinkObserver {
     private SinkService service(SteppedSinks on, String masterKey) {
         SettingCodec codec = new SettingCodec(on.log::hasFeatureLevel, Optional.of(new MasterKey(masterKey)));
         return new SinkService(
-                on.groups.service(), on.log, new SinkDestinations(List.of(type), MemorySinkType.PORTS, codec, "demo"));
+                on.groups.service(),
+                new SinkDestinations(
+                        List.of(type),
+                        MemorySinkType.ports(MemorySinkType.PORTS.http(), on.wallClock, on.log),
+                        codec,
+                        "demo"));
     }
 
     private SettingValues values(Map<String, Object> members) {
@@ -107,6 +112,7 @@ class StoredSinksTest implements SinkObserver {
     private boolean add(String name, String host, String password) {
         boolean existed = service.create(wanted(name, host, password), new StartPosition.Earliest())
                 .join()
+                .group()
                 .existed();
         stepped.run();
         return existed;
@@ -123,7 +129,7 @@ class StoredSinksTest implements SinkObserver {
     }
 
     private SinkStatus status(String name) {
-        return sinks.seen(stepped.group(name));
+        return sinks.seen(service.named(name));
     }
 
     @Test

@@ -9,19 +9,17 @@ import dev.penstock.broker.base.ports.Refused;
 import dev.penstock.broker.base.secrets.MasterKey;
 import dev.penstock.broker.engine.delivery.ReceiveRequest;
 import dev.penstock.broker.engine.events.Events;
-import dev.penstock.broker.features.destinations.webhook.WebhookChange;
-import dev.penstock.broker.features.destinations.webhook.WebhookService;
+import dev.penstock.broker.features.destinations.ServedSinks;
+import dev.penstock.broker.features.destinations.SinkTypes;
 import dev.penstock.storage.kv.InMemoryStore;
 import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.StartPosition;
-import java.net.URI;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
@@ -44,18 +42,9 @@ class GroupLimitsTest {
 
     private CompletableFuture<?> createWebhook(String name) {
         MasterKey key = new MasterKey("a master key of 32 characters or more");
-        WebhookChange settings = new WebhookChange(
-                Optional.of(URI.create("https://example.com/")),
-                Optional.empty(),
-                Optional.empty(),
-                OptionalLong.empty(),
-                OptionalInt.empty(),
-                OptionalInt.empty(),
-                Map.of(),
-                Optional.empty(),
-                Optional.empty());
-        return new WebhookService(groups, log, Optional.of(key), Clock.systemUTC(), "demo")
-                .create(name, "main", new StartPosition.Earliest(), GroupConfig.defaults(), settings);
+        Map<String, ?> settings = Map.of("url", "https://example.com/");
+        return new ServedSinks(groups, log, Optional.of(key), SinkTypes.ALL)
+                .createWebhook(name, "main", new StartPosition.Earliest(), GroupConfig.defaults(), settings);
     }
 
     private static void assertRefused(CompletableFuture<?> creation, String reason) {

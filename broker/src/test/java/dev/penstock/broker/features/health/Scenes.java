@@ -9,7 +9,6 @@ import static dev.penstock.broker.base.status.Statuses.leader;
 import dev.penstock.broker.base.alerts.AlertCode;
 import dev.penstock.broker.base.alerts.Finding;
 import dev.penstock.broker.base.alerts.StateSurvey;
-import dev.penstock.broker.base.alerts.StateSurvey.Endpoint;
 import dev.penstock.broker.base.alerts.StateSurvey.Group;
 import dev.penstock.broker.base.status.BackupStatus;
 import dev.penstock.broker.base.status.DiskSpeed;
@@ -94,13 +93,25 @@ public final class Scenes {
             case NAMES_UNPUBLISHED -> group(0, List.of("public.itmes"), 0, false, Optional.empty());
             case FILTER_FAILING -> group(0, List.of(), 2, false, Optional.empty());
             case MESSAGES_WAITING -> group(0, List.of(), 0, true, Optional.empty());
-            case WEBHOOK_DISABLED -> group(0, List.of(), 0, false, Optional.of(new Endpoint("it is gone", "", 0)));
-            case WEBHOOK_FAILING -> group(0, List.of(), 0, false, Optional.of(new Endpoint("", "it fails", 0)));
+            case WEBHOOK_DISABLED ->
+                group(
+                        0,
+                        List.of(),
+                        0,
+                        false,
+                        Optional.of(new StateSurvey.Sink(true, "it is gone", "", 0, false, OptionalLong.empty(), "")));
+            case WEBHOOK_FAILING ->
+                group(
+                        0,
+                        List.of(),
+                        0,
+                        false,
+                        Optional.of(new StateSurvey.Sink(true, "", "it fails", 0, false, OptionalLong.empty(), "")));
             case SINK_DISABLED -> sink("the password is wrong", "", false, OptionalLong.empty());
             case SINK_FAILING -> sink("", "it is down", false, OptionalLong.empty());
             case SINK_HANGING -> sink("", "it did not respond in time", true, OptionalLong.empty());
             case SINK_STALE ->
-                sink(new StateSurvey.Sink("", "", 0, false, OptionalLong.empty(), "the table has no key"));
+                sink(new StateSurvey.Sink(false, "", "", 0, false, OptionalLong.empty(), "the table has no key"));
             case SINK_GAP -> sink("", "", false, OptionalLong.of(NOW_MILLIS));
         };
     }
@@ -121,25 +132,26 @@ public final class Scenes {
     }
 
     static Group lost(String name, long atWallMillis) {
-        return new Group(
-                name, "shop", 291_222, atWallMillis, 0, List.of(), 0, false, Optional.empty(), Optional.empty());
+        return new Group(name, "shop", 291_222, atWallMillis, 0, List.of(), 0, false, Optional.empty());
     }
 
     private static Scene group(
-            long deadLetters, List<String> missing, long filterFailures, boolean waits, Optional<Endpoint> endpoint) {
+            long deadLetters,
+            List<String> missing,
+            long filterFailures,
+            boolean waits,
+            Optional<StateSurvey.Sink> sink) {
         return new Scene()
-                .groups(List.of(new Group(
-                        "g", "shop", 0, 0, deadLetters, missing, filterFailures, waits, endpoint, Optional.empty())));
+                .groups(List.of(new Group("g", "shop", 0, 0, deadLetters, missing, filterFailures, waits, sink)));
     }
 
     private static Scene sink(String disabled, String failure, boolean hangs, OptionalLong gap) {
-        return sink(new StateSurvey.Sink(disabled, failure, 0, hangs, gap, ""));
+        return sink(new StateSurvey.Sink(false, disabled, failure, 0, hangs, gap, ""));
     }
 
     private static Scene sink(StateSurvey.Sink state) {
         Optional<StateSurvey.Sink> sink = Optional.of(state);
-        return new Scene()
-                .groups(List.of(new Group("g", "shop", 0, 0, 0, List.of(), 0, false, Optional.empty(), sink)));
+        return new Scene().groups(List.of(new Group("g", "shop", 0, 0, 0, List.of(), 0, false, sink)));
     }
 
     private static Scene backups(Scene well, long ageMillis, String failure, boolean covered) {

@@ -7,9 +7,7 @@ import dev.penstock.broker.base.alerts.StateSurvey;
 import dev.penstock.broker.engine.events.Events;
 import dev.penstock.broker.engine.settings.SinkFields;
 import dev.penstock.broker.features.destinations.SinkStatus;
-import dev.penstock.broker.features.destinations.webhook.Attempt;
 import dev.penstock.broker.features.destinations.webhook.ServedWebhooks;
-import dev.penstock.broker.features.destinations.webhook.WebhookChange;
 import dev.penstock.broker.features.groups.LossService;
 import dev.penstock.broker.features.sources.warnings.GroupNeeds;
 import dev.penstock.storage.command.Command;
@@ -20,7 +18,7 @@ import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.Retention;
 import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.TaggedFields;
-import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,7 +26,6 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -40,7 +37,6 @@ class StateSurveyorTest {
 
     private final ServedWebhooks served = new ServedWebhooks();
     private final LossService losses = new LossService(served.groups, served.log);
-    private Function<String, List<Attempt>> attempts = served.sinks::attempts;
 
     @AfterEach
     void close() {
@@ -51,9 +47,7 @@ class StateSurveyorTest {
         StateSurveyor.LeaderKnowledge leader = new StateSurveyor.LeaderKnowledge(
                 (group, source) -> GroupNeeds.MET,
                 served.groups::filterFailures,
-                attempts,
-                served.service::isUnreadable,
-                sink -> new SinkStatus("", "", "it is down", false, 0),
+                sink -> sink.isWebhook() ? served.sinks.seen(sink) : new SinkStatus("", "", "it is down", false, 0),
                 (source, backfill) -> Optional.empty());
         return new StateSurveyor(served.log, leader, clock, () -> 0).survey();
     }
@@ -73,27 +67,16 @@ class StateSurveyorTest {
     }
 
     private void webhook(String name) {
-        WebhookChange settings = new WebhookChange(
-                Optional.of(URI.create("https://example.com/" + name)),
-                Optional.empty(),
-                Optional.empty(),
-                OptionalLong.empty(),
-                OptionalInt.empty(),
-                OptionalInt.empty(),
-                Map.of(),
-                Optional.empty(),
-                Optional.empty());
-        served.service
-                .create(name, "main", new StartPosition.Latest(), GroupConfig.defaults(), settings)
+        Map<String, ?> settings = Map.of("url", "https://example.com/" + name);
+        served.served
+                .createWebhook(name, "main", new StartPosition.Latest(), GroupConfig.defaults(), settings)
                 .join();
     }
 
-    private List<String> endpoints(Function<StateSurvey.Endpoint, String> text) {
+    private List<String> endpoints(Function<StateSurvey.Sink, String> text) {
         return survey(Clock.systemUTC()).groups().stream()
-                .filter(group -> group.endpoint()
-                        .map(text)
-                        .filter(said -> !said.isEmpty())
-                        .isPresent())
+                .filter(group ->
+                        group.sink().map(text).filter(said -> !said.isEmpty()).isPresent())
                 .map(StateSurvey.Group::name)
                 .toList();
     }
@@ -143,11 +126,11 @@ class StateSurveyorTest {
 
         served.events.insert(Events.ORDERS, 1);
 
-        await().untilAsserted(() ->
-                assertThat(endpoints(StateSurvey.Endpoint::disabled)).containsExactly("gone"));
+        await().untilAsserted(
+                        () -> assertThat(endpoints(StateSurvey.Sink::disabled)).containsExactly("gone"));
         served.status = 200;
         served.service.pause("gone", false).join();
-        assertThat(endpoints(StateSurvey.Endpoint::disabled)).isEmpty();
+        assertThat(endpoints(StateSurvey.Sink::disabled)).isEmpty();
     }
 
     @Test
@@ -156,34 +139,15 @@ class StateSurveyorTest {
         webhook("hook");
         served.status = 500;
         served.events.insert(Events.ORDERS, 1);
-        await().untilAsserted(() ->
-                assertThat(endpoints(StateSurvey.Endpoint::failure)).containsExactly("hook"));
+        await().untilAsserted(
+                        () -> assertThat(endpoints(StateSurvey.Sink::failure)).containsExactly("hook"));
 
         served.status = 200;
 
         await().untilAsserted(() -> {
-            served.service.retryNow("hook", OptionalLong.empty()).join();
-            assertThat(endpoints(StateSurvey.Endpoint::failure)).isEmpty();
+            served.groups.retries().retryNow("hook", OptionalLong.empty()).join();
+            assertThat(endpoints(StateSurvey.Sink::failure)).isEmpty();
         });
-    }
-
-    @Test
-    void shouldNotReportAWebhookThatFailsNowAndThen() {
-        apply(new Command.RaiseFeatureLevel(5));
-        webhook("hook");
-        served.status = 500;
-        served.events.insert(Events.ORDERS, 1);
-        await().until(() -> !endpoints(StateSurvey.Endpoint::failure).isEmpty());
-        Clock clock = Clock.fixed(Instant.ofEpochMilli(10_000), ZoneOffset.UTC);
-
-        attempts = name -> List.of(attempt(9_900, 1, 500), attempt(9_800, 0, 200));
-
-        assertThat(survey(clock).groups()).isEmpty();
-        assertThat(survey(Clock.offset(clock, Duration.ofSeconds(3))).groups()).hasSize(1);
-    }
-
-    private static Attempt attempt(long wallMillis, int failed, int status) {
-        return new Attempt(wallMillis, List.of("event"), List.of(0L), 1, failed, status, "", 3, Map.of(), new byte[0]);
     }
 
     @Test
@@ -209,7 +173,8 @@ class StateSurveyorTest {
 
     @Test
     void shouldReportWhatIsStoredOfASinkAndWhatTheLeaderSees() {
-        TaggedFields sink = SinkFields.storing("memory", TaggedFields.NONE);
+        TaggedFields sink =
+                SinkFields.storing("memory", TaggedFields.NONE.with(1, "\"mem://a\"".getBytes(StandardCharsets.UTF_8)));
         TaggedFields afterGap = sink.changedBy(SinkFields.recording(new SinkFields.Gap(3, 7)));
         Map.of("disabled", sink, "failing", afterGap, "paused", sink)
                 .forEach((name, fields) -> served.groups
@@ -230,6 +195,6 @@ class StateSurveyorTest {
         assertThat(groups).map(StateSurvey.Group::name).containsExactly("disabled", "failing");
         assertThat(groups.get(0).sink()).map(StateSurvey.Sink::disabled).hasValue("wrong password");
         assertThat(groups.get(1).sink())
-                .hasValue(new StateSurvey.Sink("", "it is down", 0, false, OptionalLong.of(7), ""));
+                .hasValue(new StateSurvey.Sink(false, "", "it is down", 0, false, OptionalLong.of(7), ""));
     }
 }

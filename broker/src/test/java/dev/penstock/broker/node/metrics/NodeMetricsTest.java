@@ -10,10 +10,14 @@ import dev.penstock.broker.base.status.BackupStatus;
 import dev.penstock.broker.engine.delivery.Activities;
 import dev.penstock.broker.engine.delivery.Latencies;
 import dev.penstock.broker.engine.delivery.MessageCounts;
+import dev.penstock.broker.engine.sinks.Attempt;
+import dev.penstock.broker.features.destinations.ServedSinks;
 import dev.penstock.broker.features.groups.stats.TableEvents;
 import dev.penstock.broker.node.metrics.NodeMetrics.Lane;
+import dev.penstock.sinks.Outcome;
 import dev.penstock.storage.command.CommandCodec;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -104,10 +108,10 @@ class NodeMetricsTest {
     @Test
     void shouldForgetDeletedWebhooks() {
         for (int i = 0; i < 101; i++) {
-            metrics.webhooks().answered("hook" + i, 200, 0, 20);
+            metrics.webhooks().sent("hook" + i, ServedSinks.attempt(0, 1, 200));
         }
-        metrics.webhooks().existing(List.of("hook1", "new"));
-        metrics.webhooks().answered("new", 200, 0, 20);
+        metrics.webhooks().existing(Set.of("hook1", "new"), Set.of());
+        metrics.webhooks().sent("new", ServedSinks.attempt(0, 1, 200));
 
         assertThat(lines())
                 .anyMatch(line -> line.contains("webhook=\"new\""))
@@ -117,8 +121,8 @@ class NodeMetricsTest {
 
     @Test
     void shouldCountTheEventsOfSinksAndForgetDeletedOnes() {
-        metrics.sinks().sent("kept", 3, 2, 1, 20);
-        metrics.sinks().sent("deleted", 3, 0, 0, 20);
+        metrics.sinks().sent("kept", batch(3, 2, 1, 20));
+        metrics.sinks().sent("deleted", batch(3, 0, 0, 20));
         metrics.sinks().existing(Set.of("kept"), Set.of());
 
         assertThat(lines())
@@ -135,14 +139,14 @@ class NodeMetricsTest {
         metrics.countWith(
                 () -> Activities.Counts.NONE, () -> Map.of(new TableEvents.Table("main", "public.orders"), 1L));
         metrics.watchBackups(() -> backups(Optional.of("newest"), true));
-        metrics.sinks().sent("copy", 1, 0, 0, 20);
+        metrics.sinks().sent("copy", batch(1, 0, 0, 20));
         metrics.sinks().existing(Set.of("copy"), Set.of("copy"));
         metrics.committed(Lane.APPEND, 1);
         metrics.undecided(Lane.APPEND, "unknown");
         metrics.answered("receive", 200, 1);
         metrics.sent("committed", 3, 1);
-        metrics.webhooks().answered("hook", 500, 1, 20);
-        metrics.webhooks().disabled(List.of("hook"));
+        metrics.webhooks().sent("hook", ServedSinks.attempt(0, 1, 500));
+        metrics.webhooks().existing(Set.of("hook"), Set.of("hook"));
 
         // when
         TreeSet<String> shown = new TreeSet<>();
@@ -370,5 +374,10 @@ class NodeMetricsTest {
                         "jvm_threads_live_threads",
                         "process_uptime_seconds",
                         "process_files_open_files");
+    }
+
+    private static Attempt batch(int accepted, int rejected, int failed, long millis) {
+        List<String> events = Collections.nCopies(accepted + rejected + failed, "01H");
+        return new Attempt(0, millis, events, List.of(), 1, accepted, rejected, rejected + failed, Outcome.ACCEPTED);
     }
 }

@@ -1,195 +1,336 @@
 package dev.penstock.broker.features.destinations.api;
 
-import com.fasterxml.jackson.core.JsonGenerator;
+import static dev.penstock.broker.base.ports.ErrorCode.GROUP_CHANGED;
+import static dev.penstock.broker.base.ports.ErrorCode.MASTER_KEY;
+import static dev.penstock.broker.base.ports.ErrorCode.OFFSET_TRIMMED;
+import static dev.penstock.broker.base.ports.ErrorCode.UNKNOWN_GROUP;
+import static dev.penstock.broker.base.ports.ErrorCode.UPGRADE_UNFINISHED;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.broker.base.ports.DefaultStream;
+import dev.penstock.broker.engine.planning.GroupFilter;
+import dev.penstock.broker.engine.settings.GroupSettings;
+import dev.penstock.broker.engine.settings.SettingValues;
+import dev.penstock.broker.engine.sinks.Attempt;
+import dev.penstock.broker.expressions.ValueExpression;
+import dev.penstock.broker.features.deadletters.api.Redriven;
+import dev.penstock.broker.features.destinations.Recovery;
 import dev.penstock.broker.features.destinations.SinkService;
+import dev.penstock.broker.features.destinations.SinkTypes;
+import dev.penstock.broker.features.destinations.StaleCopies;
 import dev.penstock.broker.features.destinations.StoredSinks;
+import dev.penstock.broker.features.destinations.api.Described.Made;
+import dev.penstock.broker.features.destinations.types.StoredSink;
+import dev.penstock.broker.features.destinations.webhook.SigningSecret;
 import dev.penstock.broker.features.groups.GroupDescription;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.features.groups.GroupWriter;
 import dev.penstock.broker.features.groups.api.CreateGroup;
+import dev.penstock.broker.features.groups.api.FreshPublication;
 import dev.penstock.broker.features.groups.api.GroupBackfill;
-import dev.penstock.broker.features.groups.api.GroupResponses;
+import dev.penstock.broker.features.groups.api.RetryNow;
 import dev.penstock.broker.features.sources.BackfillRecipients;
 import dev.penstock.broker.features.sources.BackfillService;
-import dev.penstock.broker.http.Json;
-import dev.penstock.broker.http.JsonMembers;
+import dev.penstock.broker.features.sources.warnings.TransformNames;
+import dev.penstock.broker.features.sources.warnings.Warning;
 import dev.penstock.broker.http.Response;
-import dev.penstock.broker.http.route.Exchange;
+import dev.penstock.broker.http.bind.As;
+import dev.penstock.broker.http.bind.Codecs;
+import dev.penstock.broker.http.bind.Default;
+import dev.penstock.broker.http.bind.Doc;
+import dev.penstock.broker.http.bind.None;
+import dev.penstock.broker.http.route.Access;
+import dev.penstock.broker.http.route.Api;
+import dev.penstock.broker.http.route.Call;
+import dev.penstock.broker.http.route.Endpoint;
 import dev.penstock.broker.http.route.GroupNames;
 import dev.penstock.broker.http.route.ReaderPool;
-import dev.penstock.storage.model.GroupState;
-import java.io.IOException;
+import dev.penstock.broker.http.route.Reply;
+import dev.penstock.broker.http.route.Route;
+import dev.penstock.broker.http.route.Route.Repeat;
+import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.GroupConfig;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Handles the requests about sinks. Thread-safe. */
-final class SinkApi {
+/** Handles the requests about sinks, under {@code /v1/sinks} and {@code /v1/webhooks} alike. Thread-safe. */
+public record SinkApi(
+        GroupService groups,
+        BackfillService backfills,
+        SinkService service,
+        StoredSinks sinks,
+        ReaderPool readers,
+        DefaultStream defaultStream) {
 
-    /** The backfills that a request has asked for, and the other groups that get their rows. */
-    private record Backfills(List<Long> ids, BackfillRecipients others) {}
+    /**
+     * One of the two paths, and the record in which it shows a sink.
+     *
+     * @param noun "sink" or "webhook"
+     * @param named refuses a name that this path does not cover
+     */
+    record Prefix<R>(
+            Api api, String noun, Function<String, StoredSink> named, Class<R> type, Function<Described, R> shown) {
 
-    private final GroupService groups;
-    private final BackfillService backfills;
-    private final SinkService service;
-    private final StoredSinks sinks;
-    private final ReaderPool readers;
-    private final SinkMembers members;
+        String path(String action) {
+            return "/v1/" + noun + "s/{" + noun + "}" + action;
+        }
 
-    SinkApi(
-            GroupService groups,
-            BackfillService backfills,
-            SinkService service,
-            StoredSinks sinks,
-            ReaderPool readers,
-            DefaultStream defaultStream) {
-        this.groups = groups;
-        this.backfills = backfills;
-        this.service = service;
-        this.sinks = sinks;
-        this.readers = readers;
-        this.members = new SinkMembers(service.destinations(), defaultStream);
+        /** @param operationId has {@code %s} for the noun */
+        Endpoint<None, None, None> route(String method, String action, String operationId, String text) {
+            return api.route(
+                            method,
+                            path(action),
+                            method.equals("GET") ? Access.admin().orView() : Access.admin())
+                    .named(operationId.formatted(SinkBodies.capitalized(noun)), text.replace("%s", noun))
+                    .fails(UNKNOWN_GROUP);
+        }
+
+        StoredSink sink(Call<?, ?> call) {
+            return named.apply(GroupNames.checkedGroup(call.exchange().parameter(noun)));
+        }
     }
 
-    /** {@code GET /v1/sink-types}. */
-    CompletableFuture<Response> types(Exchange exchange) {
-        exchange.request().onlyQuery();
-        return CompletableFuture.completedFuture(
-                SinkResponses.types(service.destinations().types()));
+    record RecoverRequest(
+            @Doc("Redrives only what has failed for the last time then or later.")
+            Instant since,
+
+            @Doc("The number to begin with.") @Default("0") @As(Codecs.Offset.class)
+            long offset) {}
+
+    record OnlySecret(String name, String secret) {}
+
+    /** Returns the routes that differ only in their prefix. */
+    List<Route> routes(Prefix<?> at) {
+        return List.of(
+                at.route("GET", "", "show%s", "Get a %s. Secrets are never returned.")
+                        .returns(200, at.type, "Its settings and state.")
+                        .handleRaw(call -> respond(at, at.sink(call).name(), -1))
+                        .onLeader(Repeat.SAFE),
+                at.route("DELETE", "", "delete%s", "Delete a %s with its group. The destination keeps what it has.")
+                        .returns(204, "It is deleted.")
+                        .fails(GROUP_CHANGED)
+                        .handle(call -> service.delete(at.sink(call).name()).thenApply(Reply.noContent()::withLogIndex))
+                        .onLeader(Repeat.NEVER),
+                action(
+                                at,
+                                at.route(
+                                        "POST",
+                                        "/pause",
+                                        "pause%s",
+                                        "Pause a %s. Nothing is sent until it is resumed."),
+                                name -> service.pause(name, true))
+                        .onLeader(Repeat.SAFE),
+                action(
+                                at,
+                                at.route(
+                                        "POST",
+                                        "/resume",
+                                        "resume%s",
+                                        "Resume a paused or disabled %s, and retry its events at once."),
+                                name -> service.pause(name, false))
+                        .onLeader(Repeat.SAFE),
+                at.route(
+                                "POST",
+                                "/retry-now",
+                                "retry%sNow",
+                                "Send the events that wait after a failed attempt at once.")
+                        .body(RetryNow.RetryRequest.class)
+                        .returns(200, RetryNow.RetriedMessages.class, "Their delay has ended.")
+                        .fails(UPGRADE_UNFINISHED, OFFSET_TRIMMED)
+                        .handle(call -> groups.retries()
+                                .retryNow(at.sink(call).name(), call.body().only())
+                                .thenApply(RetryNow::reply))
+                        .onLeader(Repeat.NEVER),
+                at.route(
+                                "POST",
+                                "/recover",
+                                "recover%s",
+                                "Redrive the dead letters since a time, a limited number in each request.")
+                        .body(RecoverRequest.class)
+                        .returns(200, Redriven.class, "How many were redriven, and where to continue.")
+                        .fails(GROUP_CHANGED)
+                        .handle(call -> recover(at.sink(call).name(), call.body()))
+                        .onLeader(Repeat.NEVER));
     }
 
-    /** {@code POST /v1/sinks}: 201 for a new sink, 200 for the same again. */
-    CompletableFuture<Response> create(Exchange exchange) {
-        exchange.request().onlyQuery();
-        SinkMembers.Creation request = members.creation(exchange.request().json(), Optional.empty());
+    /** Ends the declaration of a route that takes no members, changes the sink, and returns it. */
+    Route action(Prefix<?> at, Endpoint<None, None, None> route, Function<String, CompletableFuture<Long>> change) {
+        return route.body(None.class)
+                .returns(200, at.type, "Its settings and state.")
+                .fails(GROUP_CHANGED)
+                .handleRaw(call -> {
+                    String name = at.sink(call).name();
+                    return change.apply(name).thenCompose(index -> respond(at, name, index));
+                });
+    }
+
+    <B> Route updating(Prefix<?> at, Class<B> body, Function<B, ObjectNode> members) {
+        return at.route(
+                        "PATCH",
+                        "",
+                        "update%s",
+                        "Change the settings or the filter of a %s. A disabled one stays so until it is resumed.")
+                .body(body)
+                .returns(200, at.type, "Its settings and state.")
+                .fails(GROUP_CHANGED, UPGRADE_UNFINISHED, MASTER_KEY)
+                .handleRaw(call -> update(at, at.sink(call), members.apply(call.body())))
+                .around(handler -> fresh().beforeChange(at.noun, groups, readers, handler))
+                .onLeader(Repeat.SAFE);
+    }
+
+    FreshPublication fresh() {
+        return new FreshPublication(backfills.filterCheck(), defaultStream);
+    }
+
+    SinkRequests requests() {
+        return new SinkRequests(service.destinations(), defaultStream);
+    }
+
+    CompletableFuture<Response> create(Prefix<?> at, ObjectNode body) {
+        SinkRequests.Creation request = requests().creation(body, Optional.empty());
         SinkService.Wanted sink = request.sink();
         CreateGroup.checkDeadLetterGroup(groups, sink.name(), sink.group().deadLetterGroup());
-        if (request.backfill() == GroupBackfill.Wanted.NONE) {
-            return service.create(sink, request.start()).thenCompose(created -> created(created, Optional.empty()));
+        GroupBackfill.Wanted wanted = request.group().wantedBackfill();
+        if (wanted == GroupBackfill.Wanted.NONE) {
+            return service.create(sink, request.group().start())
+                    .thenCompose(created -> created(at, created, null, null, List.of()));
         }
         List<String> tables =
-                GroupBackfill.tables(backfills, sink.stream(), sink.group().filter(), "sink");
+                GroupBackfill.tables(backfills, sink.stream(), sink.group().filter(), at.noun);
         GroupBackfill backfill = new GroupBackfill(
-                backfills, sink.name(), sink.stream(), tables, request.backfill() == GroupBackfill.Wanted.EXCLUSIVE);
-        // A repeated request begins the backfills that the first one did not come to.
+                backfills, sink.name(), sink.stream(), tables, wanted == GroupBackfill.Wanted.EXCLUSIVE);
         return backfill.others(readers)
-                .thenCompose(others -> service.create(sink, request.start())
-                        .thenCompose(created -> backfill.start(
-                                        created.existed() ? created.group().createdWallMillis() : Long.MAX_VALUE)
-                                .thenCompose(ids -> created(created, Optional.of(new Backfills(ids, others))))));
+                .thenCompose(others -> service.create(sink, request.group().start())
+                        .thenCompose(created -> withBackfill(at, created, backfill, others)));
     }
 
-    private CompletableFuture<Response> created(GroupWriter.Created created, Optional<Backfills> begun) {
-        String name = created.group().name();
-        return shown(created.existed() ? 200 : 201, name, created.logIndex(), begun)
-                .thenApply(response -> response.with("Location", "/v1/sinks/" + name));
+    /** A repeated request begins the backfills that the first one did not come to. */
+    private CompletableFuture<Response> withBackfill(
+            Prefix<?> at, SinkService.Created created, GroupBackfill backfill, BackfillRecipients others) {
+        GroupWriter.Created group = created.group();
+        return backfill.start(group.existed() ? group.group().createdWallMillis() : Long.MAX_VALUE)
+                .thenCompose(ids -> created(at, created, ids, others, List.of()))
+                .exceptionallyCompose(failure -> {
+                    // An error would lose the signing secret.
+                    Warning warning = new Warning("the backfill may not have started (see penstock backfill ls): "
+                            + Objects.requireNonNullElse(failure.getCause(), failure)
+                                    .getMessage());
+                    return created.secret().isPresent()
+                            ? created(at, created, null, others, List.of(warning))
+                            : CompletableFuture.failedFuture(failure);
+                });
     }
 
-    /** {@code GET /v1/sinks}. */
-    CompletableFuture<Response> list(Exchange exchange) {
-        exchange.request().onlyQuery();
-        return readers.read(() -> {
-            List<GroupDescription> all = groups.catalog()
-                    .describe(sinks.all().stream().map(GroupState::id).collect(Collectors.toSet()));
-            return Response.of(200, Response.JSON, Json.bytes(out -> {
-                out.writeStartObject();
-                out.writeArrayFieldStart("sinks");
-                for (GroupDescription sink : all) {
-                    out.writeStartObject();
-                    write(out, sink);
-                    out.writeEndObject();
-                }
-                out.writeEndArray();
-                out.writeEndObject();
-            }));
+    private CompletableFuture<Response> created(
+            Prefix<?> at,
+            SinkService.Created created,
+            @Nullable List<Long> backfillIds,
+            @Nullable BackfillRecipients others,
+            List<Warning> warnings) {
+        GroupWriter.Created group = created.group();
+        String name = group.group().name();
+        Made made = new Made(
+                created.secret().map(SigningSecret::reveal),
+                Optional.ofNullable(backfillIds),
+                Optional.ofNullable(others));
+        return respond(at, group.existed() ? 200 : 201, name, group.logIndex(), made, warnings)
+                .thenApply(response -> response.with("Location", "/v1/" + at.noun + "s/" + name));
+    }
+
+    private CompletableFuture<Response> update(Prefix<?> at, StoredSink sink, ObjectNode body) {
+        SinkService.Change change = requests().change(body, sink);
+        change.group()
+                .deadLetterGroup()
+                .ifPresent(target -> CreateGroup.checkDeadLetterGroup(groups, sink.name(), target));
+        return service.update(sink.name(), change).thenCompose(index -> respond(at, sink.name(), index));
+    }
+
+    private CompletableFuture<Reply<Redriven>> recover(String name, RecoverRequest request) {
+        return readers.read(
+                        () -> Recovery.since(groups.deadLetters(), name, request.since.toEpochMilli(), request.offset))
+                .thenCompose(Recovery::redrive)
+                .thenApply(changed -> Redriven.reply(changed, false));
+    }
+
+    Stream<Attempt> attempts(Prefix<?> at, Call<Results.AttemptQuery, ?> call) {
+        return sinks.attempts(at.sink(call).name()).stream()
+                .filter(call.parameters().filter());
+    }
+
+    /** Returns the sinks in the order of their names, and blocks on the store. */
+    <R> List<R> list(Prefix<R> at, Predicate<StoredSink> wanted) {
+        Map<Integer, StoredSink> byId = sinks.all().stream()
+                .filter(wanted)
+                .collect(Collectors.toMap(sink -> sink.group().id(), sink -> sink));
+        return groups.catalog().describe(byId.keySet()).stream()
+                .map(group ->
+                        describe(Objects.requireNonNull(byId.get(group.group().id())), group, Made.NOTHING, List.of()))
+                .map(at.shown)
+                .toList();
+    }
+
+    private CompletableFuture<Response> respond(Prefix<?> at, String name, long logIndex) {
+        return respond(at, 200, name, logIndex, Made.NOTHING, List.of());
+    }
+
+    CompletableFuture<Response> respond(
+            Prefix<?> at, int status, String name, long logIndex, Made made, List<Warning> warnings) {
+        CompletableFuture<Response> whole = readers.read(() -> {
+            GroupDescription group = groups.describe(name);
+            return Reply.of(status, at.shown.apply(describe(at.named.apply(name), group, made, warnings)))
+                    .withLogIndex(Math.max(logIndex, group.logIndex()))
+                    .toResponse();
         });
+        if (made.secret().isEmpty()) {
+            return whole;
+        }
+        // Nobody can ask for a secret again, so it is returned even if the rest cannot be read.
+        Reply<OnlySecret> least =
+                Reply.of(status, new OnlySecret(name, made.secret().get())).withLogIndex(logIndex);
+        return whole.exceptionally(failure -> least.toResponse())
+                .thenApply(response -> response.with("Cache-Control", "no-store"));
     }
 
-    /** {@code GET /v1/sinks/{sink}}. */
-    CompletableFuture<Response> show(Exchange exchange) {
-        return shown(name(exchange), -1);
+    /** The counts of the group and its backlog are of the same moment, so that no message is missing from both. */
+    private Described describe(StoredSink stored, GroupDescription group, Made made, List<Warning> ofRequest) {
+        StoredSink sink = new StoredSink(group.group(), stored.stream(), stored.row());
+        List<Warning> warnings = new ArrayList<>(backfills.filterCheck().warnings(sink.group(), sink.stream()));
+        warnings.addAll(unknownColumns(sink));
+        try (MachineView view = service.destinations().ports().state().openView()) {
+            StaleCopies.reason(view, sink.group()).map(Warning::new).ifPresent(warnings::add);
+        }
+        warnings.addAll(ofRequest);
+        return new Described(
+                sink,
+                group.backlog(),
+                sinks.status(stored),
+                service.destinations().open(sink, SettingValues.NONE),
+                warnings,
+                made);
     }
 
-    /** {@code PATCH /v1/sinks/{sink}}: the settings named. */
-    CompletableFuture<Response> update(Exchange exchange) {
-        String name = name(exchange);
-        SinkService.Change change = members.change(exchange.request().json(), service.named(name));
-        change.group().deadLetterGroup().ifPresent(target -> CreateGroup.checkDeadLetterGroup(groups, name, target));
-        return service.update(name, change).thenCompose(index -> shown(name, index));
-    }
-
-    /** {@code DELETE /v1/sinks/{sink}}: 204, with the group. */
-    CompletableFuture<Response> delete(Exchange exchange) {
-        return service.delete(name(exchange)).thenApply(Response.empty(204)::withLogIndex);
-    }
-
-    /** {@code POST /v1/sinks/{sink}/pause} and {@code …/resume}. */
-    CompletableFuture<Response> pause(Exchange exchange, boolean paused) {
-        String name = name(exchange);
-        JsonMembers.ofBody(exchange.request()).end();
-        return service.pause(name, paused).thenCompose(index -> shown(name, index));
-    }
-
-    /** {@code POST /v1/sinks/{sink}/accept-gap}: ends the alert {@code sink_gap}. */
-    CompletableFuture<Response> acceptGap(Exchange exchange) {
-        String name = name(exchange);
-        JsonMembers.ofBody(exchange.request()).end();
-        return service.acceptGap(name).thenCompose(index -> shown(name, index));
-    }
-
-    /** {@code POST /v1/sinks/{sink}/test}, with changes that are not saved. */
-    CompletableFuture<Response> test(Exchange exchange) {
-        GroupState sink = service.named(name(exchange));
-        SinkService.Change change = members.change(exchange.request().json(), sink);
-        return readers.read(() -> groups.describe(sink.name()).stream())
-                .thenCompose(stream -> backfills
-                        .filterCheck()
-                        .fresh(stream)
-                        .thenComposeAsync(
-                                published -> service.test(sink, change, stream, published), exchange.executor()))
-                .thenApply(SinkResponses::tested);
-    }
-
-    /** {@code POST /v1/sinks/test}: the same for a sink that is not saved. */
-    CompletableFuture<Response> testUnsaved(Exchange exchange) {
-        exchange.request().onlyQuery();
-        SinkService.Wanted sink =
-                members.creation(exchange.request().json(), Optional.of("test")).sink();
-        return backfills
-                .filterCheck()
-                .fresh(sink.stream())
-                .thenComposeAsync(published -> service.test(sink, published), exchange.executor())
-                .thenApply(SinkResponses::tested);
-    }
-
-    private static String name(Exchange exchange) {
-        exchange.request().onlyQuery();
-        return GroupNames.checkedGroup(exchange.parameter("sink"));
-    }
-
-    private CompletableFuture<Response> shown(String name, long logIndex) {
-        return shown(200, name, logIndex, Optional.empty());
-    }
-
-    private CompletableFuture<Response> shown(int status, String name, long logIndex, Optional<Backfills> begun) {
-        return readers.read(() -> {
-            GroupDescription sink = groups.describe(service.named(name).name());
-            return GroupResponses.json(status, Math.max(logIndex, sink.logIndex()), out -> {
-                out.writeStartObject();
-                write(out, sink);
-                if (begun.isPresent()) {
-                    out.writeObjectField("backfills", begun.get().ids);
-                    out.writeObjectField("backfill_recipients", begun.get().others);
-                }
-                out.writeEndObject();
-            });
-        });
-    }
-
-    private void write(JsonGenerator out, GroupDescription sink) throws IOException {
-        SinkResponses.write(
-                out, sink, sinks.status(sink.group()), service.destinations().types(), backfills.filterCheck());
+    private List<Warning> unknownColumns(StoredSink sink) {
+        GroupConfig config = sink.group().config();
+        Map<String, ValueExpression> expressions = SinkTypes.expressions(config);
+        Optional<GroupFilter> filter = expressions.isEmpty() ? Optional.empty() : GroupFilter.ifReadable(sink.group());
+        List<Warning> warnings = new ArrayList<>();
+        if (filter.isPresent()) {
+            TransformNames names = backfills
+                    .filterCheck()
+                    .names(GroupSettings.transformOf(config), config.filter(), filter.get(), sink.stream());
+            expressions.forEach((name, expression) -> names.unknownColumn(expression)
+                    .ifPresent(unknown -> warnings.add(new Warning("in " + name + ", " + unknown.getMessage()))));
+        }
+        return warnings;
     }
 }

@@ -2,6 +2,7 @@ package dev.penstock.broker.features.destinations.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.broker.base.ports.DefaultStream;
 import dev.penstock.broker.engine.resources.Change;
 import dev.penstock.broker.engine.resources.Checks;
 import dev.penstock.broker.engine.resources.Kind;
@@ -9,39 +10,40 @@ import dev.penstock.broker.engine.resources.Member;
 import dev.penstock.broker.engine.resources.Resource;
 import dev.penstock.broker.engine.resources.ResourceDefinition;
 import dev.penstock.broker.engine.resources.ResourceStore;
-import dev.penstock.broker.engine.resources.StoredValues;
-import dev.penstock.broker.engine.settings.GroupSettings;
 import dev.penstock.broker.engine.settings.Setting;
-import dev.penstock.broker.engine.settings.SinkFields;
+import dev.penstock.broker.engine.settings.SettingValues;
 import dev.penstock.broker.engine.settings.SinkSettings;
 import dev.penstock.broker.engine.settings.ValueType;
 import dev.penstock.broker.features.destinations.SinkService;
+import dev.penstock.broker.features.destinations.SinkTypes;
 import dev.penstock.broker.features.destinations.types.SinkType;
+import dev.penstock.broker.features.destinations.types.StoredSink;
 import dev.penstock.broker.features.groups.api.ConsumerDefinition;
 import dev.penstock.broker.features.groups.api.ConsumerResources;
 import dev.penstock.storage.model.GroupConfig;
-import dev.penstock.storage.model.GroupState;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The section {@code sinks} of a resource file. */
-public record SinkResources(SinkService sinks, SinkMembers requests, ConsumerResources consumers, StoredValues values)
+/** The sections {@code sinks} and {@code webhooks} of a resource file. An entry of the second is a sink that needs no {@code type}. */
+public record SinkResources(Kind kind, SinkService sinks, DefaultStream defaultStream, ConsumerResources consumers)
         implements ResourceStore {
+
+    public static final ResourceDefinition WEBHOOKS =
+            new ConsumerDefinition(members(List.of(), Optional.of(SinkTypes.WEBHOOK)));
 
     /** The members of a sink, which depend on its type. */
     public record Definition(List<SinkType> sinkTypes) implements ResourceDefinition {
 
         @Override
         public List<Setting<?>> members(JsonNode sink) {
-            return Setting.joined(
-                    ConsumerDefinition.IDENTITY,
-                    ofType(sink),
-                    SinkSettings.SHARED,
-                    ConsumerDefinition.SELECTION,
-                    SinkSettings.OF_GROUP);
+            ValueType<String> names = ValueType.words(types().keySet().toArray(String[]::new));
+            return SinkResources.members(
+                    List.of(Member.of("type", names, "The type of the destination.")
+                            .required()),
+                    typeOf(sink));
         }
 
         @Override
@@ -58,59 +60,57 @@ public record SinkResources(SinkService sinks, SinkMembers requests, ConsumerRes
 
         @Override
         public Map<String, String> defaults(JsonNode sink, String defaultStream) {
-            return Map.of("stream", defaultStream, "ordering", "key");
+            return typeOf(sink).map(SinkType::isOrderedByDefault).orElse(true)
+                    ? Map.of("stream", defaultStream, "ordering", "key")
+                    : WEBHOOKS.defaults(sink, defaultStream);
         }
 
-        private List<Setting<?>> ofType(JsonNode sink) {
-            List<Setting<?>> settings = new ArrayList<>();
-            settings.add(Member.of(
-                            "type",
-                            ValueType.words(
-                                    sinkTypes.stream().map(SinkType::name).toArray(String[]::new)),
-                            "The type of the destination.")
-                    .required());
-            typeOf(sink).ifPresent(type -> settings.addAll(type.settings()));
-            return settings;
-        }
-
-        Optional<SinkType> typeOf(JsonNode sink) {
+        private Optional<SinkType> typeOf(JsonNode sink) {
             return sinkTypes.stream()
                     .filter(type -> type.name().equals(sink.path("type").asText()))
                     .findFirst();
         }
     }
 
-    @Override
-    public List<ObjectNode> read() {
-        return consumers.read(Kind.SINK, (members, view, group) -> addDestination(members, group));
+    private static List<Setting<?>> members(List<Setting<?>> selector, Optional<SinkType> type) {
+        return Setting.joined(
+                ConsumerDefinition.IDENTITY,
+                selector,
+                type.map(SinkType::allSettings).orElse(SinkSettings.SHARED),
+                ConsumerDefinition.SELECTION,
+                type.map(SinkType::groupSettings).orElse(SinkSettings.OF_GROUP));
     }
 
-    private void addDestination(ObjectNode members, GroupState group) {
-        SinkFields fields = SinkFields.of(group.config());
-        members.put("type", fields.type());
-        values.putSettings(
-                members,
-                SinkSettings.SHARED,
-                GroupSettings.owner(group.name()),
-                group.config().settings());
-        new Definition(sinks.destinations().types())
-                .typeOf(members)
-                .ifPresent(type -> values.putSettings(
-                        members, type.settings(), SinkFields.owner(group.name()), fields.settings()));
+    @Override
+    public List<ObjectNode> read() {
+        return consumers.read(kind, (members, view, group) -> {
+            StoredSink sink = StoredSink.of(view, group).orElseThrow();
+            members.put("type", sink.type())
+                    .setAll(sinks.destinations().open(sink, SettingValues.NONE).json());
+        });
     }
 
     @Override
     public void check(Change change, Checks checks) {
-        GroupConfig config = consumers.config(change.resource());
+        Resource resource = change.resource();
+        GroupConfig config = consumers.config(resource);
         consumers.check(change, config, checks);
-        SinkService.Wanted sink = wanted(change.resource());
+        SinkService.Wanted sink = wanted(resource);
         sinks.check(sink);
-        checks.warn(consumers.warnings(change.resource(), config, sink.type().expressions(sink.values()::get)));
+        checks.warn(consumers.warnings(resource, config, sink.type().expressions(sink.values()::get)));
     }
 
     @Override
     public List<String> effects(Change change) {
-        return ConsumerResources.effects(change, Map.of());
+        if (kind == Kind.SINK) {
+            return ConsumerResources.effects(change, Map.of());
+        }
+        List<String> effects = new ArrayList<>(ConsumerResources.effects(
+                change, Map.of("secret", "Requests are also signed with the present secret for 24 hours.")));
+        if (change.creates() && !change.resource().members().has("secret")) {
+            effects.add("It gets a random signing secret that is not shown. Supply 'secret' to verify signatures.");
+        }
+        return effects;
     }
 
     @Override
@@ -118,10 +118,20 @@ public record SinkResources(SinkService sinks, SinkMembers requests, ConsumerRes
         Resource sink = change.resource();
         if (change.creates()) {
             consumers.create(change, consumers.config(sink), run, start -> sinks.create(wanted(sink), start));
-        } else {
-            sinks.update(sink.name(), requests.change(change.patch(), sinks.named(sink.name())))
-                    .join();
+            return;
         }
+        // A request keeps the parts of a secret that it does not name, but a file has all that are wanted.
+        ObjectNode patch = change.patch().deepCopy();
+        for (String secret : sink.secrets()) {
+            if (patch.get(secret) instanceof ObjectNode parts) {
+                if (parts.isEmpty()) {
+                    patch.putNull(secret);
+                }
+                change.replacing(secret).keySet().forEach(name -> parts.putIfAbsent(name, parts.nullNode()));
+            }
+        }
+        sinks.update(sink.name(), requests().change(patch, sinks.named(sink.name())))
+                .join();
     }
 
     @Override
@@ -130,6 +140,13 @@ public record SinkResources(SinkService sinks, SinkMembers requests, ConsumerRes
     }
 
     private SinkService.Wanted wanted(Resource sink) {
-        return requests.creation(sink.members(), Optional.empty()).sink();
+        ObjectNode members = sink.members().deepCopy();
+        return requests()
+                .creation(kind == Kind.WEBHOOK ? members.put("type", StoredSink.WEBHOOK) : members, Optional.empty())
+                .sink();
+    }
+
+    private SinkRequests requests() {
+        return new SinkRequests(sinks.destinations(), defaultStream);
     }
 }

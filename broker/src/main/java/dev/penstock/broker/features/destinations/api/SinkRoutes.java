@@ -1,61 +1,157 @@
 package dev.penstock.broker.features.destinations.api;
 
-import dev.penstock.broker.base.ports.DefaultStream;
+import static dev.penstock.broker.base.ports.ErrorCode.GROUP_EXISTS;
+import static dev.penstock.broker.base.ports.ErrorCode.GROUP_LIMIT;
+import static dev.penstock.broker.base.ports.ErrorCode.MASTER_KEY;
+import static dev.penstock.broker.base.ports.ErrorCode.UNKNOWN_STREAM;
+import static dev.penstock.broker.base.ports.ErrorCode.UPGRADE_UNFINISHED;
+
+import dev.penstock.broker.base.ports.SourceView;
 import dev.penstock.broker.features.destinations.SinkService;
 import dev.penstock.broker.features.destinations.SinkTester;
-import dev.penstock.broker.features.destinations.StoredSinks;
-import dev.penstock.broker.features.groups.GroupService;
-import dev.penstock.broker.features.groups.api.FreshPublication;
-import dev.penstock.broker.features.sources.BackfillService;
+import dev.penstock.broker.features.destinations.api.Results.TestResult;
+import dev.penstock.broker.features.destinations.types.StoredSink;
+import dev.penstock.broker.http.bind.Default;
+import dev.penstock.broker.http.bind.Doc;
+import dev.penstock.broker.http.bind.None;
+import dev.penstock.broker.http.bind.Safe;
 import dev.penstock.broker.http.route.Access;
-import dev.penstock.broker.http.route.ProblemForm;
-import dev.penstock.broker.http.route.ReaderPool;
+import dev.penstock.broker.http.route.Api;
+import dev.penstock.broker.http.route.Call;
+import dev.penstock.broker.http.route.Reply;
 import dev.penstock.broker.http.route.Route;
 import dev.penstock.broker.http.route.Route.Repeat;
-import dev.penstock.broker.http.route.RouteHandler;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
-/** The sinks' part of the table of routes. Stateless. */
+/** The routes under {@code /v1/sinks}, which cover every type. Thread-safe. */
 public final class SinkRoutes {
 
-    private SinkRoutes() {}
+    private static final Api API = new Api("sinks", "Groups whose messages the leader writes to another system.");
 
-    /** @param defaultStream of sinks that name none */
-    public static List<Route> of(
-            GroupService groups,
-            BackfillService backfills,
-            SinkService service,
-            StoredSinks sinks,
-            ReaderPool readers,
-            DefaultStream defaultStream) {
-        SinkApi api = new SinkApi(groups, backfills, service, sinks, readers, defaultStream);
-        FreshPublication fresh = new FreshPublication(backfills.filterCheck(), defaultStream);
+    /** A program that deletes all sinks which it does not know must not find the webhooks of others. */
+    record Selection(
+            @Doc("Also lists the sinks of the type `webhook`.") @Default("false")
+            boolean all) {}
+
+    record Sinks(@Safe List<Described.Sink> sinks) {}
+
+    record SinkAttempts(@Safe List<Results.SinkAttempt> attempts) {}
+
+    private final SinkApi api;
+    private final SinkService service;
+    private final SinkApi.Prefix<Described.Sink> at;
+
+    public SinkRoutes(SinkApi api) {
+        this.api = api;
+        this.service = api.service();
+        this.at = new SinkApi.Prefix<>(API, "sink", service::named, Described.Sink.class, Described::asSink);
+    }
+
+    public List<Route> routes() {
+        return Stream.of(ofAll(), api.routes(at), ofOne()).flatMap(List::stream).toList();
+    }
+
+    private List<Route> ofAll() {
         return List.of(
-                viewed("/v1/sink-types", api::types),
-                viewed("/v1/sinks", api::list).onLeader(Repeat.SAFE),
-                route("POST", "", fresh.before(api::create, groups::state)).onLeader(Repeat.SAFE),
-                route("POST", "/test", api::testUnsaved)
-                        .onLeader(Repeat.SAFE)
-                        .waiting(exchange -> SinkTester.MAX_MILLIS),
-                viewed("/v1/sinks/{sink}", api::show).onLeader(Repeat.SAFE),
-                route("PATCH", "/{sink}", fresh.beforeChange("sink", groups, readers, api::update))
+                API.get("/v1/sink-types", Access.admin().orView())
+                        .named(
+                                "listSinkTypes",
+                                "Describe the types of sinks and their settings, for example to build a form.")
+                        .returns(200, TypeList.class, "The types.")
+                        .handle(call -> Reply.ok(
+                                        TypeList.of(service.destinations().types()))
+                                .now()),
+                API.get("/v1/sinks", Access.admin().orView())
+                        .named("listSinks", "List the sinks, sorted by name.")
+                        .parameters(Selection.class)
+                        .returns(200, Sinks.class, "The sinks.")
+                        .handle(call -> api.readers().read(() -> list(call.parameters())))
                         .onLeader(Repeat.SAFE),
-                route("DELETE", "/{sink}", api::delete).onLeader(Repeat.NEVER),
-                route("POST", "/{sink}/pause", exchange -> api.pause(exchange, true))
+                API.post("/v1/sinks", Access.admin())
+                        .named("createSink", "Create a sink. It does not test the destination.")
+                        .body(SinkBodies.NewSink.class)
+                        .returns(
+                                201, at.type(), "The new sink. Only this response has the signing secret of a webhook.")
+                        .returns(200, at.type(), "A sink with the same settings exists, and is no webhook.")
+                        .fails(UNKNOWN_STREAM, GROUP_EXISTS, GROUP_LIMIT, UPGRADE_UNFINISHED, MASTER_KEY)
+                        .handleRaw(call -> api.create(at, call.body().json()))
+                        .around(handler -> api.fresh().before(handler, api.groups()::state))
                         .onLeader(Repeat.SAFE),
-                route("POST", "/{sink}/resume", exchange -> api.pause(exchange, false))
-                        .onLeader(Repeat.SAFE),
-                route("POST", "/{sink}/accept-gap", api::acceptGap).onLeader(Repeat.NEVER),
-                route("POST", "/{sink}/test", api::test)
+                API.post("/v1/sinks/test", Access.admin())
+                        .named(
+                                "testDestination",
+                                "Test the destination of a sink that is not saved. It takes a minute at most.")
+                        .body(SinkBodies.NewSink.class)
+                        .returns(200, TestResult.class, "The result of the test.")
+                        .handle(this::testUnsaved)
                         .onLeader(Repeat.SAFE)
                         .waiting(exchange -> SinkTester.MAX_MILLIS));
     }
 
-    private static Route route(String method, String path, RouteHandler handler) {
-        return Route.of(method, "/v1/sinks" + path, Access.admin(), new ProblemForm(), handler);
+    private List<Route> ofOne() {
+        return List.of(
+                api.updating(at, SinkBodies.SinkChange.class, SinkBodies.SinkChange::json),
+                api.action(
+                                at,
+                                at.route(
+                                        "POST",
+                                        "/accept-gap",
+                                        "accept%sGap",
+                                        "End the alert `sink_gap` until the next gap."),
+                                service::acceptGap)
+                        .onLeader(Repeat.NEVER),
+                at.route(
+                                "POST",
+                                "/test",
+                                "test%s",
+                                "Test the destination. The changes in the body are tried, and not saved.")
+                        .body(SinkBodies.SinkChange.class)
+                        .returns(200, TestResult.class, "The result of the test.")
+                        .handle(this::test)
+                        .onLeader(Repeat.SAFE)
+                        .waiting(exchange -> service.testMillis(exchange.parameter("sink"))),
+                at.route(
+                                "GET",
+                                "/attempts",
+                                "list%sAttempts",
+                                "List the last batches that the present leader has sent.")
+                        .parameters(Results.AttemptQuery.class)
+                        .returns(200, SinkAttempts.class, "Up to 200 attempts, newest first.")
+                        .handle(call -> api.readers().read(() -> attempts(call)))
+                        .onLeader(Repeat.SAFE));
     }
 
-    private static Route viewed(String path, RouteHandler handler) {
-        return Route.of("GET", path, Access.admin().orView(), new ProblemForm(), handler);
+    private Reply<Sinks> list(Selection selection) {
+        return Reply.ok(new Sinks(api.list(at, sink -> selection.all || !sink.isWebhook())));
+    }
+
+    private Reply<SinkAttempts> attempts(Call<Results.AttemptQuery, None> call) {
+        return Reply.ok(new SinkAttempts(
+                api.attempts(at, call).map(Results.SinkAttempt::of).toList()));
+    }
+
+    private CompletableFuture<Reply<TestResult>> testUnsaved(Call<None, SinkBodies.NewSink> call) {
+        SinkService.Wanted sink =
+                api.requests().creation(call.body().json(), Optional.of("test")).sink();
+        return withPublication(call, sink.stream(), published -> service.test(sink, published));
+    }
+
+    private CompletableFuture<Reply<TestResult>> test(Call<None, SinkBodies.SinkChange> call) {
+        StoredSink sink = at.sink(call);
+        SinkService.Change change = api.requests().change(call.body().json(), sink);
+        return withPublication(call, sink.stream(), published -> service.test(sink, change, published));
+    }
+
+    private CompletableFuture<Reply<TestResult>> withPublication(
+            Call<?, ?> call, String stream, Function<SourceView.Published, CompletableFuture<SinkTester.Tested>> test) {
+        return api.backfills()
+                .filterCheck()
+                .fresh(stream)
+                .thenComposeAsync(test, call.exchange().executor())
+                .thenApply(TestResult::of);
     }
 }

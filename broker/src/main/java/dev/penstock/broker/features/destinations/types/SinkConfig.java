@@ -12,7 +12,7 @@ import java.util.Optional;
  *
  * @param name the name of the sink and of its group
  * @param cluster the id of the cluster
- * @param values the values of the type's settings, with the secrets in plain text
+ * @param values the values of {@link SinkType#allSettings}, with the secrets in plain text
  */
 public record SinkConfig(String name, String cluster, String stream, GroupConfig group, SettingValues values) {
 
@@ -28,11 +28,11 @@ public record SinkConfig(String name, String cluster, String stream, GroupConfig
     }
 
     public long timeoutMillis() {
-        return SinkSettings.TIMEOUT.in(group.settings()).orElseThrow();
+        return get(SinkSettings.TIMEOUT);
     }
 
     public int batchSize() {
-        return SinkSettings.BATCH_SIZE.in(group.settings()).orElseThrow();
+        return get(SinkSettings.BATCH_SIZE);
     }
 
     /** Returns limits with the batch size and the timeout that the user has chosen. */

@@ -2,8 +2,10 @@ package dev.penstock.broker.features.destinations.types;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.broker.engine.settings.Setting;
+import dev.penstock.broker.engine.settings.SinkSettings;
 import dev.penstock.broker.expressions.ValueExpression;
 import dev.penstock.storage.model.TaggedFields;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +26,24 @@ public interface SinkType {
 
     /** Returns {@linkplain Setting#tagged tagged} settings. Each type has tags of its own, which begin with 1. */
     List<Setting<?>> settings();
+
+    /** Returns its own settings, and those of all sinks unless one of its own has the same name. */
+    default List<Setting<?>> allSettings() {
+        Map<String, Setting<?>> byName = new LinkedHashMap<>();
+        settings().forEach(setting -> byName.put(setting.name(), setting));
+        SinkSettings.SHARED.forEach(setting -> byName.putIfAbsent(setting.name(), setting));
+        return List.copyOf(byName.values());
+    }
+
+    /** Returns the settings of a group that a sink of this type takes, with the defaults that they have there. */
+    default List<Setting<?>> groupSettings() {
+        return SinkSettings.OF_GROUP;
+    }
+
+    /** Returns whether a new sink is ordered by key unless its request says otherwise. */
+    default boolean isOrderedByDefault() {
+        return true;
+    }
 
     /**
      * Returns the destination of a sink with these settings. It does no IO and loads no class of a client library, because

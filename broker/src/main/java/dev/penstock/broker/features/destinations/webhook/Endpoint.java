@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.destinations.webhook;
 
+import com.fasterxml.jackson.databind.node.NullNode;
 import dev.penstock.broker.base.httpclient.EndpointRequest;
 import dev.penstock.broker.base.httpclient.EndpointTransport;
 import dev.penstock.broker.base.ports.ErrorCode;
@@ -8,16 +9,14 @@ import dev.penstock.broker.engine.settings.GroupSettings;
 import dev.penstock.broker.expressions.ExpressionFailed;
 import dev.penstock.broker.expressions.formats.MessageContext;
 import dev.penstock.broker.expressions.formats.MessageShape;
+import dev.penstock.broker.features.destinations.types.SinkConfig;
 import dev.penstock.broker.features.destinations.webhook.WebhookBody.Framing;
 import dev.penstock.sinks.SinkEvent;
 import dev.penstock.sinks.TraceHeaders;
 import dev.penstock.storage.codec.Digests;
-import dev.penstock.storage.model.GroupConfig;
-import dev.penstock.storage.model.GroupState;
-import dev.penstock.storage.model.Webhook;
-import dev.penstock.storage.model.WebhookState;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -26,27 +25,26 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * What requests to a group's endpoint need, its secrets open. Printing one never shows them.
+ * The URL, headers and decrypted secrets for the requests of a webhook. Printing one never shows them.
  *
- * @param revision of the stored webhook
- * @param source URI reference of the stream, for CloudEvents
- * @param ordered whether the group's messages come in order of their keys
- * @param webhook with the timeout that applies
- * @param headers further header fields
- * @param previousSecret signs too, until {@link Webhook#previousUntilWallMillis}
+ * @param source the URI reference of the stream, for CloudEvents
+ * @param isWrapped whether each message is wrapped in a CloudEvent
+ * @param previousSecret signs too, until {@code previousUntilWallMillis}
  * @param shape of the group's transform, for the test event; other events come with their bodies
- * @param isAlwaysInData see {@link RouteSettings#ENVELOPE}
+ * @param isAlwaysInData see {@link EndpointSettings#ENVELOPE}
  */
 record Endpoint(
         String group,
-        long revision,
         String source,
-        boolean ordered,
         URI url,
-        Webhook webhook,
+        String method,
+        boolean isWrapped,
+        long timeoutMillis,
+        int batchSize,
         Map<String, String> headers,
         SigningSecret secret,
         Optional<SigningSecret> previousSecret,
+        long previousUntilWallMillis,
         EndpointTransport transport,
         MessageShape shape,
         EventRoutes routes,
@@ -55,37 +53,42 @@ record Endpoint(
     /** The id of a batch has this many bytes of a digest. */
     private static final int DIGEST_BYTES = 8;
 
-    /** Throws {@link Refused} if a secret that requests need could not be opened. */
-    static Endpoint of(GroupState group, WebhookState state, EndpointSecrets.Opened secrets, String source) {
-        if (!secrets.fault().isEmpty()) {
-            throw new Refused(ErrorCode.MASTER_KEY, secrets.fault());
-        }
-        Webhook webhook = state.effective();
+    /** A webhook that is tested before it is saved may have no secret, and then signs with one that nobody knows. */
+    static Endpoint of(SinkConfig config) {
+        // The limit on their number is one of a request, so several changes can have stored more headers than the
+        // reader accepts.
+        Map<String, String> headers = new TreeMap<>();
+        config.values()
+                .all()
+                .getOrDefault(EndpointSettings.HEADERS, NullNode.getInstance())
+                .forEachEntry((name, value) -> headers.put(name, value.asText()));
         return new Endpoint(
-                group.name(),
-                state.revision(),
-                source,
-                group.config().ordering() == GroupConfig.Ordering.KEY,
-                URI.create(webhook.url()),
-                webhook,
-                secrets.headers(),
-                secrets.secret().orElseThrow(),
-                secrets.previousSecret(),
-                secrets.transport(),
-                GroupSettings.transformOf(group.config()).shape(),
-                EventRoutes.in(group.config().settings()),
-                RouteSettings.ENVELOPE
-                        .in(group.config().settings())
-                        .orElseThrow()
-                        .equals("data"));
+                config.name(),
+                "/penstock/" + config.cluster() + (config.stream().isEmpty() ? "" : "/" + config.stream()),
+                URI.create(config.get(EndpointSettings.URL)),
+                config.get(EndpointSettings.METHOD),
+                config.get(EndpointSettings.FORMAT).equals("cloudevents"),
+                config.get(EndpointSettings.TIMEOUT),
+                config.get(EndpointSettings.BATCH_SIZE),
+                headers,
+                config.find(EndpointSettings.SECRET)
+                        .map(SigningSecret::parse)
+                        .orElseGet(() -> SigningSecret.create(new SecureRandom())),
+                config.find(EndpointSettings.PREVIOUS_SECRET).map(SigningSecret::parse),
+                config.get(EndpointSettings.PREVIOUS_UNTIL),
+                EndpointTransport.of(
+                        config.find(EndpointSettings.PROXY), config.find(EndpointSettings.CLIENT_CERTIFICATE)),
+                GroupSettings.transformOf(config.group()).shape(),
+                EventRoutes.in(config),
+                config.get(EndpointSettings.ENVELOPE).equals("data"));
     }
 
     /** Makes the request for these events, signed at the time of the attempt. */
     EndpointRequest request(List<SinkEvent> events, EventRoutes.Route route, long wallMillis) {
-        boolean batch = webhook.batchSize() > 1 || isAlwaysInData;
+        boolean batch = batchSize > 1 || isAlwaysInData;
         WebhookBody body = body(events, batch);
         List<SigningSecret> secrets = previousSecret
-                .filter(previous -> wallMillis < webhook.previousUntilWallMillis())
+                .filter(previous -> wallMillis < previousUntilWallMillis)
                 .map(previous -> List.of(secret, previous))
                 .orElse(List.of(secret));
         Map<String, String> all = new TreeMap<>(route.headers());
@@ -95,14 +98,7 @@ record Endpoint(
         }
         all.put("content-type", body.contentType());
         all.putAll(SigningSecret.headers(idOf(events), wallMillis / 1_000, body.bytes(), secrets));
-        return new EndpointRequest(
-                route.under(url),
-                webhook.method().name(),
-                all,
-                body.bytes(),
-                webhook.timeoutMillis(),
-                batch,
-                transport);
+        return new EndpointRequest(route.under(url), method, all, body.bytes(), timeoutMillis, batch, transport);
     }
 
     private WebhookBody body(List<SinkEvent> events, boolean batch) {
@@ -126,10 +122,6 @@ record Endpoint(
         return event.body().length
                 + 1L
                 + (isWrapped() ? WebhookBody.cloudEvent(source, event).envelopeBytes() : 0);
-    }
-
-    private boolean isWrapped() {
-        return webhook.format() == Webhook.Format.CLOUDEVENTS;
     }
 
     /** Returns the test event in the webhook's format. A body that expects rows would make it look like a real change. */
@@ -156,6 +148,6 @@ record Endpoint(
 
     @Override
     public String toString() {
-        return "Endpoint[" + group + ", revision " + revision + "]";
+        return "Endpoint[" + group + "]";
     }
 }

@@ -2,9 +2,9 @@ package dev.penstock.broker.features.destinations.webhook;
 
 import dev.penstock.broker.expressions.ExpressionFailed;
 import dev.penstock.broker.expressions.ValueExpression;
+import dev.penstock.broker.features.destinations.types.SinkConfig;
 import dev.penstock.sinks.SinkEvent;
 import dev.penstock.storage.model.Action;
-import dev.penstock.storage.model.TaggedFields;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
@@ -12,10 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The {@link RouteSettings} of a webhook, compiled. Immutable and thread-safe. */
+/** The expressions by which each event chooses the path and headers of its request. Immutable and thread-safe. */
 record EventRoutes(Optional<ValueExpression> path, Map<String, ValueExpression> headers) {
-
-    static final EventRoutes NONE = new EventRoutes(Optional.empty(), Map.of());
 
     /**
      * What an event has chosen. Events with equal routes can share a request. It contains values of the row, so it is never
@@ -51,10 +49,12 @@ record EventRoutes(Optional<ValueExpression> path, Map<String, ValueExpression> 
         }
     }
 
-    static EventRoutes in(TaggedFields settings) {
+    static EventRoutes in(SinkConfig config) {
         return new EventRoutes(
-                RouteSettings.PATH.in(settings).filter(text -> !text.isEmpty()).map(ValueExpression::compileText),
-                RouteSettings.EVENT_HEADERS.in(settings).orElseThrow());
+                config.find(EndpointSettings.PATH)
+                        .filter(text -> !text.isEmpty())
+                        .map(ValueExpression::compileText),
+                config.get(EndpointSettings.EVENT_HEADERS));
     }
 
     /** A gap has no row, and must reach the endpoint all the same: if an expression fails, it goes to the plain URL. */
@@ -62,13 +62,13 @@ record EventRoutes(Optional<ValueExpression> path, Map<String, ValueExpression> 
         if (path.isEmpty() && headers.isEmpty()) {
             return Route.PLAIN;
         }
-        String setting = RouteSettings.PATH.name();
+        String setting = EndpointSettings.PATH.name();
         try {
             String chosen =
                     path.map(expression -> expression.path(event.json())).orElse("");
             Map<String, String> values = new TreeMap<>();
             for (Map.Entry<String, ValueExpression> header : headers.entrySet()) {
-                setting = RouteSettings.EVENT_HEADERS.name() + "." + header.getKey();
+                setting = EndpointSettings.EVENT_HEADERS.name() + "." + header.getKey();
                 values.put(header.getKey(), headerValue(header.getValue().text(event.json())));
             }
             return new Route(chosen, values, "");

@@ -1,6 +1,9 @@
 package dev.penstock.broker.features.destinations.webhook;
 
+import dev.penstock.broker.base.text.Excerpt;
+import java.util.Locale;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /** The header fields that a webhook may add to its requests. Stateless. */
@@ -28,6 +31,16 @@ public final class HeaderNames {
             "webhook-signature");
 
     private HeaderNames() {}
+
+    /** Returns the name in lower case, and throws {@link IllegalArgumentException} unless the setting may have it. */
+    static String checked(String name, String setting, Predicate<String> isTaken) {
+        String lower = name.toLowerCase(Locale.ROOT);
+        if (!isAllowed(lower) || isTaken.test(lower)) {
+            throw new IllegalArgumentException("expected names of header fields in '" + setting
+                    + "' that requests do not have already, but got '" + Excerpt.of(name) + "'");
+        }
+        return lower;
+    }
 
     /** @param name in lower case */
     public static boolean isAllowed(String name) {

@@ -13,18 +13,16 @@ import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.ForeignText;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import org.slf4j.LoggerFactory;
 
-/** Sends each batch to an endpoint as one signed request, and reports it as an attempt. It never blocks. */
-record WebhookSink(Endpoint endpoint, EndpointClient client, Clock wallClock, Consumer<Attempt> attempts)
-        implements Sink {
+/** Sends each batch to an endpoint as one signed request. It never blocks. */
+record WebhookSink(Endpoint endpoint, EndpointClient client, Clock wallClock) implements Sink {
 
+    private static final int SHOWN_BODY_BYTES = 1_024;
     private static final EndpointResponse BROKEN = EndpointResponse.failed("the request failed inside the node", 0);
 
     @Override
@@ -34,11 +32,12 @@ record WebhookSink(Endpoint endpoint, EndpointClient client, Clock wallClock, Co
 
     @Override
     public CompletableFuture<Outcome> check() {
-        return test().thenApply(response -> response.isSuccess() ? Outcome.ACCEPTED : failure(response, 1));
+        return test().thenApply(response ->
+                (response.isSuccess() ? Outcome.ACCEPTED : failure(response, 1)).with(shown(response, "")));
     }
 
     /** Sends an event that is in no stream. It has no row, so if its route fails, it goes to the plain URL. */
-    CompletableFuture<EndpointResponse> test() {
+    private CompletableFuture<EndpointResponse> test() {
         long micros = wallClock.millis() * 1_000;
         UUID id = EventId.of(micros, 0, 0);
         byte[] json = ("{\"id\":\"" + EventId.text(id) + "\",\"offset\":\"" + Offsets.format(0)
@@ -62,8 +61,7 @@ record WebhookSink(Endpoint endpoint, EndpointClient client, Clock wallClock, Co
         long wallMillis = wallClock.millis();
         // The callback keeps only the ids, so that a request in flight holds its events once, in its body.
         List<String> ids = batch.events().stream().map(SinkEvent::id).toList();
-        List<Long> offsets = batch.events().stream().map(SinkEvent::offset).toList();
-        int deliveries = batch.deliveries();
+
         return CompletableFuture.completedFuture(batch.events())
                 .thenCompose(events -> client.send(endpoint.request(events, route, wallMillis)))
                 .handle((response, bug) -> {
@@ -71,25 +69,26 @@ record WebhookSink(Endpoint endpoint, EndpointClient client, Clock wallClock, Co
                         LoggerFactory.getLogger(WebhookSink.class)
                                 .error("A request to {} failed inside the node", endpoint, ForeignText.forLog(bug));
                     }
-                    return responded(bug == null ? response : BROKEN, ids, offsets, wallMillis, deliveries);
+                    return responded(bug == null ? response : BROKEN, ids);
                 });
     }
 
-    private List<Outcome> responded(
-            EndpointResponse got, List<String> ids, List<Long> offsets, long sent, int deliveries) {
-        FailedEvents failed = FailedEvents.of(got, ids, endpoint.webhook().batchSize() > 1);
-        Outcome failure = failed.ids().isEmpty() ? Outcome.ACCEPTED : ofPath(failure(got, ids.size()));
-        List<Outcome> outcomes = ids.stream()
-                .map(id -> failed.ids().contains(id) ? failure : Outcome.ACCEPTED)
+    private List<Outcome> responded(EndpointResponse got, List<String> ids) {
+        FailedEvents failed = FailedEvents.of(got, ids, endpoint.batchSize() > 1);
+        Outcome.Response shown = shown(got, failed.doubt());
+        Outcome accepted = Outcome.ACCEPTED.with(shown);
+        Outcome failure = failed.ids().isEmpty()
+                ? accepted
+                : ofPath(failure(got, ids.size())).with(shown);
+        return ids.stream()
+                .map(id -> failed.ids().contains(id) ? failure : accepted)
                 .toList();
-        int again = endpoint.ordered() && !failure.isAccepted()
-                ? ids.size() - outcomes.indexOf(failure)
-                : failed.ids().size();
-        String why = failed.doubt().isEmpty() ? got.failure() : failed.doubt();
-        byte[] body = Arrays.copyOf(got.body(), Math.min(got.body().length, Attempt.MAX_BODY_BYTES));
-        attempts.accept(new Attempt(
-                sent, ids, offsets, deliveries, again, got.status(), why, got.millis(), got.headers(), body));
-        return outcomes;
+    }
+
+    private static Outcome.Response shown(EndpointResponse got, String doubt) {
+        String body = new String(got.body(), 0, Math.min(got.body().length, SHOWN_BODY_BYTES), StandardCharsets.UTF_8);
+        return new Outcome.Response(
+                got.status(), doubt.isEmpty() ? got.failure() : doubt, got.millis(), got.headers(), body);
     }
 
     /** If each event chooses its path, a 410 is about that path and must not disable the webhook. */

@@ -17,9 +17,11 @@ import dev.penstock.client.Sinks;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.CommandCodec;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -212,5 +214,16 @@ class SinkRoutesTest {
                         "truncate flag false false false",
                         "zones list false false null");
         assertThat(described.get("settings").findValuesAsText("name")).containsExactly("timeout", "batch_size");
+    }
+
+    @Test
+    void shouldRetryAndRecoverASinkButNoOtherGroup() {
+        create("copy");
+        client.createGroup(GroupSpec.named("pull"));
+
+        assertThat(sinks.retryNow("copy", OptionalLong.empty())).isZero();
+        assertThat(sinks.recover("copy", Instant.EPOCH)).isZero();
+        assertThatThrownBy(() -> sinks.retryNow("pull", OptionalLong.empty())).hasMessageContaining("expected a sink");
+        assertThatThrownBy(() -> sinks.attempts("pull", null)).hasMessageContaining("expected a sink");
     }
 }

@@ -49,8 +49,8 @@ class EventRoutesTest {
 
     private TaggedFields stored(Map<String, Object> members) {
         JsonNode request = new ObjectMapper().valueToTree(members);
-        SettingValues values = SettingValues.read(RouteSettings.ALL, request);
-        return webhooks.service.settings().change(values, "hook", TaggedFields.NONE);
+        SettingValues values = SettingValues.read(EndpointSettings.ALL, request);
+        return webhooks.service.destinations().codec().change(values, "hook", TaggedFields.NONE);
     }
 
     private void start(Ordering ordering, Map<String, Object> routes) {
@@ -123,7 +123,7 @@ class EventRoutesTest {
                         reason -> assertThat(reason).isEqualTo("path: expected a path without the segments . and .."),
                         reason -> assertThat(reason).contains("(record.v): expected a value for the path"),
                         reason -> assertThat(reason).contains("410"));
-        assertThat(webhooks.service.describe("hook").webhook().disabled()).isEmpty();
+        assertThat(webhooks.service.named("hook").disabled()).isEmpty();
     }
 
     @Test
@@ -146,12 +146,7 @@ class EventRoutesTest {
         insert("a");
 
         for (String path : List.of("'new'", "")) {
-            webhooks.service
-                    .update(
-                            "hook",
-                            SteppedWebhooks.change("https://example.com/", 1_000, 100, 1),
-                            stored(Map.of("path", path)))
-                    .join();
+            webhooks.served.update("hook", Map.of("path", path)).join();
             webhooks.run();
             insert("a");
         }

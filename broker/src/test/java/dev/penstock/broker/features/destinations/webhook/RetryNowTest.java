@@ -19,6 +19,7 @@ import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.StartPosition;
+import java.net.URL;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
@@ -92,13 +93,11 @@ class RetryNowTest {
     }
 
     private long retry(OptionalLong offset) {
-        return webhooks.service.retryNow("hook", offset).join().messages();
+        return groups().retries().retryNow("hook", offset).join().messages();
     }
 
     private void update(String url) {
-        webhooks.service
-                .update("hook", SteppedWebhooks.change(url, 2_000, 1, 4))
-                .join();
+        webhooks.served.update("hook", SteppedWebhooks.change(url, 2_000, 1, 4)).join();
         webhooks.run();
     }
 
@@ -111,8 +110,8 @@ class RetryNowTest {
         assertThat(retry(OptionalLong.of(1))).isZero();
         assertThat(retry(OptionalLong.empty())).isEqualTo(2);
         assertThat(acceptAll()).isEqualTo(2);
-        assertThat(webhooks.service.describe("hook").pausedUntilWallMillis()).isZero();
-        assertThat(webhooks.service.describe("other").pausedUntilWallMillis()).isPositive();
+        assertThat(webhooks.served.status("hook").pausedUntilWallMillis()).isZero();
+        assertThat(webhooks.served.status("other").pausedUntilWallMillis()).isPositive();
     }
 
     @Test
@@ -205,7 +204,7 @@ class RetryNowTest {
         update(NEW_URL);
 
         assertThat(sent).isEmpty();
-        assertThat(webhooks.service
+        assertThat(groups().retries()
                         .retryNow("hook", OptionalLong.empty())
                         .handle((retried, failure) ->
                                 CommandExecutor.refusalOf(failure).code()))

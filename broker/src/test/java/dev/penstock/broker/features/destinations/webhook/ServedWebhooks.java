@@ -4,20 +4,21 @@ import dev.penstock.broker.base.httpclient.EndpointClient;
 import dev.penstock.broker.base.httpclient.EndpointRequest;
 import dev.penstock.broker.base.httpclient.EndpointResponse;
 import dev.penstock.broker.base.ports.LocalLog;
-import dev.penstock.broker.base.secrets.MasterKey;
 import dev.penstock.broker.engine.events.Events;
 import dev.penstock.broker.engine.events.ResponseMemory;
 import dev.penstock.broker.engine.sinks.SinkParts;
 import dev.penstock.broker.engine.sinks.SinkTask;
+import dev.penstock.broker.features.destinations.MemorySinkType;
+import dev.penstock.broker.features.destinations.ServedSinks;
+import dev.penstock.broker.features.destinations.SinkService;
+import dev.penstock.broker.features.destinations.StoredSinks;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.features.groups.ServedGroups;
 import dev.penstock.storage.kv.InMemoryStore;
 import dev.penstock.storage.machine.Machine;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -25,7 +26,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 
 /** Webhooks over a log of their own, with stream {@code main}. No request leaves the process: each is kept and answered. */
-public final class ServedWebhooks implements AutoCloseable, EndpointClient, WebhookObserver {
+public final class ServedWebhooks implements AutoCloseable, EndpointClient {
 
     public final LocalLog log = new LocalLog(new Machine(new InMemoryStore()));
     public final Events events = Events.open(log);
@@ -37,11 +38,10 @@ public final class ServedWebhooks implements AutoCloseable, EndpointClient, Webh
     /** Header fields of the responses. */
     public volatile Map<String, String> headers = Map.of();
 
-    public volatile List<String> disabled = List.of();
-
     public final GroupService groups = ServedGroups.over(log, 1_000);
-    public final WebhookService service;
-    public final WebhookSinks sinks;
+    public final ServedSinks served = withKey(ServedSinks.MASTER_KEY);
+    public final SinkService service = served.service;
+    public final StoredSinks sinks = served.stored;
     private final SinkTask task;
 
     public ServedWebhooks() {
@@ -50,8 +50,7 @@ public final class ServedWebhooks implements AutoCloseable, EndpointClient, Webh
 
     /** @param disableAfterMillis how long an endpoint may fail */
     ServedWebhooks(long disableAfterMillis) {
-        service = service("a master key of 32 characters or more");
-        sinks = new WebhookSinks(service, this, this, Clock.systemUTC());
+
         SinkParts parts = new SinkParts(
                 groups.delivery(),
                 log,
@@ -60,13 +59,13 @@ public final class ServedWebhooks implements AutoCloseable, EndpointClient, Webh
                 () -> 0.5,
                 SinkTask.newThread("penstock-sinks"),
                 SinkTask::newThread);
-        task = new SinkTask(parts, log, List.of(sinks), new ResponseMemory(Long.MAX_VALUE, () -> {}), 2_000);
+        task = new SinkTask(parts, log, sinks, new ResponseMemory(Long.MAX_VALUE, () -> {}), 2_000);
         task.start();
     }
 
-    /** The service of a node with another master key. */
-    WebhookService service(String masterKey) {
-        return new WebhookService(groups, log, Optional.of(new MasterKey(masterKey)), Clock.systemUTC(), "demo");
+    /** Returns the sinks of a node with this master key. */
+    ServedSinks withKey(String masterKey) {
+        return new ServedSinks(groups, MemorySinkType.ports(this, Clock.systemUTC(), log), masterKey);
     }
 
     @Override
@@ -74,14 +73,6 @@ public final class ServedWebhooks implements AutoCloseable, EndpointClient, Webh
         requests.add(request);
         return CompletableFuture.completedFuture(new EndpointResponse(
                 status, "", OptionalLong.empty(), headers, "answer".getBytes(StandardCharsets.UTF_8), 3));
-    }
-
-    @Override
-    public void answered(String webhook, int answered, int failed, long millis) {}
-
-    @Override
-    public void disabled(List<String> webhooks) {
-        disabled = webhooks;
     }
 
     @Override

@@ -1,25 +1,24 @@
 package dev.penstock.broker.features.destinations.webhook;
 
 import dev.penstock.broker.base.httpclient.EndpointClient;
-import dev.penstock.broker.base.secrets.MasterKey;
 import dev.penstock.broker.engine.sinks.SinkTask;
 import dev.penstock.broker.engine.sinks.SteppedSinks;
+import dev.penstock.broker.features.destinations.MemorySinkType;
+import dev.penstock.broker.features.destinations.ServedSinks;
+import dev.penstock.broker.features.destinations.SinkService;
+import dev.penstock.broker.features.destinations.StoredSinks;
 import dev.penstock.storage.command.CommandCodec;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.StartPosition;
-import java.net.URI;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.OptionalLong;
 import java.util.function.DoubleSupplier;
 
 /** Webhooks over a log of their own, in virtual time and without a thread. Their task is not started yet. */
-final class SteppedWebhooks extends SteppedSinks implements WebhookObserver {
+final class SteppedWebhooks extends SteppedSinks {
 
-    final WebhookService service;
-    final WebhookSinks sinks;
+    final ServedSinks served;
+    final SinkService service;
+    final StoredSinks sinks;
     final SinkTask task;
 
     SteppedWebhooks(EndpointClient client, DoubleSupplier random) {
@@ -28,9 +27,10 @@ final class SteppedWebhooks extends SteppedSinks implements WebhookObserver {
 
     SteppedWebhooks(EndpointClient client, DoubleSupplier random, int featureLevel, int maxConnections) {
         super(featureLevel);
-        MasterKey key = new MasterKey("a master key of 32 characters or more");
-        service = new WebhookService(groups.service(), log, Optional.of(key), wallClock, "demo");
-        sinks = new WebhookSinks(service, client, this, wallClock);
+        served =
+                new ServedSinks(groups.service(), MemorySinkType.ports(client, wallClock, log), ServedSinks.MASTER_KEY);
+        service = served.service;
+        sinks = served.stored;
         task = newTask(sinks, random, maxConnections, SinkTask::newThread);
     }
 
@@ -39,27 +39,12 @@ final class SteppedWebhooks extends SteppedSinks implements WebhookObserver {
         create("hook", config, change("https://example.com/", 1_000, batchSize, concurrency));
     }
 
-    void create(String name, GroupConfig config, WebhookChange settings) {
-        service.create(name, "main", new StartPosition.Earliest(), config, settings)
+    void create(String name, GroupConfig config, Map<String, ?> settings) {
+        served.createWebhook(name, "main", new StartPosition.Earliest(), config, settings)
                 .join();
     }
 
-    static WebhookChange change(String url, long timeoutMillis, int batchSize, int concurrency) {
-        return new WebhookChange(
-                Optional.of(URI.create(url)),
-                Optional.empty(),
-                Optional.empty(),
-                OptionalLong.of(timeoutMillis),
-                OptionalInt.of(batchSize),
-                OptionalInt.of(concurrency),
-                Map.of(),
-                Optional.empty(),
-                Optional.empty());
+    static Map<String, ?> change(String url, long timeoutMillis, int batchSize, int concurrency) {
+        return Map.of("url", url, "timeout", timeoutMillis + "ms", "batch_size", batchSize, "concurrency", concurrency);
     }
-
-    @Override
-    public void answered(String webhook, int status, int failed, long took) {}
-
-    @Override
-    public void disabled(List<String> webhooks) {}
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.penstock.broker.base.httpclient.EndpointRequest;
 import dev.penstock.broker.base.httpclient.EndpointResponse;
 import dev.penstock.broker.engine.events.Events;
+import dev.penstock.broker.engine.sinks.SinkSpec;
 import dev.penstock.broker.expressions.transforms.Transforms;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.GroupChange;
@@ -12,6 +13,7 @@ import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.TaggedFields;
+import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -72,7 +74,7 @@ class WebhookDeliveryTest {
     }
 
     private void update(String url, long timeoutMillis, int batchSize) {
-        webhooks.service
+        webhooks.served
                 .update("hook", SteppedWebhooks.change(url, timeoutMillis, batchSize, 4))
                 .join();
         webhooks.run();
@@ -344,17 +346,16 @@ class WebhookDeliveryTest {
     @Test
     void shouldNotDisableAWebhookThatWasChangedMeanwhile() {
         create(UNORDERED, 1, 4);
-        long before = webhooks.service.endpoint("hook").revision();
-        webhooks.service.failingSince("hook", before, 5).join();
+        SinkSpec before = webhooks.served.spec("hook");
+        webhooks.sinks.recordFailingSince(before, 5).join();
 
-        assertThat(webhooks.service.disable("hook", before, "gone")).isCompletedExceptionally();
+        assertThat(webhooks.sinks.disable(before, "gone")).isCompletedExceptionally();
 
         assertThat(group().paused()).isFalse();
         update(URL, 2_000, 1);
-        assertThat(webhooks.service.describe("hook").webhook().failingSinceWallMillis())
-                .isEqualTo(5);
+        assertThat(webhooks.service.named("hook").failingSinceWallMillis()).isEqualTo(5);
         update("https://example.com/new", 2_000, 1);
-        assertThat(webhooks.service.describe("hook").webhook().failingSinceWallMillis())
+        assertThat(webhooks.service.named("hook").failingSinceWallMillis())
                 .as("at another URL")
                 .isZero();
     }
@@ -367,13 +368,13 @@ class WebhookDeliveryTest {
         insert(1);
         pass(10_000);
         assertThat(sent).as("during the pause").isEmpty();
-        assertThat(webhooks.service.describe("hook").pausedUntilWallMillis()).isPositive();
+        assertThat(webhooks.served.status("hook").pausedUntilWallMillis()).isPositive();
 
         webhooks.service.pause("hook", false).join();
         webhooks.run();
 
         assertThat(sent).as("the refused event and the new one").hasSize(2);
-        assertThat(webhooks.service.describe("hook").pausedUntilWallMillis()).isZero();
+        assertThat(webhooks.served.status("hook").pausedUntilWallMillis()).isZero();
     }
 
     @Test

@@ -10,13 +10,11 @@ import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.TaggedFields;
 import dev.penstock.storage.model.Webhook;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
@@ -56,16 +54,15 @@ class WebhookFormatsTest {
         webhooks.create(
                 name,
                 GroupConfig.defaults().withSettings(settings),
-                new WebhookChange(
-                        Optional.of(URI.create("https://example.com/")),
-                        Optional.empty(),
-                        Optional.of(format),
-                        OptionalLong.empty(),
-                        OptionalInt.of(batchSize),
-                        OptionalInt.of(1),
-                        Map.of(),
-                        Optional.empty(),
-                        Optional.empty()));
+                Map.of(
+                        "url",
+                        "https://example.com/",
+                        "format",
+                        format.name().toLowerCase(Locale.ROOT),
+                        "batch_size",
+                        batchSize,
+                        "concurrency",
+                        1));
     }
 
     private void deliver(int count) {
@@ -108,7 +105,7 @@ class WebhookFormatsTest {
         create("batched", "{'format':'sequin'}", Webhook.Format.NATIVE, 10);
 
         deliver(1);
-        webhooks.sinks.test("batched").join();
+        webhooks.served.test("batched").join();
 
         String message = "{'record':{'id':1,'note':'n1'},'changes':null,'action':'insert','metadata':{'table_schema':";
         assertThat(sent)
@@ -126,7 +123,7 @@ class WebhookFormatsTest {
     void shouldPutOtherMessagesInDataOnlyOnRequest() {
         TaggedFields body = transform("{'body':'{record: record.id, metadata: 7}'}");
         byte[] data = "\"data\"".getBytes(StandardCharsets.UTF_8);
-        create("asked", body.with(RouteSettings.ENVELOPE.tag(), data), Webhook.Format.NATIVE, 1);
+        create("asked", body.with(EndpointSettings.ENVELOPE.tag(), data), Webhook.Format.NATIVE, 1);
         create("similar", body, Webhook.Format.NATIVE, 10);
 
         deliver(1);
@@ -157,7 +154,7 @@ class WebhookFormatsTest {
         create("aware", "{'body':'action == \\'message\\' ? record.content : 1'}", Webhook.Format.NATIVE, 1);
 
         List.of("format", "rows", "aware")
-                .forEach(name -> webhooks.sinks.test(name).join());
+                .forEach(name -> webhooks.served.test(name).join());
 
         assertThat(sent.get(0)).contains("'op':'m'", "'prefix':'penstock:test'");
         assertThat(sent.get(1)).contains("'action':'message'").doesNotContain("'data'");

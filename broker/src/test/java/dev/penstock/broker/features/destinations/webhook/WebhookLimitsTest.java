@@ -11,13 +11,11 @@ import dev.penstock.storage.command.CommandCodec;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.TaggedFields;
 import dev.penstock.storage.model.Webhook;
-import java.net.URI;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.ToIntFunction;
@@ -77,16 +75,17 @@ class WebhookLimitsTest {
         webhooks.create(
                 name,
                 config,
-                new WebhookChange(
-                        Optional.of(URI.create("https://example.com/" + name)),
-                        Optional.empty(),
-                        Optional.of(format),
-                        OptionalLong.of(60_000),
-                        OptionalInt.of(batchSize),
-                        OptionalInt.of(concurrency),
-                        Map.of(),
-                        Optional.empty(),
-                        Optional.empty()));
+                Map.of(
+                        "url",
+                        "https://example.com/" + name,
+                        "format",
+                        format.name().toLowerCase(Locale.ROOT),
+                        "timeout",
+                        "60s",
+                        "batch_size",
+                        batchSize,
+                        "concurrency",
+                        concurrency));
     }
 
     private void start() {
@@ -236,7 +235,7 @@ class WebhookLimitsTest {
 
         assertThat(offsets(accepted)).hasSize(100);
         assertThat(accepted.stream().mapToLong(Sent::bytes).max().orElseThrow())
-                .isBetween(WebhookSinks.MAX_BATCH_BYTES - 32_000, WebhookSinks.MAX_BATCH_BYTES);
+                .isBetween(WebhookType.MAX_BATCH_BYTES - 32_000, WebhookType.MAX_BATCH_BYTES);
     }
 
     @Test

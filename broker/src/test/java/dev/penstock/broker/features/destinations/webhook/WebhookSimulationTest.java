@@ -155,7 +155,7 @@ class WebhookSimulationTest {
                 CompletableFuture<Void> unused = webhooks.task.drain();
             }
             case 4 ->
-                webhooks.service
+                webhooks.served
                         .update(
                                 "hook",
                                 SteppedWebhooks.change(
@@ -179,7 +179,7 @@ class WebhookSimulationTest {
     }
 
     private static long lowWatermark(SteppedWebhooks webhooks) {
-        return webhooks.service.describe("hook").group().lowWatermark();
+        return webhooks.groups.service().describe("hook").lowWatermark();
     }
 
     private static List<Integer> deadLetters(LocalLog log) {

@@ -1,17 +1,25 @@
 package dev.penstock.broker.features.destinations.webhook;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.penstock.broker.base.httpclient.EndpointRequest;
 import dev.penstock.broker.base.httpclient.EndpointResponse;
+import dev.penstock.broker.base.httpclient.EndpointTransport;
+import dev.penstock.broker.engine.settings.SettingValues;
+import dev.penstock.broker.features.destinations.ServedSinks;
+import dev.penstock.broker.features.destinations.types.SinkConfig;
 import dev.penstock.sinks.Sink;
 import dev.penstock.sinks.SinkContract;
+import dev.penstock.storage.model.GroupConfig;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
 
 class WebhookSinkTest extends SinkContract {
 
@@ -19,13 +27,10 @@ class WebhookSinkTest extends SinkContract {
     private boolean reachable = true;
 
     private Sink sinkTo(String url) {
-        Endpoint endpoint =
-                SteppedWebhooks.change(url, 1_000, 100, 1).unsaved("/s", SigningSecret.create(new SecureRandom()));
+        SettingValues values = ServedSinks.ofWebhook(SteppedWebhooks.change(url, 1_000, 100, 1));
+        Endpoint endpoint = Endpoint.of(new SinkConfig("hook", "demo", "main", GroupConfig.defaults(), values));
         return new WebhookSink(
-                endpoint,
-                request -> CompletableFuture.completedFuture(respond(request)),
-                Clock.systemUTC(),
-                attempt -> {});
+                endpoint, request -> CompletableFuture.completedFuture(respond(request)), Clock.systemUTC());
     }
 
     private EndpointResponse respond(EndpointRequest request) {
@@ -57,5 +62,19 @@ class WebhookSinkTest extends SinkContract {
     @Override
     protected void setReachable(boolean changed) {
         reachable = changed;
+    }
+
+    @Test
+    void shouldNotPrintSecretsOfARequest() {
+        EndpointRequest request = new EndpointRequest(
+                URI.create("https://example.com/t0ken"),
+                "POST",
+                Map.of("authorization", "Bearer s3cret"),
+                new byte[0],
+                1_000,
+                false,
+                EndpointTransport.DEFAULT);
+
+        assertThat(request.toString()).contains("example.com", "authorization").doesNotContain("s3cret", "t0ken");
     }
 }

@@ -9,18 +9,19 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import dev.penstock.broker.base.httpclient.EndpointRequest;
 import dev.penstock.broker.engine.events.Events;
+import dev.penstock.broker.features.destinations.ServedSinks;
+import dev.penstock.broker.features.destinations.SinkService;
+import dev.penstock.broker.features.destinations.StoredSinks;
+import dev.penstock.broker.features.destinations.types.StoredSink;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.Webhook;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.OptionalLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
@@ -34,23 +35,22 @@ class WebhookSinksTest {
         webhooks.close();
     }
 
-    private WebhookService.Issued create(Webhook.Format format, int batchSize) {
+    private SinkService.Created create(Webhook.Format format, int batchSize) {
         return create(webhooks, format, batchSize);
     }
 
-    private static WebhookService.Issued create(ServedWebhooks webhooks, Webhook.Format format, int batchSize) {
-        WebhookChange settings = new WebhookChange(
-                Optional.of(URI.create("https://example.com/hook")),
-                Optional.empty(),
-                Optional.of(format),
-                OptionalLong.empty(),
-                OptionalInt.of(batchSize),
-                OptionalInt.empty(),
-                Map.of("authorization", "Bearer t0ken"),
-                Optional.empty(),
-                Optional.empty());
-        return webhooks.service
-                .create("hook", "main", new StartPosition.Earliest(), GroupConfig.defaults(), settings)
+    private static SinkService.Created create(ServedWebhooks webhooks, Webhook.Format format, int batchSize) {
+        Map<String, ?> settings = Map.of(
+                "url",
+                "https://example.com/hook",
+                "format",
+                format.name().toLowerCase(Locale.ROOT),
+                "batch_size",
+                batchSize,
+                "headers",
+                Map.of("authorization", "Bearer t0ken"));
+        return webhooks.served
+                .createWebhook("hook", "main", new StartPosition.Earliest(), GroupConfig.defaults(), settings)
                 .join();
     }
 
@@ -79,7 +79,7 @@ class WebhookSinksTest {
 
     @Test
     void shouldSendASignedEventAndAcknowledgeIt() {
-        SigningSecret secret = create(Webhook.Format.NATIVE, 1).secret();
+        SigningSecret secret = create(Webhook.Format.NATIVE, 1).secret().orElseThrow();
         webhooks.events.insert(Events.ORDERS, 1);
 
         EndpointRequest request = next();
@@ -91,27 +91,29 @@ class WebhookSinksTest {
         assertThat(body).startsWith("{\"id\":\"" + header(request, "webhook-id") + "\"");
         assertThat(signatures(request)).containsExactly(signature(request, secret));
         await().atMost(Duration.ofSeconds(30))
-                .until(() -> webhooks.service.describe("hook").group().lowWatermark() == 1);
+                .until(() -> webhooks.groups.describe("hook").lowWatermark() == 1);
         assertThat(webhooks.sinks.attempts("hook"))
                 .singleElement()
-                .satisfies(attempt -> assertThat(attempt.status()).isEqualTo(200));
+                .satisfies(attempt -> assertThat(
+                                attempt.outcome().response().orElseThrow().status())
+                        .isEqualTo(200));
     }
 
     @Test
     void shouldSignWithBothSecretsAfterARotation() {
-        SigningSecret old = create(Webhook.Format.NATIVE, 1).secret();
-        SigningSecret now = webhooks.service.rotate("hook", 60_000).join().secret();
+        SigningSecret old = create(Webhook.Format.NATIVE, 1).secret().orElseThrow();
+        SigningSecret now = webhooks.served.rotate("hook", 60_000);
 
         EndpointRequest request = tested();
 
         assertThat(signatures(request)).containsExactly(signature(request, now), signature(request, old));
-        SigningSecret last = webhooks.service.rotate("hook", 0).join().secret();
+        SigningSecret last = webhooks.served.rotate("hook", 0);
         EndpointRequest later = tested();
         assertThat(signatures(later)).containsExactly(signature(later, last));
     }
 
     private EndpointRequest tested() {
-        assertThat(webhooks.sinks.test("hook").join().status()).isEqualTo(200);
+        assertThat(webhooks.served.test("hook").join().outcome().isAccepted()).isTrue();
         return next();
     }
 
@@ -136,17 +138,17 @@ class WebhookSinksTest {
         webhooks.events.insert(Events.ORDERS, 1);
         String first = header(next(), "webhook-id");
 
-        await().atMost(Duration.ofSeconds(30)).until(() -> webhooks.disabled.contains("hook"));
-        WebhookService.Shown disabled = webhooks.service.describe("hook");
-        assertThat(disabled.group().group().paused()).isTrue();
-        assertThat(disabled.webhook().disabled()).contains("410");
+        await().atMost(Duration.ofSeconds(30)).until(() -> webhooks.served.ofWebhooks.disabled.contains("hook"));
+        StoredSink disabled = webhooks.service.named("hook");
+        assertThat(disabled.group().paused()).isTrue();
+        assertThat(disabled.disabled()).contains("410");
 
         webhooks.status = 200;
         webhooks.requests.clear();
         webhooks.service.pause("hook", false).join();
         webhooks.log.advance(5_000);
         assertThat(next().headers()).containsEntry("webhook-id", first);
-        assertThat(webhooks.service.describe("hook").webhook().disabled()).isEmpty();
+        assertThat(webhooks.service.named("hook").disabled()).isEmpty();
     }
 
     @Test
@@ -156,45 +158,32 @@ class WebhookSinksTest {
             create(impatient, Webhook.Format.NATIVE, 1);
             impatient.events.insert(Events.ORDERS, 1);
 
-            await().atMost(Duration.ofSeconds(30)).until(() -> impatient.disabled.contains("hook"));
-            assertThat(impatient.service.describe("hook").webhook().disabled()).contains("no request succeeded since");
+            await().atMost(Duration.ofSeconds(30)).until(() -> impatient.served.ofWebhooks.disabled.contains("hook"));
+            assertThat(impatient.service.named("hook").disabled()).contains("no request succeeded since");
         }
     }
 
     @Test
     void shouldBeUsableAgainAfterAChangeOfTheMasterKey() {
         create(Webhook.Format.NATIVE, 1);
-        WebhookService changed = webhooks.service("another master key of 32 characters");
-
-        assertThat(changed.list()).singleElement().satisfies(shown -> {
-            assertThat(shown.headers()).isEmpty();
-            assertThat(shown.fault()).contains("headers", "cluster.master_key");
-        });
+        ServedSinks changed = webhooks.withKey("another master key of 32 characters");
         ListAppender<ILoggingEvent> logged = new ListAppender<>();
         logged.start();
-        Logger logger = (Logger) LoggerFactory.getLogger(WebhookService.class);
+        Logger logger = (Logger) LoggerFactory.getLogger(StoredSinks.class);
         logger.setLevel(Level.ERROR);
         logger.addAppender(logged);
-        assertThat(changed.current().active()).isEmpty();
-        assertThat(changed.current().active()).isEmpty();
+        assertThat(changed.stored.active(true)).isEmpty();
+        assertThat(changed.stored.active(true)).isEmpty();
         logger.detachAppender(logged);
         assertThat(logged.list).hasSize(1);
-        changed.rotate("hook", 60_000).join();
-        WebhookChange headers = new WebhookChange(
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                OptionalLong.empty(),
-                OptionalInt.empty(),
-                OptionalInt.empty(),
-                Map.of("authorization", "Bearer t0ken"),
-                Optional.empty(),
-                Optional.empty());
+        assertThat(changed.status("hook").fault()).contains("headers", "signing secret", "cluster.master_key");
+        changed.rotate("hook", 60_000);
+        Map<String, ?> headers = Map.of("headers", Map.of("authorization", "Bearer t0ken"));
         changed.update("hook", headers).join();
-        assertThat(changed.current().active())
-                .singleElement()
-                .satisfies(endpoint -> assertThat(endpoint.headers()).containsKey("authorization"));
-        assertThat(changed.describe("hook").fault()).isEmpty();
+        assertThat(changed.stored.active(true)).hasSize(1);
+        changed.test("hook").join();
+        assertThat(next().headers()).containsKey("authorization");
+        assertThat(changed.status("hook").fault()).isEmpty();
     }
 
     @Test
@@ -209,7 +198,7 @@ class WebhookSinksTest {
         webhooks.service.delete("hook").join();
         webhooks.events.insert(Events.ORDERS, 1);
 
-        assertThat(webhooks.service.list()).isEmpty();
+        assertThat(webhooks.sinks.all()).isEmpty();
         assertThat(webhooks.requests).isEmpty();
     }
 }

@@ -1,7 +1,8 @@
 package dev.penstock.broker.cli.destinations;
 
+import dev.penstock.broker.cli.common.Session;
 import dev.penstock.broker.cli.common.TextTable;
-import dev.penstock.client.WebhookInfo;
+import dev.penstock.client.SinkInfo;
 import dev.penstock.client.Webhooks;
 import java.io.PrintWriter;
 import java.time.Instant;
@@ -15,8 +16,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Prints webhooks and their requests within 80 columns. {@code --json} has what is cut here. Stateless. */
-final class WebhookTables {
+/** Prints sinks and their attempts, within 80 columns where it can. {@code --json} has what is cut here. Stateless. */
+final class SinkTables {
 
     private static final int WIDTH = 80;
     private static final int GAP = 2;
@@ -29,41 +30,114 @@ final class WebhookTables {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("MMM dd HH:mm:ss", Locale.ENGLISH).withZone(ZoneOffset.UTC);
 
-    private WebhookTables() {}
+    private SinkTables() {}
+
+    static void show(Session session, SinkInfo sink) {
+        if (session.isJson()) {
+            session.out().println(sink);
+        } else {
+            list(session, List.of(sink), isWebhookForm(sink));
+        }
+        sink.warnings().forEach(warning -> say(session, "warning: " + warning));
+        if (!sink.secret().isEmpty()) {
+            if (!session.isJson()) {
+                session.out().println("signing secret: " + sink.secret());
+            }
+            say(session, "The secret is shown only this time. The endpoint verifies signatures with it.");
+        }
+    }
+
+    /** A response under {@code /v1/webhooks} has no type. */
+    private static boolean isWebhookForm(SinkInfo sink) {
+        return sink.type().isEmpty();
+    }
+
+    static void list(Session session, List<SinkInfo> sinks, boolean asWebhooks) {
+        if (asWebhooks) {
+            webhooks(session.out(), sinks);
+        } else {
+            TextTable table =
+                    new TextTable("sink", "type", "state", "backlog", "in flight", "dead letters", "destination");
+            sinks.forEach(one -> table.row(
+                    one.name(),
+                    one.type(),
+                    one.state(),
+                    one.backlog(),
+                    one.inFlight(),
+                    one.deadLetters(),
+                    one.destination()));
+            table.print(session.out());
+        }
+        sinks.forEach(one -> problems(session, one, asWebhooks ? "penstock webhooks " : "penstock sinks "));
+    }
+
+    private static void problems(Session session, SinkInfo sink, String command) {
+        String name = sink.name();
+        if (sink.state().equals("disabled")) {
+            say(session, name + " is disabled: " + sink.reason());
+            say(session, "  when " + command + "test " + name + " succeeds: " + command + "resume " + name);
+        } else if (!sink.reason().isEmpty()) {
+            say(session, name + " gets no events: " + sink.reason());
+        } else if (!sink.failure().isEmpty()) {
+            say(session, name + " fails: " + sink.failure());
+        } else if (!sink.failingSince().isEmpty()) {
+            say(session, name + " has failed since " + sink.failingSince() + ": see " + command + "attempts " + name);
+        }
+        String pausedUntil = sink.json().path("paused_until").asText("");
+        if (!pausedUntil.isEmpty()) {
+            say(session, name + " gets no requests until " + pausedUntil + ", or until " + command + "resume " + name);
+        }
+        if (!sink.gapOffset().isEmpty()) {
+            say(session, name + " may lack changes, because a gap in the source has reached it");
+            say(session, "  after a backfill: penstock sinks accept-gap " + name);
+        }
+    }
+
+    /** A destination has written a part of the text, so it must not control the terminal. */
+    static String plain(@Nullable String text) {
+        return String.valueOf(text).replaceAll("\\p{Cc}", " ");
+    }
+
+    private static void say(Session session, String line) {
+        session.err().println(plain(line));
+    }
 
     /** The endpoint gets the room that the other columns leave. */
-    static void webhooks(PrintWriter out, List<WebhookInfo> webhooks) {
+    private static void webhooks(PrintWriter out, List<SinkInfo> webhooks) {
         List<String> headings = List.of("webhook", "state", "backlog", "in flight", "delayed", "dead");
         int room = WIDTH;
         for (int column = 0; column < headings.size(); column++) {
             int widest = headings.get(column).length();
-            for (WebhookInfo one : webhooks) {
+            for (SinkInfo one : webhooks) {
                 widest = Math.max(widest, cells(one).get(column).toString().length());
             }
             room -= widest + GAP;
         }
         TextTable table = new TextTable(
                 Stream.concat(headings.stream(), Stream.of("endpoint")).toArray(String[]::new));
-        for (WebhookInfo one : webhooks) {
-            String endpoint = cut(one.url().replaceFirst("^\\w+://", ""), Math.max(MIN_ENDPOINT_WIDTH, room));
+        for (SinkInfo one : webhooks) {
+            String endpoint = cut(
+                    one.json().path("url").asText().replaceFirst("^\\w+://", ""), Math.max(MIN_ENDPOINT_WIDTH, room));
             table.row(Stream.concat(cells(one).stream(), Stream.of(endpoint)).toArray());
         }
         table.print(out);
     }
 
-    private static List<Object> cells(WebhookInfo one) {
+    private static List<Object> cells(SinkInfo one) {
         return List.of(one.name(), one.state(), one.backlog(), one.inFlight(), one.delayed(), one.deadLetters());
     }
 
     /** One line for each attempt, and then the details of the newest one with each result. */
-    static void attempts(PrintWriter out, List<Webhooks.Attempt> attempts) {
+    static void attempts(PrintWriter out, List<Webhooks.Attempt> attempts, boolean areRequests) {
         TextTable table = new TextTable("at (utc)", "first event", "try", "failed", "result", "took");
         attempts.forEach(one -> table.row(
                 time(one),
                 one.events().get(0),
                 one.deliveryCount(),
                 one.failed() + "/" + one.events().size(),
-                result(one.status()),
+                one.status() == null && !areRequests
+                        ? (one.failed() == 0 ? "accepted" : "failed")
+                        : result(one.status()),
                 one.took()));
         table.print(out);
         Set<String> explained = new HashSet<>();
@@ -73,7 +147,8 @@ final class WebhookTables {
                     || !one.body().isBlank();
             if (hasDetails && explained.size() < EXPLAINED && explained.add(one.status() + " " + one.failure())) {
                 out.println();
-                out.println((one.status() == null ? "No response" : result(one.status())) + ", last at " + time(one));
+                out.println((one.status() == null ? (areRequests ? "No response" : "Failed") : result(one.status()))
+                        + ", last at " + time(one));
                 details(out, one.failure(), one.headers(), one.body());
             }
         }

@@ -1,0 +1,102 @@
+package dev.penstock.broker.features.destinations;
+
+import dev.penstock.broker.base.ports.AppliedState;
+import dev.penstock.broker.engine.settings.SinkFields;
+import dev.penstock.sinks.Outcome;
+import dev.penstock.sinks.Restore;
+import dev.penstock.sinks.Sink;
+import dev.penstock.sinks.SinkBatch;
+import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.ClusterHistory;
+import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.Numbering;
+import dev.penstock.storage.model.TaggedFields;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Tells the sinks that keep a copy where their groups stand, also after a restore, and records their gaps. Thread-safe. */
+record SinkPositions(SinkService service, AppliedState state) {
+
+    private static final Outcome RESTORED = Outcome.misconfigured("the cluster was restored from a backup, and the"
+            + " indexes ignore events with lower offsets than they have; if the source has a gap, or a backfill ran"
+            + " after the backup, delete the indexes before you resume the sink, and then backfill them");
+
+    Sink around(Sink sink, GroupState group) {
+        return new PositionedSink(
+                sink,
+                refusal(group),
+                origins(group),
+                service.tablesOf(group),
+                generation -> lowWatermark(group.id(), generation),
+                gap -> service.write(group.name(), group.id(), SinkFields.recording(gap)));
+    }
+
+    /** Returns what is stored with the reason for disabling a sink. A restore stops it only once, so that the operator can resume it. */
+    TaggedFields recordedWith(String reason) {
+        return reason.equals(RESTORED.reason()) || reason.equals(Restore.UNCERTAIN.reason())
+                ? SinkFields.belongingTo(restoredAs())
+                : TaggedFields.NONE;
+    }
+
+    /** A version without histories has used offsets again when it restored a cluster. */
+    private Optional<Outcome> refusal(GroupState sink) {
+        SinkFields fields = SinkFields.of(sink.config());
+        boolean restored = !fields.cluster().equals(cluster())
+                && state.history().flatMap(ClusterHistory::parent).isEmpty();
+        return restored && service.destinations().type(fields.type()).usesOffsetsAsVersions()
+                ? Optional.of(RESTORED)
+                : Optional.empty();
+    }
+
+    private String cluster() {
+        return service.destinations().cluster();
+    }
+
+    /** The offsets of a restored stream can jump while the sink is open. */
+    private Supplier<SinkBatch.Origin> origins(GroupState sink) {
+        SinkBatch.Origin plain = origin(sink);
+        Optional<ClusterHistory> restored =
+                state.history().filter(history -> history.parent().isPresent());
+        return () ->
+                new SinkBatch.Origin(plain.stream(), plain.group(), restored.map(history -> restore(sink, history)));
+    }
+
+    private Restore restore(GroupState sink, ClusterHistory history) {
+        try (MachineView view = state.openView()) {
+            return new Restore(
+                    history.id(),
+                    history.ancestors().stream()
+                            .flatMap(ancestor -> ancestor.id().stream())
+                            .toList(),
+                    history.index(),
+                    view.numbering(sink.streamId()).jumps().stream()
+                            .map(Numbering.Jump::shown)
+                            .toList(),
+                    SinkFields.of(sink.config()).cluster().equals(restoredAs()));
+        }
+    }
+
+    /** Tells this restore from any other, even if the id of a cluster is used again. */
+    private String restoredAs() {
+        return cluster()
+                + state.history()
+                        .filter(history -> history.parent().isPresent())
+                        .map(history -> "/" + history.id())
+                        .orElse("");
+    }
+
+    private SinkBatch.Origin origin(GroupState sink) {
+        String stream = SinkFields.of(sink.config()).streamOrigin();
+        return new SinkBatch.Origin(
+                stream, stream + "/" + restoredAs() + "/" + sink.id() + "/" + sink.createdWallMillis());
+    }
+
+    private long lowWatermark(int groupId, long generation) {
+        try (MachineView view = state.openView()) {
+            return view.group(groupId)
+                    .filter(group -> group.generation() == generation)
+                    .map(group -> view.numbering(group.streamId()).shown(view.lowWatermark(group)))
+                    .orElse(0L);
+        }
+    }
+}

@@ -1,0 +1,101 @@
+package dev.penstock.broker.features.destinations;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.penstock.broker.base.ports.AppliedState;
+import dev.penstock.broker.base.ports.ErrorCode;
+import dev.penstock.broker.base.ports.Refused;
+import dev.penstock.broker.engine.settings.GroupSettings;
+import dev.penstock.broker.engine.settings.Setting;
+import dev.penstock.broker.engine.settings.SettingCodec;
+import dev.penstock.broker.engine.settings.SettingValues;
+import dev.penstock.broker.engine.settings.SinkFields;
+import dev.penstock.broker.engine.settings.SinkSettings;
+import dev.penstock.broker.features.destinations.types.SinkConfig;
+import dev.penstock.broker.features.destinations.types.SinkType;
+import dev.penstock.broker.features.destinations.types.StoredForm;
+import dev.penstock.broker.features.destinations.types.StoredSink;
+import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.GroupParts;
+import dev.penstock.storage.model.TaggedFields;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * Stores a sink among the tagged fields of its group, as {@link SinkFields} describes.
+ *
+ * @param cluster the id of the cluster
+ */
+record TaggedForm(SettingCodec codec, AppliedState state, String cluster) implements StoredForm {
+
+    @Override
+    public List<Setting<?>> settings(SinkType type) {
+        return type.allSettings();
+    }
+
+    @Override
+    public Optional<JsonNode> read(StoredSink sink, Setting<?> setting) {
+        return SinkSettings.SHARED.contains(setting)
+                ? codec.json(
+                        setting,
+                        GroupSettings.owner(sink.name()),
+                        sink.group().config().settings())
+                : codec.json(
+                        setting, SinkFields.owner(sink.name()), sink.fields().settings());
+    }
+
+    /** A repeated request gives the same bytes, so that the state machine finds the same group. */
+    @Override
+    public Write create(SinkType type, SinkConfig sink, Optional<StoredSink> known) {
+        if (!state.hasFeatureLevel(SinkSettings.LEVEL)) {
+            throw new Refused(
+                    ErrorCode.UPGRADE_UNFINISHED, "a sink can be created when the upgrade of the cluster is finished");
+        }
+        GroupConfig stored = known.map(same -> same.group().config()).orElseGet(GroupConfig::defaults);
+        TaggedFields own = TaggedFields.NONE.changedBy(own(sink.name(), sink.values(), stored));
+        TaggedFields recorded = known.isPresent()
+                ? SinkFields.recordedIn(stored)
+                : SinkFields.originating(origin(sink.stream())).changedBy(SinkFields.belongingTo(cluster));
+        TaggedFields fields =
+                shared(sink.name(), sink.values(), stored).followedBy(SinkFields.storing(type.name(), own));
+        return new Write(fields.followedBy(recorded), GroupParts.NONE, false);
+    }
+
+    @Override
+    public Write change(StoredSink sink, SettingValues given) {
+        TaggedFields before = sink.fields().settings();
+        TaggedFields own = before.changedBy(own(sink.name(), given, sink.group().config()));
+        TaggedFields fields = shared(sink.name(), given, sink.group().config());
+        if (!own.equals(before)) {
+            fields = fields.followedBy(SinkFields.storing(sink.type(), own)).followedBy(SinkFields.failingSince(0));
+        }
+        return new Write(fields, GroupParts.NONE, true);
+    }
+
+    private TaggedFields own(String name, SettingValues values, GroupConfig stored) {
+        return codec.change(
+                values.only(setting -> !SinkSettings.SHARED.contains(setting)),
+                SinkFields.owner(name),
+                SinkFields.of(stored).settings());
+    }
+
+    private TaggedFields shared(String name, SettingValues values, GroupConfig stored) {
+        return codec.change(values.only(SinkSettings.SHARED::contains), GroupSettings.owner(name), stored.settings());
+    }
+
+    /** A cluster that is set up again can have the same id and the same streams, but it reads from another slot. */
+    private String origin(String stream) {
+        try (MachineView view = state.openView()) {
+            return view.stream(stream)
+                    .flatMap(found -> view.source(found.id()))
+                    .filter(source -> !source.systemId().isEmpty())
+                    .map(source -> cluster + "/" + source.streamId() + "/" + source.systemId() + "/"
+                            + source.consistentPoint())
+                    .map(text -> UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)))
+                    .orElseGet(UUID::randomUUID)
+                    .toString();
+        }
+    }
+}

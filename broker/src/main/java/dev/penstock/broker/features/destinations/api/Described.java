@@ -1,0 +1,158 @@
+package dev.penstock.broker.features.destinations.api;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.broker.engine.settings.GroupSettings;
+import dev.penstock.broker.expressions.transforms.Transform;
+import dev.penstock.broker.features.destinations.SinkDestinations;
+import dev.penstock.broker.features.destinations.SinkStatus;
+import dev.penstock.broker.features.destinations.types.StoredSink;
+import dev.penstock.broker.features.sources.BackfillRecipients;
+import dev.penstock.broker.features.sources.warnings.Warning;
+import dev.penstock.broker.features.streams.api.Warnings;
+import dev.penstock.broker.http.bind.As;
+import dev.penstock.broker.http.bind.Codecs;
+import dev.penstock.broker.http.bind.Doc;
+import dev.penstock.broker.http.bind.Redact;
+import dev.penstock.broker.http.bind.Safe;
+import dev.penstock.broker.http.bind.TransformCodec;
+import dev.penstock.broker.http.bind.Words;
+import dev.penstock.broker.http.view.Withheld;
+import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.GroupState;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** All that a response says about a sink, before it takes the form of {@code /v1/sinks} or of {@code /v1/webhooks}. */
+record Described(
+        StoredSink sink,
+        long backlog,
+        SinkStatus status,
+        SinkDestinations.Opened settings,
+        List<Warning> warnings,
+        Made made) {
+
+    /** What the request has made beside the sink. */
+    record Made(
+            @Doc("The signing secret of a webhook, if this request has made it.")
+            Optional<String> secret,
+
+            @Safe @Doc("The numbers of the backfills that the request has asked for.")
+            Optional<List<Long>> backfills,
+
+            @Safe Optional<BackfillRecipients> backfillRecipients) {
+
+        static final Made NOTHING = new Made(Optional.empty(), Optional.empty(), Optional.empty());
+    }
+
+    /** The members that both forms have. */
+    @Redact(WithoutWarnings.class)
+    record Progress(
+            @Safe @Words({"active", "paused", "disabled"}) String state,
+
+            @Safe @Doc("The time since which all batches have failed, if that is a minute or more.") @Nullable
+            Instant failingSince,
+
+            @Safe @Doc("The end of a pause that the destination has asked for, or has caused by failing.") @Nullable
+            Instant pausedUntil,
+
+            @Safe String stream,
+            @Safe GroupConfig.Ordering ordering,
+            @Safe long backlog,
+            @Safe long inFlight,
+
+            @Safe @Doc("The events that wait for their next attempt.")
+            long delayed,
+
+            @Safe long deadLetters,
+            @JsonUnwrapped Warnings warnings,
+            @JsonUnwrapped Made made) {}
+
+    /** Warnings quote the expressions among the settings. */
+    static final class WithoutWarnings implements Consumer<ObjectNode> {
+        @Override
+        public void accept(ObjectNode sink) {
+            Withheld.withhold(sink, "warnings");
+        }
+    }
+
+    record SinkGap(
+            @Safe @As(Codecs.Offset.class) long offset,
+            @Safe Instant at) {}
+
+    record Sink(
+            @Safe String name,
+            @Safe String type,
+
+            @Safe @Doc("Its address without secrets. It is empty if the leader cannot use the settings.")
+            String destination,
+
+            @Doc("The settings of its type. A secret that is set is `true`.")
+            Optional<ObjectNode> settings,
+
+            @Safe(Safe.Part.KNOWN_WORDS)
+            @Doc("Why it is disabled, or why the leader cannot use its settings.")
+            @Nullable
+            String reason,
+
+            @Safe(Safe.Part.KNOWN_WORDS) @Doc("Why its messages wait now.") @Nullable
+            String failure,
+
+            @Safe @Doc("The last gap in the source that has reached the sink, until it is accepted.") @Nullable
+            SinkGap gap,
+
+            @As(TransformCodec.class) Optional<Transform> transform,
+            @JsonUnwrapped Progress progress) {}
+
+    Sink asSink() {
+        Optional<SinkGap> gap =
+                sink.fields().gap().map(found -> new SinkGap(found.offset(), Instant.ofEpochMilli(found.wallMillis())));
+        return new Sink(
+                sink.name(),
+                sink.type(),
+                status.address(),
+                Optional.of(settings.withoutSecrets()),
+                reason(),
+                unlessEmpty(status.hangs() ? SinkStatus.HANGS : status.failure()),
+                gap.orElse(null),
+                transform(),
+                progress());
+    }
+
+    Progress progress() {
+        GroupState group = sink.group();
+        String state = !sink.disabled().isEmpty() ? "disabled" : group.paused() ? "paused" : "active";
+        return new Progress(
+                state,
+                time(sink.failingSinceWallMillis()),
+                time(status.pausedUntilWallMillis()),
+                sink.stream(),
+                group.config().ordering(),
+                backlog,
+                group.leased(),
+                group.delayed(),
+                group.deadLetters(),
+                Warnings.of(warnings),
+                made);
+    }
+
+    @Nullable
+    String reason() {
+        return unlessEmpty(sink.disabled().isEmpty() ? status.fault() : sink.disabled());
+    }
+
+    Optional<Transform> transform() {
+        return Optional.of(GroupSettings.transformOf(sink.group().config())).filter(transform -> !transform.isNone());
+    }
+
+    static @Nullable String unlessEmpty(String text) {
+        return text.isEmpty() ? null : text;
+    }
+
+    private static @Nullable Instant time(long wallMillis) {
+        return wallMillis == 0 ? null : Instant.ofEpochMilli(wallMillis);
+    }
+}

@@ -1,0 +1,137 @@
+package dev.penstock.broker.features.destinations.api;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.penstock.broker.engine.events.EventId;
+import dev.penstock.broker.engine.events.Offsets;
+import dev.penstock.broker.engine.sinks.Attempt;
+import dev.penstock.broker.features.destinations.SinkTester;
+import dev.penstock.broker.http.HttpFailure;
+import dev.penstock.broker.http.bind.Doc;
+import dev.penstock.broker.http.bind.Safe;
+import dev.penstock.broker.http.route.Reply;
+import dev.penstock.sinks.Outcome;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** The records for attempts and tests. */
+final class Results {
+
+    private Results() {}
+
+    record AttemptQuery(
+            @Doc("Lists only the attempts with this event, given by its id or offset.")
+            Optional<String> event) {
+
+        Predicate<Attempt> filter() {
+            return event.map(Results::hasEvent).orElse(attempt -> true);
+        }
+    }
+
+    record HttpResult(
+            @Safe @Doc("The status of a webhook's response, if there was one.") @Nullable
+            Integer status,
+
+            @Safe Duration took,
+            @Doc("The beginning of that response's body.") String body,
+
+            @Doc("The header fields that explain that response.")
+            Optional<Map<String, String>> headers) {
+
+        static HttpResult of(Outcome outcome, long millis) {
+            Outcome.Response got = outcome.response().orElse(new Outcome.Response(0, "", millis, Map.of(), ""));
+            return new HttpResult(
+                    got.status() == 0 ? null : got.status(),
+                    Duration.ofMillis(got.millis()),
+                    got.body(),
+                    Optional.of(got.headers()));
+        }
+    }
+
+    record Batch(
+            @Safe Instant at,
+            @Safe @Doc("The ids of its events.") List<String> events,
+
+            @Safe @Doc("The deliveries of the first event, including this one.")
+            int deliveryCount,
+
+            @Safe @Doc("The number of events that were not acknowledged.")
+            int failed,
+
+            @JsonUnwrapped HttpResult result) {
+
+        static Batch of(Attempt attempt) {
+            return new Batch(
+                    Instant.ofEpochMilli(attempt.wallMillis()),
+                    attempt.events(),
+                    attempt.deliveries(),
+                    attempt.failed(),
+                    HttpResult.of(attempt.outcome(), attempt.millis()));
+        }
+    }
+
+    record SinkAttempt(
+            @JsonUnwrapped Batch batch,
+
+            @Safe(Safe.Part.KNOWN_WORDS) @Doc("Why the first of these events has failed.") @Nullable
+            String failure) {
+
+        static SinkAttempt of(Attempt attempt) {
+            String ofRequest = failureOfRequest(attempt.outcome());
+            return new SinkAttempt(
+                    Batch.of(attempt),
+                    ofRequest != null
+                            ? ofRequest
+                            : Described.unlessEmpty(attempt.outcome().reason()));
+        }
+    }
+
+    record TestResult(
+            boolean ok,
+
+            @Doc("Why the destination cannot be used.") @Nullable
+            String failure,
+
+            String destination,
+            @JsonUnwrapped HttpResult result) {
+
+        static Reply<TestResult> of(SinkTester.Tested tested) {
+            return of(tested, Described.unlessEmpty(tested.outcome().reason()));
+        }
+
+        static Reply<TestResult> of(SinkTester.Tested tested, @Nullable String failure) {
+            return Reply.ok(new TestResult(
+                    tested.outcome().isAccepted(),
+                    failure,
+                    tested.address(),
+                    HttpResult.of(tested.outcome(), tested.millis())));
+        }
+    }
+
+    /** Returns null if there is a response whose status says all. */
+    static @Nullable String failureOfRequest(Outcome outcome) {
+        return Described.unlessEmpty(
+                outcome.response().map(Outcome.Response::failure).orElse(outcome.reason()));
+    }
+
+    /** @param wanted an id, as ULID or UUID, or an offset, as a trace takes them */
+    private static Predicate<Attempt> hasEvent(String wanted) {
+        Optional<UUID> id = EventId.parse(wanted);
+        if (id.isPresent()) {
+            String ulid = EventId.text(id.get());
+            return attempt -> attempt.events().contains(ulid);
+        }
+        try {
+            long offset = Offsets.parse(wanted);
+            return attempt -> attempt.offsets().contains(offset);
+        } catch (IllegalArgumentException e) {
+            throw HttpFailure.invalid(
+                    "expected the id or offset of an event for 'event', but got '" + HttpFailure.shown(wanted) + "'");
+        }
+    }
+}

@@ -1,0 +1,123 @@
+package dev.penstock.broker.features.destinations.api;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.broker.base.ports.DefaultStream;
+import dev.penstock.broker.engine.settings.GroupSettings;
+import dev.penstock.broker.engine.settings.Setting;
+import dev.penstock.broker.engine.settings.SettingValues;
+import dev.penstock.broker.features.destinations.SinkDestinations;
+import dev.penstock.broker.features.destinations.SinkService;
+import dev.penstock.broker.features.destinations.types.SinkType;
+import dev.penstock.broker.features.destinations.types.StoredSink;
+import dev.penstock.broker.features.groups.api.GroupMembers;
+import dev.penstock.broker.features.groups.api.NewConsumer;
+import dev.penstock.broker.features.streams.api.FilterMembers;
+import dev.penstock.broker.http.HttpFailure;
+import dev.penstock.broker.http.bind.As;
+import dev.penstock.broker.http.bind.Doc;
+import dev.penstock.broker.http.bind.None;
+import dev.penstock.broker.http.bind.RecordReader;
+import dev.penstock.broker.http.route.GroupNames;
+import dev.penstock.storage.model.EventFilter;
+import dev.penstock.storage.model.GroupChange;
+import dev.penstock.storage.model.GroupConfig;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads the requests that create and change sinks. Their members depend on the type, so no single record describes them. Thread-safe. */
+record SinkRequests(SinkDestinations destinations, DefaultStream defaultStream) {
+
+    /** The members of every new sink beside its settings. */
+    record Common(
+            @Doc("The name of the sink and of its group. Only a test needs none.") @As(GroupNames.OfGroup.class)
+            Optional<String> name,
+
+            @JsonUnwrapped NewConsumer group) {}
+
+    /** The members of every change beside the settings. */
+    record CommonChange(
+            @Doc("Replaces the filter for the events that the sink has not read yet.") @As(FilterMembers.class)
+            Optional<EventFilter> filter) {}
+
+    record Typed(String type) {}
+
+    record Creation(SinkService.Wanted sink, NewConsumer group) {}
+
+    /** @param defaultName empty if the request must have a name */
+    Creation creation(ObjectNode request, Optional<String> defaultName) {
+        SinkType type =
+                destinations.type(RecordReader.readPart(Typed.class, request).type());
+        ObjectNode body = normalized(type, request).without("type");
+        if (type.isOrderedByDefault() && !body.hasNonNull("ordering")) {
+            body.put("ordering", "key");
+        }
+        for (Setting<?> setting : type.groupSettings()) {
+            if (!body.hasNonNull(setting.name())) {
+                setting.defaultJson().ifPresent(value -> body.set(setting.name(), value));
+            }
+        }
+        Common common = RecordReader.readBeside(Common.class, body, names(settingsOf(type)));
+        String name = common.name
+                .or(() -> defaultName)
+                .orElseThrow(() -> HttpFailure.invalid("the member 'name' is missing"));
+        GroupConfig group = common.group.config(
+                SettingValues.read(GroupSettings.ALL, body), destinations.codec(), name, Optional.empty());
+        String stream = common.group.stream().orElseGet(defaultStream::required);
+        return new Creation(
+                new SinkService.Wanted(name, stream, type, group, SettingValues.read(type.allSettings(), body)),
+                common.group);
+    }
+
+    /** Reads only the settings of a type, for a test that needs no stream. */
+    static SinkService.Wanted withoutGroup(SinkType type, ObjectNode request) {
+        ObjectNode body = normalized(type, request);
+        RecordReader.readBeside(None.class, body, names(type.allSettings()));
+        return new SinkService.Wanted(
+                "", "", type, GroupConfig.defaults(), SettingValues.read(type.allSettings(), body));
+    }
+
+    SinkService.Change change(ObjectNode request, StoredSink sink) {
+        SinkType type = destinations.type(sink.type());
+        ObjectNode body = normalized(type, request);
+        for (String fixed : List.of("name", "type", "stream", "ordering", "key_columns")) {
+            if (body.has(fixed)) {
+                throw HttpFailure.invalid(
+                        "the member '" + fixed + "' of a sink cannot be changed; create another sink");
+            }
+        }
+        CommonChange common = RecordReader.readBeside(CommonChange.class, body, names(settingsOf(type)));
+        GroupChange group = GroupMembers.change(
+                SettingValues.read(GroupSettings.ALL, body),
+                common.filter,
+                destinations.codec(),
+                sink.name(),
+                Optional.of(sink.group()));
+        // A change of no part of a secret must not replace one that is unreadable.
+        SettingValues values = SettingValues.read(type.allSettings(), body)
+                .only(setting ->
+                        !setting.isSecret() || !body.path(setting.name()).equals(body.objectNode()));
+        return new SinkService.Change(sink.group().id(), group, values);
+    }
+
+    static List<Setting<?>> settingsOf(SinkType type) {
+        return Setting.joined(type.allSettings(), type.groupSettings());
+    }
+
+    private static List<String> names(List<Setting<?>> settings) {
+        return settings.stream().map(Setting::name).toList();
+    }
+
+    private static ObjectNode normalized(SinkType type, ObjectNode request) {
+        if (request.has("visibility_timeout")) {
+            throw HttpFailure.invalid("expected 'timeout', the time for a batch, instead of 'visibility_timeout'");
+        }
+        ObjectNode body = request.deepCopy();
+        try {
+            type.normalize(body);
+        } catch (IllegalArgumentException e) {
+            throw HttpFailure.invalid(String.valueOf(e.getMessage()));
+        }
+        return body;
+    }
+}

@@ -1,0 +1,94 @@
+package dev.penstock.broker.features.destinations.types;
+
+import dev.penstock.broker.engine.settings.SinkFields;
+import dev.penstock.broker.features.groups.GroupWriter;
+import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.GroupChange;
+import dev.penstock.storage.model.GroupParts;
+import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.StreamState;
+import dev.penstock.storage.model.TaggedFields;
+import dev.penstock.storage.model.Webhook;
+import dev.penstock.storage.model.WebhookState;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A sink as it is stored. The health of a webhook is in the row of its endpoint, and that of any other sink among the tagged
+ * fields of its group.
+ */
+public record StoredSink(GroupState group, String stream, Optional<WebhookState> row) {
+
+    public static final String WEBHOOK = "webhook";
+
+    /** Returns nothing for a group whose consumers pull its messages. */
+    public static Optional<StoredSink> of(MachineView view, GroupState group) {
+        Optional<WebhookState> row = view.webhook(group);
+        if (row.isEmpty() && !group.config().isSink()) {
+            return Optional.empty();
+        }
+        return Optional.of(new StoredSink(
+                group, view.stream(group.streamId()).map(StreamState::name).orElse(""), row));
+    }
+
+    /** Returns all sinks, without reading the rows of other groups. */
+    public static List<StoredSink> all(MachineView view) {
+        return Stream.concat(
+                        view.webhooks().stream().flatMap(row -> view.group(row.groupId()).stream()),
+                        view.sinks().stream())
+                .flatMap(group -> of(view, group).stream())
+                .toList();
+    }
+
+    public String name() {
+        return group.name();
+    }
+
+    public boolean isWebhook() {
+        return row.isPresent();
+    }
+
+    public String type() {
+        return isWebhook() ? WEBHOOK : fields().type();
+    }
+
+    /** Returns the index of the last change in the Raft log, which also tells this sink from an earlier one with its name. */
+    public long revision() {
+        return Math.max(group.planVersion(), row.map(WebhookState::revision).orElse(0L));
+    }
+
+    public SinkFields fields() {
+        return SinkFields.of(group.config());
+    }
+
+    /** Returns why the cluster has paused the sink, or the empty text if it has not. */
+    public String disabled() {
+        if (!group.paused()) {
+            return "";
+        }
+        return isWebhook() ? row.orElseThrow().webhook().disabled() : fields().disabled();
+    }
+
+    /** Returns 0 while the destination works. */
+    public long failingSinceWallMillis() {
+        return isWebhook() ? row.orElseThrow().webhook().failingSinceWallMillis() : fields().failingSinceWallMillis();
+    }
+
+    /** Returns the change of the group, together with a new record of the sink's health. */
+    public GroupWriter.Edit withHealth(GroupChange change, Optional<String> disabled, long failingSinceWallMillis) {
+        if (row.isPresent()) {
+            Webhook changed = row.get()
+                    .webhook()
+                    .change()
+                    .disabled(disabled.orElse(""))
+                    .failingSinceWallMillis(failingSinceWallMillis)
+                    .build();
+            return new GroupWriter.Edit(change, GroupParts.ofWebhook(row.get().revision(), changed, Optional.empty()));
+        }
+        TaggedFields health = disabled.map(SinkFields::disabling)
+                .orElse(SinkFields.RESUMED)
+                .followedBy(SinkFields.failingSince(failingSinceWallMillis));
+        return new GroupWriter.Edit(change.withSettings(change.settings().followedBy(health)), GroupParts.NONE);
+    }
+}

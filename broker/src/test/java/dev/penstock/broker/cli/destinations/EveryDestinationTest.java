@@ -1,0 +1,160 @@
+package dev.penstock.broker.cli.destinations;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.penstock.broker.cli.CliRun;
+import dev.penstock.broker.cli.common.CliEnvironment;
+import dev.penstock.broker.engine.events.Events;
+import dev.penstock.broker.features.destinations.MemorySinkType;
+import dev.penstock.broker.http.InMemoryGroups;
+import dev.penstock.broker.http.TestNode;
+import dev.penstock.client.GroupSpec;
+import dev.penstock.client.PenstockClient;
+import dev.penstock.client.SinkInfo;
+import dev.penstock.client.WebhookInfo;
+import dev.penstock.client.Webhooks;
+import dev.penstock.sinks.Outcome;
+import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.CommandCodec;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A webhook and another sink on one node, which the same commands operate. */
+class EveryDestinationTest {
+
+    @TempDir
+    Path home;
+
+    private TestNode node;
+    private PenstockClient client;
+
+    @BeforeEach
+    void start() throws IOException {
+        InMemoryGroups groups = new InMemoryGroups();
+        groups.runsSinks = true;
+        node = TestNode.start("n1", groups);
+        node.webhooks
+                .log
+                .submit(List.of(new Command.RaiseFeatureLevel(CommandCodec.FEATURE_LEVEL)))
+                .join();
+        client = new PenstockClient(node.uri(), "ADMIN." + TestNode.SECRET);
+        client.sinks()
+                .create(
+                        GroupSpec.named("copy"),
+                        "memory",
+                        Map.of("endpoint", "mem://a", "password", MemorySinkType.PASSWORD));
+        assertThat(run("sinks add webhook hook --endpoint https://example.com/t0ken --headers-env HEADERS"))
+                .contains("signing secret: whsec_");
+    }
+
+    @AfterEach
+    void stop() {
+        node.close();
+    }
+
+    private String run(String command) {
+        Map<String, String> variables = Map.of(
+                "PENSTOCK_URL",
+                node.uri().toString(),
+                "PENSTOCK_TOKEN",
+                "ADMIN." + TestNode.SECRET,
+                "HEADERS",
+                "{\"X-Key\":\"s3cret\"}");
+        CliRun run = CliRun.of(new CliEnvironment(variables, home), command.split(" ", -1));
+        assertThat(run.exitCode()).as(run.err()).isZero();
+        return run.out();
+    }
+
+    private String viewed(String path) {
+        return new PenstockClient(node.uri(), "VIEWER." + TestNode.SECRET).json(path);
+    }
+
+    @Test
+    void shouldShowAWebhookUnderBothPathsButListItAmongTheSinksOnlyOnRequest() {
+        assertThat(client.sinks().list()).map(SinkInfo::name).containsExactly("copy");
+        assertThat(client.sinks().listWithWebhooks()).map(SinkInfo::type).containsExactly("memory", "webhook");
+        assertThat(client.webhooks().list()).map(WebhookInfo::url).containsExactly("https://example.com/t0ken");
+        assertThat(run("sinks show hook --json"))
+                .contains("\"headers\":{\"x-key\":true}", "\"ordering\":\"none\"")
+                .doesNotContain("s3cret", "whsec_");
+        assertThat(viewed("/v1/sinks?all=true")).contains("https://example.com").doesNotContain("t0ken");
+        assertThat(node.webhooks.service.named("hook").group().config().maxDeliveries())
+                .isZero();
+        assertThatThrownBy(() -> client.webhooks().delete("copy")).hasMessageContaining("expected a webhook");
+    }
+
+    @Test
+    void shouldChangeTheFilterOfEitherTogetherWithItsSettings() {
+        run("webhooks update hook --table public.customers --method PUT");
+        run("sinks update hook --endpoint https://example.com/new");
+        run("sinks update copy --table public.customers --batch-size 5");
+        node.webhooks.requests.clear();
+
+        node.webhooks.events.insert(Events.ORDERS, 1);
+        node.webhooks.events.insert(Events.CUSTOMERS, 1);
+
+        for (String name : List.of("hook", "copy")) {
+            await().until(() -> !client.sinks().attempts(name, "1").isEmpty());
+            assertThat(client.sinks().attempts(name, "0")).isEmpty();
+        }
+        assertThat(node.webhooks.requests)
+                .map(request -> request.method() + " " + request.url() + " "
+                        + request.headers().get("x-key"))
+                .containsOnly("PUT https://example.com/new s3cret");
+    }
+
+    @Test
+    void shouldListTheFailedAttemptsOfEitherAndRetryThem() {
+        MemorySinkType memory =
+                (MemorySinkType) node.webhooks.service.destinations().type("memory");
+        memory.verdict = event -> Outcome.rejected("no parent for Alice with " + MemorySinkType.PASSWORD);
+        node.webhooks.status = 500;
+        node.webhooks.events.insert(Events.ORDERS, 1);
+        await().until(() -> client.sinks().listWithWebhooks().stream().allMatch(sink -> sink.delayed() == 1));
+
+        assertThat(run("sinks attempts copy")).contains("1/1", "failure: no parent for Alice with ***");
+        assertThat(run("sinks attempts hook")).contains("HTTP 500", "answer: answer");
+        assertThat(viewed("/v1/sinks/copy/attempts")).contains("\"failed\":1").doesNotContain("Alice");
+        assertThat(node.webhooks.served.ofSinks.counted).containsOnly("copy 0 1 1");
+        assertThat(node.webhooks.served.ofWebhooks.counted).containsOnly("hook 0 1 1");
+
+        memory.verdict = event -> Outcome.ACCEPTED;
+        node.webhooks.status = 200;
+        for (String name : List.of("hook", "copy")) {
+            // The time of this log stands still, so only the command ends the delay.
+            assertThat(run("sinks retry-now " + name)).isEqualTo("retried 1\n");
+            await().until(() -> client.sinks().attempts(name, null).get(0).failed() == 0);
+        }
+    }
+
+    @Test
+    void shouldTakeNullAsTheDefaultOnlyUnderThePathOfSinks() {
+        Map<String, Object> unset = Collections.singletonMap("batch_size", null);
+        Webhooks.Settings none = new Webhooks.Settings(null, null, null, null, null, null, Map.of());
+        run("webhooks update hook --batch-size 7");
+
+        assertThat(client.webhooks()
+                        .update("hook", none, unset)
+                        .json()
+                        .get("batch_size")
+                        .asInt())
+                .isEqualTo(7);
+        assertThat(client.sinks()
+                        .update("hook", unset)
+                        .settings()
+                        .get("batch_size")
+                        .asInt())
+                .isOne();
+        assertThatThrownBy(() -> client.sinks().update("hook", Collections.singletonMap("url", null)))
+                .hasMessageContaining("needs the member 'url'");
+    }
+}
