@@ -15,6 +15,7 @@ import dev.penstock.broker.features.sources.SourceReaders;
 import dev.penstock.broker.features.streams.DiskShareInputs;
 import dev.penstock.broker.features.streams.DiskShareTask;
 import dev.penstock.broker.features.streams.RetentionTask;
+import dev.penstock.broker.features.streams.VersionRetentionTask;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.ApplyResult;
 import java.util.ArrayList;
@@ -170,6 +171,7 @@ public final class LeaderTasks implements AutoCloseable {
                 new RepeatedProposal(new HistoryTask(cluster, state), submitter, state, scheduler, term),
                 new RepeatedProposal(new ExpiryTask(), submitter, state, scheduler, term),
                 new RepeatedProposal(new RetentionTask(), submitter, state, scheduler, term),
+                new RepeatedProposal(new VersionRetentionTask(), submitter, state, scheduler, term),
                 new RepeatedProposal(new DiskShareTask(diskShares), submitter, state, scheduler, term),
                 dead,
                 new RepeatedProposal(new MoveTaskRunner(), submitter, state, scheduler, term));

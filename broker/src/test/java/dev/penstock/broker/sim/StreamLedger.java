@@ -8,6 +8,7 @@ import dev.penstock.storage.command.BackfillCommand;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.command.RetentionCommand;
+import dev.penstock.storage.command.VersionCommand;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.EventBatch;
 import dev.penstock.storage.model.Lsn;
@@ -83,6 +84,8 @@ final class StreamLedger {
         } else if (command instanceof Command.SourceBound moved && reply instanceof Reply.Done) {
             bound = bound.max(moved.bound());
         } else if (command instanceof Command.Append append) {
+            appended(append.batch(), reply, moment, starts);
+        } else if (command instanceof VersionCommand.AppendVersions append && append.batch().length > 0) {
             appended(append.batch(), reply, moment, starts);
         } else if (command instanceof BackfillCommand.BackfillChunk chunk && chunk.batch().length > 0) {
             if (reply instanceof Reply.Appended) {

@@ -12,13 +12,14 @@ import dev.penstock.replicator.log.ReplicatedLog;
 import dev.penstock.replicator.pgoutput.Tuple;
 import dev.penstock.replicator.render.NumberForms;
 import dev.penstock.replicator.render.TableRenderer;
+import dev.penstock.replicator.versions.TableVersions;
 import dev.penstock.storage.json.JsonBytes;
 import dev.penstock.storage.model.BackfillState;
 import dev.penstock.storage.model.BackfillState.Phase;
 import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.EventBatch;
+import dev.penstock.storage.model.EventSubject;
 import dev.penstock.storage.model.ForeignText;
-import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourcePosition;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
@@ -91,6 +93,7 @@ public final class Backfills implements AutoCloseable {
     private final Executor reading;
     private final BatchAssembler batches;
     private final PendingAppends pendingAppends;
+    private final TableVersions versions;
     private final NumberForms forms;
     private final int maxEventBytes;
     private final Runnable wake;
@@ -117,6 +120,7 @@ public final class Backfills implements AutoCloseable {
             Executor reading,
             BatchAssembler batches,
             PendingAppends pendingAppends,
+            TableVersions versions,
             NumberForms forms,
             int maxEventBytes,
             Runnable wake,
@@ -126,6 +130,7 @@ public final class Backfills implements AutoCloseable {
         this.reading = reading;
         this.batches = batches;
         this.pendingAppends = pendingAppends;
+        this.versions = versions;
         this.forms = forms;
         this.maxEventBytes = maxEventBytes;
         this.wake = wake;
@@ -164,28 +169,21 @@ public final class Backfills implements AutoCloseable {
                         table.relation().schema(), table.relation().name()));
     }
 
-    /**
-     * Takes note of a message beyond the end of the log, before its commit. After a restore it can be that of the lost cluster, which
-     * stored rows in its place that Postgres does not send again.
-     */
-    public void markerAnnounced(String marker, long nowNanos) {
-        if (works.stream().noneMatch(work -> marker.equals(work.marker())) && log.retraces()) {
-            LOG.info("The lost cluster may have run a backfill after its backup, so the offsets of the stream jump");
-            batches.closeAll(nowNanos);
-            pendingAppends.diverge();
-        }
+    public boolean awaits(String marker) {
+        return works.stream().anyMatch(work -> marker.equals(work.marker()));
     }
 
     /** Places the rows of a chunk at its message, which is alone in its transaction. */
-    public void markerArrived(String marker, SourcePosition at, long commitMicros, int xid, Lsn end, long nowNanos) {
+    public void markerArrived(String marker, TableVersions.Marker place, long nowNanos) throws SourceFault {
         // The message of an earlier leader or of an abandoned chunk matches none.
-        works.stream()
-                .filter(work -> work.stored == null && work.rows.isDone() && marker.equals(work.marker()))
-                .findFirst()
-                .ifPresent(work -> take(work, at, commitMicros, xid, end, nowNanos));
+        for (ChunkWork work : List.copyOf(works)) {
+            if (work.stored == null && work.rows.isDone() && marker.equals(work.marker())) {
+                take(work, place, nowNanos);
+            }
+        }
     }
 
-    private void take(ChunkWork now, SourcePosition at, long commitMicros, int xid, Lsn end, long nowNanos) {
+    private void take(ChunkWork now, TableVersions.Marker place, long nowNanos) throws SourceFault {
         ReadRows rows = now.rows.join();
         TouchedKeys.Evaluated evaluated = now.touched.evaluate(rows);
         if (evaluated.count() == 0) {
@@ -201,11 +199,20 @@ public final class Backfills implements AutoCloseable {
         if (fresh.isEmpty()) {
             now.stored = log.advance(chunk);
         } else {
+            EventSubject table = rows.events().get(0).subject();
+            OptionalInt version = versions.ofBackfill(rows.of().relation(), table.keyColumns(), place, nowNanos);
+            if (version.isEmpty()) {
+                again(now, nowNanos, 0);
+                return;
+            }
+            EventSubject subject = table.withVersion(version.getAsInt());
             EventBatch.Builder batch = batches.beginSeparate(nowNanos);
             for (int i = 0; i < fresh.size(); i++) {
-                batch.add(fresh.get(i).at(new SourcePosition(at.epoch(), at.commitLsn(), i), commitMicros, xid));
+                SourcePosition at =
+                        new SourcePosition(place.at().epoch(), place.at().commitLsn(), i);
+                batch.add(fresh.get(i).at(at, subject, place.commitMicros(), place.xid()));
             }
-            batch.endTransaction(end);
+            batch.endTransaction(place.end());
             batch.forGroup(now.of.groupId());
             EventBatch built = batch.build();
             CompletableFuture<ReplicatedLog.AppendOutcome> outcome = log.append(chunk, built);

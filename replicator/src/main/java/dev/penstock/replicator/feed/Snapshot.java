@@ -40,6 +40,11 @@ public record Snapshot(long xmin, long xmax, Set<Long> running) {
         return full < xmax && !running.contains(full);
     }
 
+    /** Returns whether the transaction that wrote a visible row got its id after another one. A frozen row can have any id. */
+    public boolean beganAfter(int writer, int other) {
+        return full(writer) > full(other) && full(writer) < xmax;
+    }
+
     /** Transaction id with these 32 bits nearest to {@code xmax}: they repeat after four billion transactions. */
     long full(int xid) {
         long sameRound = (xmax & -XIDS) | (xid & (XIDS - 1));

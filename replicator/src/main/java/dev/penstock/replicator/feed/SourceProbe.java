@@ -22,6 +22,16 @@ public interface SourceProbe extends AutoCloseable {
      */
     Coverage coverage(Set<String> known) throws SourceFault;
 
+    /**
+     * Reads the published tables and these other ones.
+     *
+     * @param onlyIfAltered whether to return nothing if no table has been altered since the last call
+     */
+    Optional<CatalogView> tables(Set<Integer> oids, boolean onlyIfAltered) throws SourceFault;
+
+    /** Commits a message with {@link RowReader#MARKER_PREFIX}. Returns false on a standby, or if the role may not. */
+    boolean mark(String content) throws SourceFault;
+
     @Override
     void close();
 

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /** Session with the source database: catalog queries, and at most one stream. One thread. Calls block briefly. */
 public interface SourceSession extends AutoCloseable {
@@ -65,6 +66,9 @@ public interface SourceSession extends AutoCloseable {
 
     /** Facts about these types and their parts. */
     Map<Integer, TypeDefinition> types(Collection<Integer> oids) throws SourceFault;
+
+    /** Reads these tables with the types of their columns, and the types of some announced columns. */
+    CatalogView describe(Set<Integer> oids, List<Relation.Column> announced) throws SourceFault;
 
     /** Cuts the connections. Never blocks, never throws. */
     @Override

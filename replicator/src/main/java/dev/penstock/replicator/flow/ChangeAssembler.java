@@ -12,6 +12,7 @@ import dev.penstock.replicator.pgoutput.PgOutputMessage;
 import dev.penstock.replicator.pgoutput.Relation;
 import dev.penstock.replicator.render.MessageRenderer;
 import dev.penstock.replicator.render.TableRenderer;
+import dev.penstock.replicator.versions.TableVersions;
 import dev.penstock.storage.json.EventTooLargeException;
 import dev.penstock.storage.json.JsonBytes;
 import dev.penstock.storage.model.Action;
@@ -50,6 +51,8 @@ final class ChangeAssembler {
     private final JsonBytes out;
     private final BatchAssembler batches;
     private final Backfills backfills;
+    private final TableVersions versions;
+    private final Markers markers;
     private final CurrentContext context;
     private final Interval types = new Interval();
     private final Interval unparsedTypes = new Interval();
@@ -59,7 +62,7 @@ final class ChangeAssembler {
     private int xid;
     private long ordinal;
     private SourcePosition at = SourcePosition.ORIGIN;
-    /** Content of a backfill's message, which is no event. */
+    /** Content of a marker, which is no event. */
     private @Nullable String marker;
 
     private Lsn received = Lsn.ZERO;
@@ -73,6 +76,8 @@ final class ChangeAssembler {
             JsonBytes out,
             BatchAssembler batches,
             Backfills backfills,
+            TableVersions versions,
+            Markers markers,
             CurrentContext context) {
         this.slot = slot;
         this.epoch = epoch;
@@ -83,6 +88,8 @@ final class ChangeAssembler {
         this.out = out;
         this.batches = batches;
         this.backfills = backfills;
+        this.versions = versions;
+        this.markers = markers;
         this.context = context;
     }
 
@@ -181,6 +188,9 @@ final class ChangeAssembler {
         } else if (message instanceof Relation relation) {
             partitions.announce(relation);
             relations.announce(relation, xid);
+            if (!known.commitLsn().isAfter(commitLsn)) {
+                markers.announced(relations.table(relation.oid()), commitLsn, xid, nowNanos);
+            }
         } else if (message instanceof PgOutputMessage.Truncate truncate) {
             partitions.truncated();
             for (int oid : truncate.relations()) {
@@ -190,6 +200,7 @@ final class ChangeAssembler {
                     backfills.truncated(table, xid);
                 }
                 if (advance()) {
+                    versions.before(table, at, commitMicros, xid, nowNanos);
                     batches.add(context.addTo(table.truncate(at, commitMicros, xid)), nowNanos);
                 }
             }
@@ -206,10 +217,13 @@ final class ChangeAssembler {
         }
         try {
             TableRenderer table = relations.current(announced, xid);
+            versions.before(table, at, commitMicros, xid, nowNanos);
             long asText = out.valuesAsText();
             ChangeEvent event = table.render(at, commitMicros, xid, change);
             if (suspectsTypes(out.valuesAsText() > asText, nowNanos) && relations.refresh()) {
-                event = relations.table(change.relation()).render(at, commitMicros, xid, change);
+                TableRenderer refreshed = relations.table(change.relation());
+                versions.before(refreshed, at, commitMicros, xid, nowNanos);
+                event = refreshed.render(at, commitMicros, xid, change);
             }
             batches.add(context.addTo(event), nowNanos);
             if (backfills.watches(table.relation().schema(), table.relation().name())) {
@@ -249,7 +263,7 @@ final class ChangeAssembler {
         backfills.delivered(xid);
     }
 
-    private void commit(PgOutputMessage.Commit commit, long nowNanos) throws MalformedMessageException {
+    private void commit(PgOutputMessage.Commit commit, long nowNanos) throws MalformedMessageException, SourceFault {
         if (!inTransaction || !commit.commitLsn().equals(commitLsn)) {
             throw new MalformedMessageException("expected the end of the transaction committed at " + commitLsn
                     + ", but got that of " + commit.commitLsn());
@@ -258,8 +272,11 @@ final class ChangeAssembler {
         context.clear();
         batches.endTransaction(commit.endLsn(), nowNanos);
         if (marker != null && ordinal < 0) {
-            backfills.markerArrived(
-                    marker, new SourcePosition(epoch, commitLsn, 0), commitMicros, xid, commit.endLsn(), nowNanos);
+            markers.arrived(
+                    marker,
+                    new TableVersions.Marker(
+                            new SourcePosition(epoch, commitLsn, 0), commitMicros, xid, commit.endLsn()),
+                    nowNanos);
         }
         received = received.max(commit.endLsn());
     }
@@ -269,8 +286,8 @@ final class ChangeAssembler {
         if (message.prefix().equals(RowReader.MARKER_PREFIX)) {
             marker = new String(
                     message.bytes(), message.start(), message.end() - message.start(), StandardCharsets.UTF_8);
-            if (inTransaction && new SourcePosition(epoch, commitLsn, 0).isAfter(newest)) {
-                backfills.markerAnnounced(marker, nowNanos);
+            if (inTransaction && SourcePosition.firstOf(epoch, commitLsn).isAfter(newest)) {
+                markers.announced(marker, nowNanos);
             }
             return;
         }

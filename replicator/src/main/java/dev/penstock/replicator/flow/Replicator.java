@@ -95,6 +95,14 @@ public final class Replicator implements AutoCloseable {
         return loop.refreshCoverage();
     }
 
+    /**
+     * Stores the names that the catalog has for the published tables and their columns, as versions or as previews. It completes as
+     * {@link #refreshCoverage} does, when this node has applied them or Postgres has failed to answer. From any thread.
+     */
+    public CompletableFuture<Void> refreshTables() {
+        return loop.refreshTables();
+    }
+
     /** Causes of unusually long waits, by number of the backfill. From any thread. */
     public Map<Long, String> backfillWaits() {
         return loop.backfillWaits();

@@ -13,6 +13,7 @@ import dev.penstock.storage.json.JsonBytes;
 import dev.penstock.storage.model.EventBatch;
 import dev.penstock.storage.model.ForeignText;
 import dev.penstock.storage.model.SourceState;
+import dev.penstock.storage.model.TableVersion;
 import java.time.Clock;
 import java.util.Map;
 import java.util.Optional;
@@ -108,6 +109,7 @@ final class SourceLoop {
         this.watches = new StreamingRun.Watches(
                 new HealthWatch(probe, asking, wake),
                 new CoverageWatch(probe, asking, config, log, wake),
+                new MigrationWatch.Probing(probe, asking, new CoverageRequests()),
                 new SilenceLimit());
         this.takeoverCheck =
                 new TakeoverCheck(config, log, ReaderName.of(config.clusterId(), config.nodeId(), term, log.history()));
@@ -127,6 +129,15 @@ final class SourceLoop {
         return status().state() == SourceStatus.State.STREAMING
                 ? watches.coverage().refresh()
                 : CompletableFuture.completedFuture(null);
+    }
+
+    CompletableFuture<Void> refreshTables() {
+        if (status().state() != SourceStatus.State.STREAMING || log.featureLevel() < TableVersion.FEATURE_LEVEL) {
+            return CompletableFuture.completedFuture(null);
+        }
+        CompletableFuture<Void> done = watches.migrations().requests().add();
+        wake.run();
+        return done;
     }
 
     /** The thread has paused for consumers. */

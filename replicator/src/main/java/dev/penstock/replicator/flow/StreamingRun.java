@@ -9,6 +9,7 @@ import dev.penstock.replicator.feed.SourceSession;
 import dev.penstock.replicator.log.BatchAssembler;
 import dev.penstock.replicator.log.PendingAppends;
 import dev.penstock.replicator.log.ReplicatedLog;
+import dev.penstock.replicator.versions.TableVersions;
 import dev.penstock.storage.json.JsonBytes;
 import dev.penstock.storage.model.BatchHeader;
 import dev.penstock.storage.model.Lsn;
@@ -47,6 +48,7 @@ final class StreamingRun {
     private final BatchAssembler batches;
     private final ChangeAssembler changes;
     private final Backfills backfills;
+    private final MigrationWatch migrations;
     private final IdleSlotAdvance idleAdvance;
     private final StatusReporter reporter;
     private final Watches watches;
@@ -86,14 +88,17 @@ final class StreamingRun {
         this.wake = wake;
         this.flushed = new FlushTracker(state.bound());
         this.pendingAppends = new PendingAppends(log, limits.maxOutstandingBytes(), state.last(), wake);
-        this.batches =
-                new BatchAssembler(config.name(), state.database(), limits, state.last(), pendingAppends::propose);
+        this.batches = new BatchAssembler(config.name(), state.database(), limits, state.last(), pendingAppends);
+        TableVersions versions = new TableVersions(
+                log, session, batches, SourceIdentity.parse(state.systemId()).systemId());
+        this.migrations = new MigrationWatch(watches.migrations(), log, versions, batches, wake);
         this.backfills = new Backfills(
                 log,
                 rows.server(),
                 rows.executor(),
                 batches,
                 pendingAppends,
+                versions,
                 config.numbers(),
                 limits.maxEventBytes(),
                 wake,
@@ -107,6 +112,8 @@ final class StreamingRun {
                 out,
                 batches,
                 backfills,
+                versions,
+                new Markers(log, batches, pendingAppends, backfills, versions, migrations, opened.walEnd()),
                 new CurrentContext(log::featureLevel));
         this.idleAdvance = new IdleSlotAdvance(log, wake, nowNanos);
         this.reporter = new StatusReporter(feed, flushed, watches.silence(), limits.walSenderTimeoutMillis());
@@ -136,6 +143,7 @@ final class StreamingRun {
         int taken = readable ? read(nowNanos) : 0;
         boolean drained = readable && taken < MESSAGES_PER_STEP;
         backfills.step(nowNanos);
+        migrations.step(written(), nowNanos);
         board.backfillWaits(backfills.waits(nowNanos));
         batches.closeIfDue(drained, pendingAppends.isEmpty(), nowNanos);
         if (drained && nothingPending()) {
@@ -210,7 +218,8 @@ final class StreamingRun {
     }
 
     /** Watches that outlive a connection. */
-    record Watches(HealthWatch health, CoverageWatch coverage, SilenceLimit silence) {}
+    record Watches(
+            HealthWatch health, CoverageWatch coverage, MigrationWatch.Probing migrations, SilenceLimit silence) {}
 
     /** Server and thread for the rows of backfills. */
     record RowReading(SourceServer server, Executor executor) {}

@@ -6,8 +6,9 @@ import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.EventBatch;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourcePosition;
+import dev.penstock.storage.model.TableVersion;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,10 +20,20 @@ public final class BatchAssembler {
     /** Age at which an incomplete batch closes under a steady stream, in lingers. */
     private static final int BUSY_LINGERS = 2;
 
+    /** Gets what is to be stored, in its order. */
+    public interface Sink {
+
+        /** @param versions of tables, which begin in this batch; mostly none */
+        void append(List<TableVersion> versions, EventBatch batch);
+
+        /** Gets versions that begin after the event at {@code previous}, and have no events yet. */
+        void record(SourcePosition previous, List<TableVersion> versions);
+    }
+
     private final String source;
     private final String database;
     private final SourceConfig.Limits limits;
-    private final Consumer<EventBatch> sink;
+    private final Sink sink;
     private final long lingerNanos;
     private final BatchPace pace;
     private SourcePosition last;
@@ -30,13 +41,12 @@ public final class BatchAssembler {
     private @Nullable ChangeEvent held;
     private long openedNanos;
 
+    private final PendingVersions ofBatch = new PendingVersions();
+    private final PendingVersions ofHeld = new PendingVersions();
+    private final PendingVersions ofNext = new PendingVersions();
+
     /** @param last position of the log's last event */
-    public BatchAssembler(
-            String source,
-            String database,
-            SourceConfig.Limits limits,
-            SourcePosition last,
-            Consumer<EventBatch> sink) {
+    public BatchAssembler(String source, String database, SourceConfig.Limits limits, SourcePosition last, Sink sink) {
         this.source = source;
         this.database = database;
         this.limits = limits;
@@ -49,6 +59,39 @@ public final class BatchAssembler {
     public void add(ChangeEvent event, long nowNanos) {
         release(nowNanos);
         held = event;
+        ofNext.moveTo(ofHeld);
+    }
+
+    /** Returns the position of the last event that was added, or else of the log's last one. */
+    public SourcePosition lastAdded() {
+        return held != null ? held.position() : builder != null ? builder.last() : last;
+    }
+
+    /** Adds a version that is stored together with the next event, unless {@link #closeVersions} comes first. */
+    public void describe(TableVersion version) {
+        ofNext.add(version);
+    }
+
+    /** Returns false while versions would overtake those of the event that is held back. */
+    public boolean mayCloseVersions() {
+        return ofHeld.isEmpty();
+    }
+
+    /** Proposes the versions that no event has followed. */
+    public void closeVersions(long nowNanos) {
+        if (ofNext.isEmpty()) {
+            return;
+        }
+        if (builder != null) {
+            close(builder, nowNanos);
+        }
+        sink.record(last, ofNext.take());
+    }
+
+    public void closeVersionsIfMany(long nowNanos) {
+        if (ofNext.isFull()) {
+            closeVersions(nowNanos);
+        }
     }
 
     /** Marks the last added event, if it is still held back, as the end of its transaction. */
@@ -140,11 +183,14 @@ public final class BatchAssembler {
             openedNanos = nowNanos;
         }
         into.add(event);
+        ofHeld.moveTo(ofBatch);
         return into;
     }
 
     private void closeIfFull(EventBatch.Builder into, long nowNanos) {
-        if (into.bodyBytes() >= limits.targetBatchBytes() || into.count() >= limits.maxBatchEvents()) {
+        if (into.bodyBytes() >= limits.targetBatchBytes()
+                || into.count() >= limits.maxBatchEvents()
+                || ofBatch.isFull()) {
             close(into, nowNanos);
         }
     }
@@ -153,6 +199,6 @@ public final class BatchAssembler {
         pace.closed(nowNanos);
         builder = null;
         last = full.last();
-        sink.accept(full.build());
+        sink.append(ofBatch.take(), full.build());
     }
 }

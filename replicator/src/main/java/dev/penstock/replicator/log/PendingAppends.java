@@ -4,7 +4,9 @@ import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.storage.model.BatchHeader;
 import dev.penstock.storage.model.EventBatch;
 import dev.penstock.storage.model.SourcePosition;
+import dev.penstock.storage.model.TableVersion;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Appended batches with an unknown outcome, in their order; bounded by bytes. Outcomes may arrive in any order, and are
  * taken in the order of the batches. One thread; arriving outcomes only wake it.
  */
-public final class PendingAppends {
+public final class PendingAppends implements BatchAssembler.Sink {
 
     private final ReplicatedLog log;
     private final int maxOutstandingBytes;
@@ -21,7 +23,9 @@ public final class PendingAppends {
     private final Queue<Proposed> outstanding = new ArrayDeque<>();
     private long outstandingBytes;
     private SourcePosition storedLast;
-    private @Nullable CompletableFuture<ReplicatedLog.Outcome> divergence;
+
+    /** Commands that the next batch has to wait for, because the log would accept it without them. */
+    private final Queue<Awaited> awaited = new ArrayDeque<>();
 
     /** @param last position of the log's last event */
     public PendingAppends(ReplicatedLog log, int maxOutstandingBytes, SourcePosition last, Runnable wake) {
@@ -33,8 +37,16 @@ public final class PendingAppends {
 
     private record Proposed(BatchHeader header, long bytes, CompletableFuture<ReplicatedLog.AppendOutcome> outcome) {}
 
-    public void propose(EventBatch batch) {
-        add(batch, log.append(batch));
+    private record Awaited(CompletableFuture<ReplicatedLog.Outcome> outcome, String doing) {}
+
+    @Override
+    public void append(List<TableVersion> versions, EventBatch batch) {
+        add(batch, versions.isEmpty() ? log.append(batch) : log.append(versions, batch));
+    }
+
+    @Override
+    public void record(SourcePosition previous, List<TableVersion> versions) {
+        await(log.recordVersions(previous, versions), "storing versions of tables");
     }
 
     /** Adds a batch that the caller has proposed directly behind the previous one. */
@@ -45,10 +57,14 @@ public final class PendingAppends {
         Outcomes.wake(outcome, wake);
     }
 
-    /** Has the log diverge after the proposed batches. The next batch has to wait, because the log would accept it without that. */
+    /** Has the log diverge after the proposed batches. */
     public void diverge() {
-        divergence = log.diverge();
-        Outcomes.wake(divergence, wake);
+        await(log.diverge(), "leaving the offsets of the lost cluster");
+    }
+
+    private void await(CompletableFuture<ReplicatedLog.Outcome> outcome, String doing) {
+        awaited.add(new Awaited(outcome, doing));
+        Outcomes.wake(outcome, wake);
     }
 
     public boolean isEmpty() {
@@ -57,7 +73,7 @@ public final class PendingAppends {
 
     /** True while the next batch has to wait. A single batch above the limit passes alone. */
     public boolean isFull() {
-        return outstandingBytes >= maxOutstandingBytes || divergence != null;
+        return outstandingBytes >= maxOutstandingBytes || !awaited.isEmpty();
     }
 
     /** Position of the last event that is known to be stored. */
@@ -68,9 +84,9 @@ public final class PendingAppends {
     /** Header of the next stored batch; null if there is none. Any other outcome than "stored" is a fault. */
     @Nullable
     public BatchHeader takeStored() throws SourceFault {
-        if (divergence != null && divergence.isDone()) {
-            Outcomes.accepted(divergence, "leaving the offsets of the lost cluster");
-            divergence = null;
+        while (!awaited.isEmpty() && awaited.element().outcome().isDone()) {
+            Awaited done = awaited.remove();
+            Outcomes.accepted(done.outcome(), done.doing());
         }
         Proposed next = outstanding.peek();
         if (next == null || !next.outcome().isDone()) {

@@ -7,6 +7,8 @@ import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SlotClaim;
 import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.SourceState;
+import dev.penstock.storage.model.StreamTables;
+import dev.penstock.storage.model.TableVersion;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -47,6 +49,15 @@ public interface ReplicatedLog {
 
     /** Appends in the order of calls. Several appends may be pending. */
     CompletableFuture<AppendOutcome> append(EventBatch batch);
+
+    /** Appends the batch and stores the versions that begin in it, atomically. */
+    CompletableFuture<AppendOutcome> append(List<TableVersion> versions, EventBatch batch);
+
+    /** Stores versions without events, in the order of calls with {@link #append}. Refused for another last position. */
+    CompletableFuture<Outcome> recordVersions(SourcePosition previous, List<TableVersion> versions);
+
+    /** The versions of the source's tables, as applied on this node. */
+    StreamTables tables();
 
     /**
      * Raises the confirmed bound, with nothing pending after {@code previous}. Refused for another last position: only

@@ -97,8 +97,8 @@ public final class PgOutputDecoder {
             byte flags = in.u8("a column's flags");
             String column = in.string("a column's name");
             int type = in.i32("a column's type");
-            in.i32("a column's type modifier");
-            columns.add(new Relation.Column(column, (flags & 1) != 0, type));
+            int modifier = in.i32("a column's type modifier");
+            columns.add(new Relation.Column(column, (flags & 1) != 0, type, modifier));
         }
         // The server leaves the schema empty for pg_catalog.
         return new Relation(oid, schema.isEmpty() ? "pg_catalog" : schema, name, identity, columns);

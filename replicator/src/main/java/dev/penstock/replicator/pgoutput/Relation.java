@@ -34,8 +34,14 @@ public record Relation(int oid, String schema, String name, Identity identity, L
     /**
      * @param identity true for a column of the replica identity, which key tuples contain
      * @param type type oid, 32 bits, unsigned
+     * @param modifier of the type, such as the length of a {@code varchar}; -1 if there is none
      */
-    public record Column(String name, boolean identity, int type) {}
+    public record Column(String name, boolean identity, int type, int modifier) {
+
+        public Column(String name, boolean identity, int type) {
+            this(name, identity, type, -1);
+        }
+    }
 
     public Relation {
         columns = List.copyOf(columns);

@@ -209,7 +209,7 @@ final class PgCatalog {
         }
     }
 
-    private static String array(Collection<Integer> oids) {
+    static String array(Collection<Integer> oids) {
         return oids.stream().map(Integer::toUnsignedString).collect(Collectors.joining(",", "{", "}"));
     }
 

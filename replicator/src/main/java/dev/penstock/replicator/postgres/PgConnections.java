@@ -76,7 +76,10 @@ final class PgConnections {
                 "connecting",
                 "SET statement_timeout='10s'; SET idle_session_timeout=0; SET search_path='';"
                         // Some catalog queries precede most transactions, and take longer to plan than to run.
-                        + " SET plan_cache_mode=force_generic_plan");
+                        + " SET plan_cache_mode=force_generic_plan; SET jit=off;"
+                        // Table versions have names of types and the text of defaults.
+                        + " SET TimeZone='UTC'; SET IntervalStyle='postgres'; SET bytea_output='hex';"
+                        + " SET extra_float_digits=3; SET quote_all_identifiers=off");
     }
 
     /** Connection for rows of tables, written as the stream writes them. */

@@ -1,5 +1,7 @@
 package dev.penstock.replicator.postgres;
 
+import dev.penstock.replicator.feed.CatalogView;
+import dev.penstock.replicator.feed.RowReader;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.feed.SourceProbe;
 import dev.penstock.replicator.feed.SourceSession.Coverage;
@@ -10,6 +12,8 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -38,6 +42,12 @@ final class PgProbe implements SourceProbe {
           left join pg_catalog.pg_stat_activity a on a.pid = s.active_pid
         """;
 
+    /** The commit does not wait for a standby, because a lost marker is written again. */
+    private static final String MARK = """
+            select pg_catalog.set_config('synchronous_commit', 'local', true), pg_catalog.pg_logical_emit_message(true, ?, ?)
+            where not pg_catalog.pg_is_in_recovery()
+            """;
+
     interface Opening {
         Connection open() throws SourceFault;
     }
@@ -47,6 +57,7 @@ final class PgProbe implements SourceProbe {
     private final Consumer<Connection> forget;
     private @Nullable Connection connection;
     private @Nullable PgPublication publication;
+    private @Nullable PgTableShapes shapes;
 
     PgProbe(PgSettings settings, Opening opening, Consumer<Connection> forget) {
         this.settings = settings;
@@ -97,12 +108,41 @@ final class PgProbe implements SourceProbe {
         }
     }
 
+    @Override
+    public Optional<CatalogView> tables(Set<Integer> oids, boolean onlyIfAltered) throws SourceFault {
+        connection();
+        try {
+            return Objects.requireNonNull(shapes).published(oids, onlyIfAltered);
+        } catch (SQLException e) {
+            close();
+            throw SqlFaults.of(e, settings, "looking up the columns of the published tables");
+        }
+    }
+
+    @Override
+    public boolean mark(String content) throws SourceFault {
+        try (PreparedStatement statement = connection().prepareStatement(MARK)) {
+            statement.setString(1, RowReader.MARKER_PREFIX);
+            statement.setString(2, content);
+            try (ResultSet row = statement.executeQuery()) {
+                return row.next();
+            }
+        } catch (SQLException e) {
+            if (SqlFaults.PRIVILEGE.equals(e.getSQLState())) {
+                return false;
+            }
+            close();
+            throw SqlFaults.of(e, settings, "marking a migration in the stream");
+        }
+    }
+
     private Connection connection() throws SourceFault {
         Connection open = connection;
         if (open == null) {
             open = opening.open();
             connection = open;
             publication = new PgPublication(settings, open);
+            shapes = new PgTableShapes(open, settings.publication());
         }
         return open;
     }
@@ -114,6 +154,7 @@ final class PgProbe implements SourceProbe {
             PgConnections.abort(connection);
             connection = null;
             publication = null;
+            shapes = null;
         }
     }
 }

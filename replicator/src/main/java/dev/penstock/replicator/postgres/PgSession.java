@@ -1,5 +1,6 @@
 package dev.penstock.replicator.postgres;
 
+import dev.penstock.replicator.feed.CatalogView;
 import dev.penstock.replicator.feed.ChangeFeed;
 import dev.penstock.replicator.feed.Snapshot;
 import dev.penstock.replicator.feed.SourceFault;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -29,6 +31,7 @@ final class PgSession implements SourceSession {
     private final Connection replication;
     private final Consumer<Connection> forget;
     private final PgCatalog catalog;
+    private final PgTableShapes shapes;
     private final PgPublication publication;
     private final SlotAdmin slots;
 
@@ -43,6 +46,7 @@ final class PgSession implements SourceSession {
         this.replication = replication;
         this.forget = forget;
         this.catalog = new PgCatalog(settings, admin);
+        this.shapes = new PgTableShapes(admin, settings.publication());
         this.publication = new PgPublication(settings, admin);
         this.slots = new SlotAdmin(settings, admin, replication, creationLimit);
     }
@@ -82,6 +86,15 @@ final class PgSession implements SourceSession {
     @Override
     public ServerFacts identify() throws SourceFault {
         return identify(settings, replication, isStandby(settings, admin) || isStandby(settings, replication));
+    }
+
+    @Override
+    public CatalogView describe(Set<Integer> oids, List<Relation.Column> announced) throws SourceFault {
+        try {
+            return shapes.describe(oids, announced);
+        } catch (SQLException e) {
+            throw SqlFaults.of(e, settings, "looking up the columns of a table");
+        }
     }
 
     @Override

@@ -105,7 +105,7 @@ final class TableLookup {
                 join pg_catalog.pg_operator o on o.oid = p.amopopr
                 join pg_catalog.pg_namespace s on s.oid = o.oprnamespace and s.nspname <> 'pg_catalog') end, '{<=,>=}'),
               a.attgenerated <> '',
-              coalesce((select place from keys where indisreplident and keys.attnum = a.attnum), -1)
+              coalesce((select place from keys where indisreplident and keys.attnum = a.attnum), -1), a.atttypmod
             from pg_catalog.pg_attribute a
             where a.attrelid = cast(? as pg_catalog.oid) and a.attnum > 0 and not a.attisdropped
             order by a.attnum
@@ -143,7 +143,7 @@ final class TableLookup {
 
     private record Named(int oid, char kind, char identity, long estimate) {}
 
-    private record Column(KeyOrderSql.Column sql, int type, boolean generated, int identityPlace) {
+    private record Column(KeyOrderSql.Column sql, int type, boolean generated, int identityPlace, int modifier) {
         String name() {
             return sql.name();
         }
@@ -195,7 +195,8 @@ final class TableLookup {
                     + " key of table " + schema + "." + table + ": its rows cannot be matched with their changes");
         }
         List<Relation.Column> described = columns.stream()
-                .map(column -> new Relation.Column(column.name(), inIdentity(named, key, column), column.type()))
+                .map(column -> new Relation.Column(
+                        column.name(), inIdentity(named, key, column), column.type(), column.modifier()))
                 .toList();
         Relation.Identity identity = identity(named.identity());
         if (identity == Relation.Identity.INDEX
@@ -254,7 +255,7 @@ final class TableLookup {
         };
     }
 
-    private static Relation.Identity identity(char code) {
+    static Relation.Identity identity(char code) {
         return switch (code) {
             case 'f' -> Relation.Identity.FULL;
             case 'i' -> Relation.Identity.INDEX;
@@ -308,7 +309,8 @@ final class TableLookup {
                                             row.getArray(5).getArray())),
                             (int) row.getLong(2),
                             row.getBoolean(6),
-                            row.getInt(7)));
+                            row.getInt(7),
+                            row.getInt(8)));
                 }
             }
         }

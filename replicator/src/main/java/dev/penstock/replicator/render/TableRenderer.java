@@ -41,7 +41,7 @@ public final class TableRenderer {
 
     private final ValueRenderer[] values;
     private final RowKeyHash hash;
-    private final EventSubject subject;
+    private EventSubject subject;
 
     /** Columns of the current event whose value is text, because it did not parse as its type. */
     private final BitSet unparsed = new BitSet();
@@ -73,11 +73,30 @@ public final class TableRenderer {
             values[i] = TypeRenderers.of(column.type(), types, forms, this::isLater);
         }
         this.hash = new RowKeyHash(relation, keys, names, values, types, forms, this::isLater);
-        this.subject = EventSubject.table(relation.schema(), relation.name(), columnNames(keys.shown()));
+        this.subject = EventSubject.table(relation.schema(), relation.name(), columnNames(relation, keys.shown()));
     }
 
     public Relation relation() {
         return relation;
+    }
+
+    /** Returns the columns of the key that the events of such a relation have. */
+    public static List<String> keyColumns(Relation relation, List<String> primaryKey, boolean deferrable) {
+        return columnNames(
+                relation, TableKeys.of(relation, primaryKey, deferrable).shown());
+    }
+
+    public List<String> keyColumns() {
+        return subject.keyColumns();
+    }
+
+    /** Returns the number of the table version that the next events get. */
+    public int version() {
+        return subject.version();
+    }
+
+    public void setVersion(int number) {
+        subject = subject.withVersion(number);
     }
 
     /**
@@ -286,7 +305,8 @@ public final class TableRenderer {
     private EventSubject subject(int[] shown) {
         return shown == keys.shown()
                 ? subject
-                : EventSubject.table(relation.schema(), relation.name(), columnNames(shown));
+                : EventSubject.table(relation.schema(), relation.name(), columnNames(relation, shown))
+                        .withVersion(version());
     }
 
     private static boolean isSent(Tuple old, int[] columns) {
@@ -431,7 +451,7 @@ public final class TableRenderer {
         return out.copy(0, out.length());
     }
 
-    private List<String> columnNames(int[] columns) {
+    private static List<String> columnNames(Relation relation, int[] columns) {
         return Arrays.stream(columns)
                 .mapToObj(i -> relation.columns().get(i).name())
                 .toList();

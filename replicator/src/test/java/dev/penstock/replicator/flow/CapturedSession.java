@@ -1,5 +1,6 @@
 package dev.penstock.replicator.flow;
 
+import dev.penstock.replicator.feed.CatalogView;
 import dev.penstock.replicator.feed.ChangeFeed;
 import dev.penstock.replicator.feed.Snapshot;
 import dev.penstock.replicator.feed.SourceSession;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /** Session that knows only the types of the captured stream. */
 final class CapturedSession implements SourceSession {
@@ -118,5 +120,10 @@ final class CapturedSession implements SourceSession {
 
     private static AssertionError unwanted() {
         return new AssertionError("expected questions about keys and types only");
+    }
+
+    @Override
+    public CatalogView describe(Set<Integer> oids, List<Relation.Column> announced) {
+        return new CatalogView(Snapshot.parse("1:1:"), Lsn.ZERO, 0, 1, Map.of(), Map.of());
     }
 }

@@ -1,6 +1,7 @@
 package dev.penstock.replicator.flow;
 
 import dev.penstock.replicator.log.ReplicatedLog;
+import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.BackfillState;
 import dev.penstock.storage.model.BackfillState.Phase;
 import dev.penstock.storage.model.ChangeEvent;
@@ -10,6 +11,8 @@ import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SlotClaim;
 import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.SourceState;
+import dev.penstock.storage.model.StreamTables;
+import dev.penstock.storage.model.TableVersion;
 import dev.penstock.storage.model.TransactionContext;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +20,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,6 +59,8 @@ class FakeReplicatedLog implements ReplicatedLog {
     private List<String> tables = List.of();
     private @Nullable SourceState state;
     private long endOffset;
+    private volatile StreamTables versions = StreamTables.EMPTY;
+    private long schemaEvents;
     private int bounds;
 
     FakeReplicatedLog(String source, Transport transport) {
@@ -82,7 +88,14 @@ class FakeReplicatedLog implements ReplicatedLog {
         return List.copyOf(batches);
     }
 
+    /** Returns the events as a reader gets them that does not ask for schema events. */
     synchronized List<ChangeEvent> events() {
+        List<ChangeEvent> events = allEvents();
+        events.removeIf(event -> event.action() == Action.SCHEMA);
+        return events;
+    }
+
+    synchronized List<ChangeEvent> allEvents() {
         List<ChangeEvent> events = new ArrayList<>();
         for (EventBatch batch : batches) {
             for (int i = 0; i < batch.size(); i++) {
@@ -93,7 +106,7 @@ class FakeReplicatedLog implements ReplicatedLog {
     }
 
     synchronized long eventCount() {
-        return endOffset;
+        return endOffset - schemaEvents;
     }
 
     volatile int featureLevel = TransactionContext.FEATURE_LEVEL;
@@ -202,6 +215,34 @@ class FakeReplicatedLog implements ReplicatedLog {
     @Override
     public CompletableFuture<AppendOutcome> append(EventBatch batch) {
         return transport.carry(() -> applyAppend(batch));
+    }
+
+    @Override
+    public CompletableFuture<AppendOutcome> append(List<TableVersion> next, EventBatch batch) {
+        return transport.carry(() -> applyAppend(next, batch));
+    }
+
+    @Override
+    public CompletableFuture<Outcome> recordVersions(SourcePosition previous, List<TableVersion> next) {
+        return transport.carry(() -> applyVersions(previous, next));
+    }
+
+    @Override
+    public StreamTables tables() {
+        return versions;
+    }
+
+    private synchronized Outcome applyVersions(SourcePosition previous, List<TableVersion> next) {
+        SourceState was = state().orElseThrow();
+        if (was.phase() != SourceState.Phase.READY
+                || !was.last().equals(previous)
+                || next.get(0).number() != versions.lastNumber() + 1) {
+            return new Outcome.Refused("the source is at " + was.last());
+        }
+        List<StreamTables.Stored> all = new ArrayList<>(versions.all());
+        next.forEach(version -> all.add(new StreamTables.Stored(version, endOffset, 0, 0)));
+        versions = new StreamTables(versions.revision() + 1, all);
+        return new Outcome.Accepted();
     }
 
     @Override
@@ -342,6 +383,16 @@ class FakeReplicatedLog implements ReplicatedLog {
                 return new Outcome.Accepted();
             }
         });
+    }
+
+    private synchronized AppendOutcome applyAppend(List<TableVersion> next, EventBatch batch) {
+        if (applyVersions(batch.header().previous(), next) instanceof Outcome.Refused && compares) {
+            return new AppendOutcome.Mismatch(state().orElseThrow().last());
+        }
+        schemaEvents += IntStream.range(0, batch.size())
+                .filter(i -> batch.columns().action(i) == Action.SCHEMA)
+                .count();
+        return applyAppend(batch);
     }
 
     private synchronized AppendOutcome applyAppend(EventBatch batch) {

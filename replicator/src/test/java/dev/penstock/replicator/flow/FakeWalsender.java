@@ -1,5 +1,6 @@
 package dev.penstock.replicator.flow;
 
+import dev.penstock.replicator.feed.CatalogView;
 import dev.penstock.replicator.feed.ChangeFeed;
 import dev.penstock.replicator.feed.RowReader;
 import dev.penstock.replicator.feed.Snapshot;
@@ -195,6 +196,16 @@ final class FakeWalsender {
         }
 
         @Override
+        public Optional<CatalogView> tables(Set<Integer> oids, boolean onlyIfAltered) {
+            return Optional.empty();
+        }
+
+        @Override
+        public boolean mark(String content) {
+            return false;
+        }
+
+        @Override
         public Coverage coverage(Set<String> known) {
             return new Coverage(publishedTables, List.of());
         }
@@ -298,6 +309,11 @@ final class FakeWalsender {
         @Override
         public Snapshot awaitSeen(int xid, long nanos) {
             return Snapshot.parse("2147483648:2147483648:");
+        }
+
+        @Override
+        public CatalogView describe(Set<Integer> oids, List<Relation.Column> announced) {
+            return new CatalogView(Snapshot.parse("1:1:"), Lsn.ZERO, 0, 1, Map.of(), Map.of());
         }
 
         @Override

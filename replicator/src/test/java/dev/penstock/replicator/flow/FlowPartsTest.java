@@ -7,6 +7,7 @@ import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.backfill.BackfillScheduler;
 import dev.penstock.replicator.feed.SourceProbe;
 import dev.penstock.replicator.log.BatchAssembler;
+import dev.penstock.replicator.log.OnlyBatches;
 import dev.penstock.replicator.log.ReplicatedLog;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.BackfillState;
@@ -32,7 +33,7 @@ class FlowPartsTest {
 
     private BatchAssembler assembler(int targetBytes, int maxEvents) {
         SourceConfig.Limits limits = new SourceConfig.Limits(1 << 20, targetBytes, maxEvents, 10, 1 << 20, 15_000);
-        return new BatchAssembler("main", "shop", limits, SourcePosition.ORIGIN, batches::add);
+        return new BatchAssembler("main", "shop", limits, SourcePosition.ORIGIN, new OnlyBatches(batches::add));
     }
 
     private static ChangeEvent event(long lsn, long ordinal, int bytes) {

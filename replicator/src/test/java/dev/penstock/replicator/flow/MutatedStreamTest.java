@@ -9,8 +9,10 @@ import dev.penstock.replicator.feed.ChangeFeed;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.feed.SourceServer;
 import dev.penstock.replicator.log.BatchAssembler;
+import dev.penstock.replicator.log.OnlyBatches;
 import dev.penstock.replicator.log.PendingAppends;
 import dev.penstock.replicator.render.NumberForms;
+import dev.penstock.replicator.versions.TableVersions;
 import dev.penstock.storage.json.JsonBytes;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourcePosition;
@@ -131,22 +133,26 @@ class MutatedStreamTest {
 
     private BatchAssembler batches() {
         return new BatchAssembler(
-                "main", "shop", SourceConfig.Limits.defaults(), SourcePosition.ORIGIN, batch -> events += batch.size());
+                "main",
+                "shop",
+                SourceConfig.Limits.defaults(),
+                SourcePosition.ORIGIN,
+                new OnlyBatches(batch -> events += batch.size()));
     }
 
     private ChangeAssembler connection() {
         batches.closeAll(0);
         batches = batches();
-        Backfills none = new Backfills(
+        PendingAppends pending = new PendingAppends(log, 1, SourcePosition.ORIGIN, () -> {});
+        TableVersions versions = new TableVersions(log, new CapturedSession(), batches, "1");
+        MigrationWatch migrations = new MigrationWatch(
+                new MigrationWatch.Probing(server.probe(), Runnable::run, new CoverageRequests()),
                 log,
-                server,
-                Runnable::run,
+                versions,
                 batches,
-                new PendingAppends(log, 1, SourcePosition.ORIGIN, () -> {}),
-                NumberForms.USUAL,
-                1 << 20,
-                () -> {},
-                0);
+                () -> {});
+        Backfills none = new Backfills(
+                log, server, Runnable::run, batches, pending, versions, NumberForms.USUAL, 1 << 20, () -> {}, 0);
         RelationCache relations = new RelationCache(new CapturedSession(), NumberForms.USUAL, out);
         return new ChangeAssembler(
                 "penstock",
@@ -157,6 +163,8 @@ class MutatedStreamTest {
                 out,
                 batches,
                 none,
+                versions,
+                new Markers(log, batches, pending, none, versions, migrations, Lsn.ZERO),
                 new CurrentContext(() -> TransactionContext.FEATURE_LEVEL));
     }
 

@@ -19,8 +19,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The pause between small batches. */
 class BatchAssemblerTest {
     private final List<EventBatch> closed = new ArrayList<>();
-    private BatchAssembler batches =
-            new BatchAssembler("main", "shop", SourceConfig.Limits.defaults(), SourcePosition.ORIGIN, closed::add);
+    private BatchAssembler batches = new BatchAssembler(
+            "main", "shop", SourceConfig.Limits.defaults(), SourcePosition.ORIGIN, new OnlyBatches(closed::add));
     private long lsn = 100;
     private long nanos = -3_000_000;
 
@@ -65,7 +65,7 @@ class BatchAssemblerTest {
     @Test
     void shouldNotPauseIfThePaceIsSwitchedOff() {
         SourceConfig.Limits unpaced = new SourceConfig.Limits(1 << 20, 1 << 20, 100, 10, 1 << 20, 15_000, false);
-        batches = new BatchAssembler("main", "shop", unpaced, SourcePosition.ORIGIN, closed::add);
+        batches = new BatchAssembler("main", "shop", unpaced, SourcePosition.ORIGIN, new OnlyBatches(closed::add));
 
         store(Action.INSERT, 2, 2);
 

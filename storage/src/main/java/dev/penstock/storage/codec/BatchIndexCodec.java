@@ -1,5 +1,6 @@
 package dev.penstock.storage.codec;
 
+import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.BatchHeader;
 import dev.penstock.storage.model.ContextColumn;
 import dev.penstock.storage.model.EventBatch;
@@ -16,7 +17,9 @@ final class BatchIndexCodec {
     /** Flags, subject, body length. */
     static final int MIN_ENTRY_BYTES = 3;
 
+    /** The action schema has 0 in these bits. */
     private static final int ACTION_MASK = 0x07;
+
     private static final int SAME_TRANSACTION = 0x08;
     private static final int KEY = 0x10;
     private static final int OLD_KEY = 0x20;
@@ -47,7 +50,7 @@ final class BatchIndexCodec {
                     | (options.hasDelay() ? DELAY : 0)
                     | (batch.hasUnparsed(i) ? UNPARSED : 0)
                     | (contexts.changesAt(c.contexts(), i) ? CONTEXT : 0);
-            int flags = c.actions()[i]
+            int flags = (c.actions()[i] & ACTION_MASK)
                     | (same ? SAME_TRANSACTION : 0)
                     | (c.keyHash(i) != 0 ? KEY : 0)
                     | (c.oldKeyHash(i) != 0 ? OLD_KEY : 0)
@@ -131,15 +134,16 @@ final class BatchIndexCodec {
             ByteReader in, BatchHeader header, Columns c, int i, ContextIndexCodec contexts) {
         int flags = in.u8();
         int action = flags & ACTION_MASK;
-        if (action == 0) {
-            throw in.failure("expected an action 1 to 7, but got 0");
-        }
+
         int more = (flags & MORE) != 0 ? in.u8() : 0;
         if ((more & ~(DEDUPLICATION | DELAY | UNPARSED | CONTEXT)) != 0) {
             throw new UnknownFormatException("index entry flag set", more, "bits 0 to 2 and 6");
         }
-        c.actions()[i] = (byte) action;
+        c.actions()[i] = (byte) (action == 0 ? Action.SCHEMA.code() : action);
         readTransaction(in, header, c, i, (flags & SAME_TRANSACTION) != 0);
+        if ((action == 0) != (c.ordinals()[i] < 0)) {
+            throw in.failure("expected an action that fits the position " + c.position(i) + ", but got " + action);
+        }
         c.subjects()[i] = in.bounded("a subject", header.subjects().size() - 1);
         c.keyHashes()[i] = (flags & KEY) != 0 ? in.i64() : 0;
         c.oldKeyHashes()[i] = (flags & OLD_KEY) != 0 ? in.i64() : 0;
@@ -180,7 +184,7 @@ final class BatchIndexCodec {
         }
         c.epochs()[i] = epoch + in.bounded("an epoch step", Integer.MAX_VALUE - epoch);
         c.commitLsns()[i] = lsn + in.zigzag();
-        c.ordinals()[i] = in.nonNegative("an ordinal");
+        c.ordinals()[i] = in.varint();
         c.commitMicrosColumn()[i] = micros + in.zigzag();
         c.xids()[i] = xid + (int) in.zigzag();
     }
@@ -209,6 +213,9 @@ final class BatchIndexCodec {
             return c.epochs()[i] > c.epochs()[i - 1];
         }
         int byLsn = Long.compareUnsigned(c.commitLsns()[i], c.commitLsns()[i - 1]);
+        if (c.ordinals()[i] < 0 || c.ordinals()[i - 1] < 0) {
+            return c.position(i).isAfter(c.position(i - 1));
+        }
         return byLsn > 0 || (byLsn == 0 && c.ordinals()[i] > c.ordinals()[i - 1]);
     }
 }

@@ -42,13 +42,13 @@ public final class ModelCodec {
     public static ByteWriter writePosition(ByteWriter out, SourcePosition position) {
         return out.varint(position.epoch() & 0xffff_ffffL)
                 .i64(position.commitLsn().value())
-                .varint(position.ordinal());
+                .varint(position.packedOrdinal());
     }
 
     public static SourcePosition readPosition(ByteReader in) {
         int epoch = in.bounded("an epoch", Integer.MAX_VALUE);
         long lsn = in.i64();
-        return new SourcePosition(epoch, new Lsn(lsn), in.nonNegative("an ordinal"));
+        return SourcePosition.unpack(epoch, new Lsn(lsn), in.varint());
     }
 
     public static void writeConfig(ByteWriter out, GroupConfig config) {

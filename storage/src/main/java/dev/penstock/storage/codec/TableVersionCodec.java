@@ -82,9 +82,13 @@ public final class TableVersionCodec {
     }
 
     private static void writeOrigin(ByteWriter out, TableOrigin origin) {
-        out.i64(origin.lsn().value()).i64(origin.micros()).i64(origin.catalog()).i32(origin.oid());
+        out.i64(origin.lsn().value())
+                .i64(origin.micros())
+                .i32(origin.xid())
+                .i64(origin.catalog())
+                .i32(origin.oid());
         writeList(out, origin.attributes(), numbers -> writeList(out, numbers, number -> out.varint(number)));
-        out.varint(origin.lastAttribute()).varint(origin.idBase());
+        out.varint(origin.lastAttribute()).flag(origin.mayLackColumns()).varint(origin.idBase());
         out.i64(origin.files()).i64(origin.alterations());
     }
 
@@ -92,10 +96,12 @@ public final class TableVersionCodec {
         return new TableOrigin(
                 new Lsn(in.i64()),
                 in.i64(),
+                in.i32(),
                 in.i64(),
                 in.i32(),
                 in.list("attributes", 1, () -> in.list("attribute numbers", 1, () -> readNumber(in))),
                 readNumber(in),
+                in.flag("lack of columns"),
                 in.varint(),
                 in.i64(),
                 in.i64());

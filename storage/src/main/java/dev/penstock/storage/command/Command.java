@@ -30,6 +30,7 @@ public sealed interface Command
                 HistoryCommand,
                 KeyCommand,
                 RetentionCommand,
+                VersionCommand,
                 Command.InStreamOrder,
                 Command.SourceIntent,
                 Command.SourceReady,
@@ -67,6 +68,7 @@ public sealed interface Command
      */
     sealed interface InStreamOrder extends Command
             permits HistoryCommand.Diverge,
+                    VersionCommand.AppendVersions,
                     Append,
                     SourceBound,
                     StopSource,

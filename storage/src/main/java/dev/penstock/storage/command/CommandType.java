@@ -352,6 +352,8 @@ public enum CommandType {
     DIVERGE(76, 6, HistoryCommand.Diverge.class, HistoryCodec::writeDiverge, HistoryCodec::readDiverge),
     MARK(51, Command.Mark.class, (out, c) -> {}, in -> new Command.Mark()),
     RECORD_BACKUP(80, 6, Command.RecordBackup.class, BackupCodec::write, BackupCodec::read),
+    APPEND_VERSIONS(81, 6, VersionCommand.AppendVersions.class, VersionCodec::writeAppend, VersionCodec::readAppend),
+    TRIM_VERSIONS(82, 6, VersionCommand.TrimVersions.class, VersionCodec::writeTrim, VersionCodec::readTrim),
     RAISE_FEATURE_LEVEL(
             52,
             Command.RaiseFeatureLevel.class,

@@ -11,6 +11,7 @@ import dev.penstock.storage.command.HistoryCommand;
 import dev.penstock.storage.command.KeyCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.command.RetentionCommand;
+import dev.penstock.storage.command.VersionCommand;
 import dev.penstock.storage.kv.Changes;
 import dev.penstock.storage.kv.ColumnFamily;
 import dev.penstock.storage.kv.KeyRange;
@@ -44,6 +45,7 @@ public final class Machine {
     private final AddedSourceHandler addedSources;
     private final StreamHandler streams;
     private final AppendHandler appends;
+    private final VersionHandler versions;
     private final BackfillHandler backfills;
     private final ExclusiveBackfillHandler exclusiveBackfills;
     private final GroupHandler groups;
@@ -92,6 +94,7 @@ public final class Machine {
         streams = new StreamHandler(state);
         DeduplicationWindow recent = new DeduplicationWindow(store);
         appends = new AppendHandler(state, new Deduplication(state, recent), histories);
+        versions = new VersionHandler(state, appends);
         backfills = new BackfillHandler(state, appends, histories);
         exclusiveBackfills = new ExclusiveBackfillHandler(state);
         groups = new GroupHandler(state);
@@ -280,6 +283,8 @@ public final class Machine {
             case TRIM_ACKNOWLEDGED -> diskShares.trim(entry, (RetentionCommand.TrimAcknowledged) command);
             case BEGIN_HISTORY -> histories.begin(entry, (HistoryCommand.BeginHistory) command);
             case DIVERGE -> histories.diverge(entry, (HistoryCommand.Diverge) command);
+            case APPEND_VERSIONS -> versions.append(entry, (VersionCommand.AppendVersions) command);
+            case TRIM_VERSIONS -> versions.trim(entry, (VersionCommand.TrimVersions) command);
             case MARK -> mark(entry);
             case RECORD_BACKUP -> recordBackup(entry, (Command.RecordBackup) command);
             case RAISE_FEATURE_LEVEL -> raise((Command.RaiseFeatureLevel) command);

@@ -20,7 +20,7 @@ import java.util.List;
 
 /**
  * Deletes streams. Ids are not used again, so that stale references find nothing. Touches at most two rows a batch,
- * {@link TrimHandler#MAX_BATCHES} of them, and with the last ones those of its backfills.
+ * {@link TrimHandler#MAX_BATCHES} of them, and with the last ones those of its backfills and some table versions.
  */
 final class StreamHandler {
 
@@ -54,8 +54,9 @@ final class StreamHandler {
             BatchMetadata.delete(entry.tx, stream.id(), batch.baseOffset());
             bytes += batch.batchBytes();
         }
-        boolean more = batches.size() == TrimHandler.MAX_BATCHES;
-        long to = more ? batches.get(batches.size() - 1).endOffset() : stream.end();
+        boolean moreBatches = batches.size() == TrimHandler.MAX_BATCHES;
+        boolean more = moreBatches || VersionHandler.deleteSome(entry, stream.id());
+        long to = moreBatches ? batches.get(batches.size() - 1).endOffset() : stream.end();
         if (more) {
             state.put(stream.trimmed(to, bytes));
         } else {

@@ -10,7 +10,7 @@ package dev.penstock.storage.model;
  * @param keyHash hash of (subject, key); 0 = the event has no key
  * @param oldKeyHash second hash: of the key before a key change, or of the key as written where equal keys can be
  *     written differently; else 0
- * @param barrier true where the event concerns every key of its subject (truncate)
+ * @param barrier true where the event concerns every key of its subject (truncate, schema)
  * @param unparsed names of columns whose value could not be read as its type and is text; further members of the
  *     event's metadata may follow the array
  * @param sendOptions index fields of a message to a queue
@@ -36,10 +36,14 @@ public record ChangeEvent(
     public static final byte[] ABSENT = new byte[0];
 
     public ChangeEvent at(SourcePosition place, long newCommitMicros, int newXid) {
+        return at(place, subject, newCommitMicros, newXid);
+    }
+
+    public ChangeEvent at(SourcePosition place, EventSubject newSubject, long newCommitMicros, int newXid) {
         return new ChangeEvent(
                 place,
                 action,
-                subject,
+                newSubject,
                 newCommitMicros,
                 newXid,
                 keyHash,

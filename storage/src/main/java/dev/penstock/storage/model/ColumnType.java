@@ -66,4 +66,8 @@ public record ColumnType(
         boolean isJson = kind == Kind.COMPOSITE || (kind == Kind.OTHER && JSON_EXTENSIONS.contains(name));
         return (isJson ? "jsonb" : "text") + (array ? "[]" : "");
     }
+
+    public ColumnType withoutLabels() {
+        return new ColumnType(oid, declaredModifier, declared, sql, name, modifier, array, kind, List.of());
+    }
 }

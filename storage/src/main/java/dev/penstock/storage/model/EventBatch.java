@@ -104,6 +104,7 @@ public final class EventBatch {
     /**
      * The index block as columns, each as long as the batch has events.
      *
+     * @param ordinals as {@link SourcePosition#packedOrdinal} gives them
      * @param bodyStarts start of each body, then the total length: one longer than the other columns
      */
     public record Columns(
@@ -143,7 +144,7 @@ public final class EventBatch {
         }
 
         public SourcePosition position(int i) {
-            return new SourcePosition(epochs[i], new Lsn(commitLsns[i]), ordinals[i]);
+            return SourcePosition.unpack(epochs[i], new Lsn(commitLsns[i]), ordinals[i]);
         }
 
         public Action action(int i) {
@@ -262,7 +263,7 @@ public final class EventBatch {
             }
             epochs[count] = event.position().epoch();
             commitLsns[count] = event.position().commitLsn().value();
-            ordinals[count] = event.position().ordinal();
+            ordinals[count] = event.position().packedOrdinal();
             actions[count] = (byte) event.action().code();
             subjectColumn[count] = number(event.subject());
             commitMicros[count] = event.commitMicros();

@@ -7,9 +7,11 @@ import java.util.List;
  *
  * @param lsn from which on the version applies
  * @param micros when the source noticed it, by the database's clock, since 1970 UTC
+ * @param xid the transaction whose change brought the version; 0 if it came from the catalog alone
  * @param catalog identifies the catalog in which the oid and the attribute numbers hold
  * @param attributes for each column the values of {@code attnum} that it may have, rising; none if they are unknown
  * @param lastAttribute all attributes up to this number existed already
+ * @param mayLackColumns whether the publication has a list of columns, or leaves out generated ones
  * @param idBase a new column's id is this plus its attribute number
  * @param files digest of the table's files; 0 if unknown
  * @param alterations digest of the transactions that last altered the attributes up to {@code lastAttribute}
@@ -17,15 +19,17 @@ import java.util.List;
 public record TableOrigin(
         Lsn lsn,
         long micros,
+        int xid,
         long catalog,
         int oid,
         List<List<Integer>> attributes,
         int lastAttribute,
+        boolean mayLackColumns,
         long idBase,
         long files,
         long alterations) {
 
-    public static final TableOrigin NONE = new TableOrigin(Lsn.ZERO, 0, 0, 0, List.of(), 0, 0, 0, 0);
+    public static final TableOrigin NONE = new TableOrigin(Lsn.ZERO, 0, 0, 0, 0, List.of(), 0, false, 0, 0, 0);
 
     public TableOrigin {
         attributes = attributes.stream().map(List::copyOf).toList();

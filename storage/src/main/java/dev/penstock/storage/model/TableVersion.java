@@ -3,6 +3,7 @@ package dev.penstock.storage.model;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * The description of a table between two of its migrations. It holds state and no differences, so any two versions can be compared
@@ -117,6 +118,21 @@ public record TableVersion(
 
     public Optional<TableColumn> column(long id) {
         return columns.stream().filter(column -> column.id() == id).findFirst();
+    }
+
+    /** Returns whether each name of a table or a column means the same in another version of this table. */
+    public boolean hasSameNames(TableVersion other) {
+        return name.equals(other.name)
+                && ancestors.equals(other.ancestors)
+                && replaces.equals(other.replaces)
+                && columns.size() == other.columns.size()
+                && IntStream.range(0, columns.size()).allMatch(i -> isSameColumn(columns.get(i), other.columns.get(i)));
+    }
+
+    private static boolean isSameColumn(TableColumn one, TableColumn other) {
+        // Each preview gives a column in doubt a new id.
+        boolean hasSameIdentity = one.id() == other.id() || !one.mayBe().isEmpty();
+        return hasSameIdentity && one.name().equals(other.name()) && one.mayBe().equals(other.mayBe());
     }
 
     public boolean isDropped() {

@@ -37,6 +37,7 @@ class CommandCodecTest {
                     GoldenCommands.ofSettings(),
                     GoldenCommands.ofTakeovers(),
                     GoldenCommands.ofBackups(),
+                    GoldenVersions.commands(),
                     GoldenCommands.ofWebhooks())
             .flatMap(List::stream)
             .toList();

@@ -65,7 +65,9 @@ final class CommandGenerator {
         if (model.sources.all.size() < 2 || dice < 15) {
             return sources.next(random.nextInt(7));
         } else if (dice < 75) {
-            return dice < 65 ? sources.append() : backfills.next(sources.append());
+            return dice == 64
+                    ? sources.withVersion(sources.append())
+                    : dice < 65 ? sources.append() : backfills.next(sources.append());
         } else if (model.groups.size() < 3 || dice < 85) {
             return createGroup();
         } else if (dice < 88) {

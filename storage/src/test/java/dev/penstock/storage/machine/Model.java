@@ -10,6 +10,7 @@ import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.command.Reply.Rejected;
 import dev.penstock.storage.command.Reply.Rejection;
 import dev.penstock.storage.command.RetentionCommand;
+import dev.penstock.storage.command.VersionCommand;
 import dev.penstock.storage.machine.ModelSources.Source;
 import dev.penstock.storage.model.BlockedKey;
 import dev.penstock.storage.model.GroupConfig;
@@ -215,7 +216,8 @@ final class Model {
             // A history changes nothing that the model has.
             case BEGIN_HISTORY, DIVERGE -> new Reply.Done();
             case MARK -> new Reply.Marked(0);
-            case RECORD_BACKUP -> new Reply.Done();
+            case APPEND_VERSIONS -> sources.appendVersions((VersionCommand.AppendVersions) command, clock);
+            case RECORD_BACKUP, TRIM_VERSIONS -> new Reply.Done();
             case RAISE_FEATURE_LEVEL ->
                 ((Command.RaiseFeatureLevel) command).level() < 1 ? no(Rejection.MALFORMED) : new Reply.Done();
         };

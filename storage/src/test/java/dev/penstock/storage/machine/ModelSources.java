@@ -7,6 +7,7 @@ import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.command.Reply.Rejection;
 import dev.penstock.storage.command.RetentionCommand;
+import dev.penstock.storage.command.VersionCommand;
 import dev.penstock.storage.model.BatchHeader;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.Retention;
@@ -34,6 +35,7 @@ final class ModelSources {
         String publication = "";
         Phase phase = Phase.INTENT;
         int epoch = 1;
+        int lastVersion;
         SourcePosition last = SourcePosition.ORIGIN;
         boolean endsTransaction = true;
         Lsn bound = Lsn.ZERO;
@@ -185,6 +187,21 @@ final class ModelSources {
             return Model.no(s.phase == Phase.STOPPED ? Rejection.SOURCE_STOPPED : Rejection.SOURCE_CONFLICT);
         }
         return store(s, c.batch(), clock);
+    }
+
+    Reply appendVersions(VersionCommand.AppendVersions c, long clock) {
+        Source s = all.get(c.streamId());
+        if (s == null || s.phase != Phase.READY) {
+            return Model.no(s == null ? Rejection.UNKNOWN_SOURCE : Rejection.SOURCE_CONFLICT);
+        }
+        if (!c.previous().equals(s.last) || c.versions().get(0).number() != s.lastVersion + 1) {
+            return new Reply.Mismatch(s.last);
+        }
+        Reply reply = c.batch().length == 0 ? new Reply.Done() : store(s, c.batch(), clock);
+        s.lastVersion += reply instanceof Reply.Done || reply instanceof Reply.Appended
+                ? c.versions().size()
+                : 0;
+        return reply;
     }
 
     Reply store(Source s, byte[] batch, long clock) {

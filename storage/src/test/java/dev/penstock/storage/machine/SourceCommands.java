@@ -3,7 +3,9 @@ package dev.penstock.storage.machine;
 import dev.penstock.storage.codec.BatchCodec;
 import dev.penstock.storage.codec.Batches;
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.GoldenVersions;
 import dev.penstock.storage.command.RetentionCommand;
+import dev.penstock.storage.command.VersionCommand;
 import dev.penstock.storage.machine.ModelSources.Source;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.ChangeEvent;
@@ -106,6 +108,14 @@ final class SourceCommands {
                 .record(Batches.utf8("{\"reason\":\"slot_missing\"}"))
                 .build());
         return BatchCodec.encode(builder.build());
+    }
+
+    /** Every third one has a number that is taken. */
+    Command withVersion(Command.Append append) {
+        Source s = model.sources.all.getOrDefault(append.streamId(), new Source());
+        int number = s.lastVersion + (append.batch().length % 3 == 0 ? 0 : 1);
+        return new VersionCommand.AppendVersions(
+                append.streamId(), s.last, List.of(GoldenVersions.version(number)), append.batch());
     }
 
     Command.Append append() {

@@ -17,7 +17,7 @@ import java.util.UUID;
  * <ul>
  *   <li>by position: a set bit, 47 bits of the salted commit LSN, 32 bits of ordinal. A change that a restored cluster reads again has
  *       the same id at any offset.
- *   <li>by offset, for events from before the cluster had a history: 16 bits of source epoch, 64 bits of offset.
+ *   <li>by offset, for schema events and those from before the cluster had a history: 16 bits of source epoch, 64 bits of offset.
  * </ul>
  *
  * <p>Both lead to the event without an index. The text is a ULID (Crockford's base 32, 26 characters); the same 128 bits as a UUID
@@ -44,7 +44,7 @@ public final class EventId {
         SourcePosition position = columns.position(i);
         long commitMicros = columns.commitMicros(i);
         Numbering.PositionIds ids = event.batch().numbering().ids();
-        if (!ids.cover(event.offset(), commitMicros)) {
+        if (!ids.cover(event.offset(), commitMicros) || columns.action(i) == Action.SCHEMA) {
             return of(commitMicros, position.epoch(), event.shownOffset());
         }
         // A message outside a transaction has the time at which it was read, which differs when it is read again.

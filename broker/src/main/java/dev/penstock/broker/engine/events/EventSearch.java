@@ -8,11 +8,13 @@ import dev.penstock.broker.engine.planning.BatchCache;
 import dev.penstock.broker.engine.planning.GroupEvent;
 import dev.penstock.broker.engine.planning.LogBatch;
 import dev.penstock.storage.codec.BatchCodec;
+import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.StoredBatch;
 import dev.penstock.storage.model.StreamState;
+import dev.penstock.storage.model.StreamTables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -91,7 +93,7 @@ public final class EventSearch {
     public RenderedEvent event(String stream, String event, EventSelector visible) {
         try (StreamScan scan = scan(stream, () -> false)) {
             GroupEvent found = scan.event(event);
-            if (!visible.new InBatch(found.batch()).has(found.index())) {
+            if (!visible.new InBatch(found.batch()).mayShow(found.index())) {
                 throw new Refused(
                         ErrorCode.FORBIDDEN,
                         "the event is a message to a queue, and the key lacks the scope consume for that queue");
@@ -105,7 +107,7 @@ public final class EventSearch {
         try (StreamScan scan = scan(stream, timeOver)) {
             GroupEvent found = scan.event(event);
             SourcePosition at = found.batch().columns().position(found.index());
-            SourcePosition first = new SourcePosition(at.epoch(), at.commitLsn(), 0);
+            SourcePosition first = SourcePosition.firstOf(at.epoch(), at.commitLsn());
             SourcePosition last = new SourcePosition(at.epoch(), at.commitLsn(), Long.MAX_VALUE);
             StartLookup lookup = lookup();
             long from = lookup.ofPosition(scan.view(), scan.stream(), first);
@@ -118,8 +120,28 @@ public final class EventSearch {
             StreamState of = scan.stream();
             Page page = new Walk(scan, wanted, 1).page(Math.min(Math.max(of.stored(offset), from), to), to);
             return new Transaction(
-                    at.commitLsn(), of.shown(from), of.shown(to - 1) + 1, to - from, begins && ends, page);
+                    at.commitLsn(),
+                    of.shown(from),
+                    of.shown(to - 1) + 1,
+                    to - from - schemaEvents(scan, from, to),
+                    begins && ends,
+                    page);
         }
+    }
+
+    /** A schema event is the first event of its version, so only these have to be read. */
+    private static long schemaEvents(StreamScan scan, long from, long to) {
+        BatchCache last = new BatchCache(0);
+        int stream = scan.stream().id();
+        return scan.view().tables(stream).all().stream()
+                .mapToLong(StreamTables.Stored::offset)
+                .filter(offset -> offset >= from && offset < to)
+                .distinct()
+                .filter(offset -> {
+                    LogBatch batch = last.at(scan.view(), stream, offset).orElseThrow();
+                    return batch.columns().action((int) (offset - batch.baseOffset())) == Action.SCHEMA;
+                })
+                .count();
     }
 
     private static long offsetOf(StreamScan scan, StartPosition position) {

@@ -154,13 +154,23 @@ public record EventSelector(
         }
 
         boolean has(int i) {
+            // Only a filter can name the action.
+            boolean isUnasked =
+                    asked.isEmpty() && granted.isEmpty() && batch.columns().action(i) == Action.SCHEMA;
+            return !isUnasked && mayShow(i);
+        }
+
+        /** For a reader that names this one event. */
+        boolean mayShow(int i) {
             return visibleSubjects[batch.columns().subject(i)]
                     && granted.filter(filter -> !isGranted(filter, i)).isEmpty()
                     && asked.filter(filter -> !isAsked(filter, i)).isEmpty();
         }
 
         private boolean isAsked(GroupFilter filter, int i) {
-            if (!filter.evaluatesValues() || !grantedValues.differFromStored(batch, i)) {
+            if (!filter.evaluatesValues()
+                    || batch.columns().action(i) == Action.SCHEMA
+                    || !grantedValues.differFromStored(batch, i)) {
                 return filter.matches(askedSubjects, batch, i);
             }
             return askedSubjects[batch.columns().subject(i)]

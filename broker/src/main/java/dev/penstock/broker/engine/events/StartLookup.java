@@ -68,7 +68,7 @@ public final class StartLookup {
     private long ofLsn(MachineView view, StreamState stream, Lsn lsn) {
         int epoch =
                 view.source(stream.name()).map(source -> source.last().epoch()).orElse(0);
-        return ofPosition(view, stream, new SourcePosition(epoch, lsn, 0));
+        return ofPosition(view, stream, SourcePosition.firstOf(epoch, lsn));
     }
 
     /** Returns the offset of the first event at or after the position, or the end of the stream. */

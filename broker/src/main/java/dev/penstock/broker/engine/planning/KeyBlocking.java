@@ -1,11 +1,17 @@
 package dev.penstock.broker.engine.planning;
 
 import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.EventSubject;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.KeyOrder;
 import dev.penstock.storage.model.RedrivenOffset;
+import dev.penstock.storage.model.StreamTables;
+import dev.penstock.storage.model.TableVersion;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Decides whether a message of an ordered group is blocked: an earlier one with a key in common is blocked, unsettled,
@@ -51,6 +57,23 @@ final class KeyBlocking {
                 || subjectsOut.contains(subject)
                 || unsettled.countOfSubject(subject) > 0
                 || blocked.holds(new KeyOrder(subject, 0, subject), offset);
+    }
+
+    /** Subjects are names, so the schema event of a renamed or swapped table also waits for the events under the other names. */
+    boolean waitsForOtherNames(TableVersion version, long offset, KeyedPicks picks) {
+        StreamTables tables = view.tables(group.streamId());
+        Optional<TableVersion> before = tables.previous(version);
+        Stream<TableVersion> replaced = version.replaces().stream()
+                .skip(before.map(was -> was.replaces().size()).orElse(0))
+                .flatMap(id -> tables.history(id).stream());
+        return Stream.concat(before.stream(), replaced)
+                .map(TableVersion::name)
+                .filter(name -> !name.equals(version.name()))
+                .mapToLong(name -> EventOrders.hash(EventSubject.table(name.schema(), name.table(), List.of())))
+                .anyMatch(subject -> picks.subjects.contains(subject)
+                        || subjectsOut.contains(subject)
+                        || unsettled.countOfSubject(subject) > 0
+                        || blocked.holds(new KeyOrder(subject, 0, subject), offset));
     }
 
     /** True if a receive planned before in this round has the key. */

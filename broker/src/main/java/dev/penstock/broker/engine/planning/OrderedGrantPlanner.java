@@ -51,6 +51,10 @@ public final class OrderedGrantPlanner implements GrantPlanner {
     private final long end;
     private final long nowMillis;
     private long notBeforeMillis = GrantPlan.NOW;
+
+    /** Whether the plan has ended at a schema event that waits for events under another name. */
+    private boolean isAtRename;
+
     private long retryFrom;
     private int room;
 
@@ -238,6 +242,7 @@ public final class OrderedGrantPlanner implements GrantPlanner {
     /** True if it ended before all was evaluated, and more could be evaluated now. */
     private boolean pickFresh(KeyedPicks picks, long budgetEnd) {
         notBeforeMillis = GrantPlan.NOW;
+        isAtRename = false;
         NavigableSet<Long> leftToOthers =
                 group.config().queue().isPresent() ? leftToOthers(picks) : Collections.emptyNavigableSet();
         long passed = leftToOthers.isEmpty() ? 0 : leftToOthers.last() + 1;
@@ -251,7 +256,7 @@ public final class OrderedGrantPlanner implements GrantPlanner {
             long from = blocked.evaluated();
             LogBatch batch = batchAt(from);
             pickFresh(picks, batch, Math.min(batch.endOffset(), budgetEnd), leftToOthers);
-            if (notBeforeMillis != GrantPlan.NOW) {
+            if (notBeforeMillis != GrantPlan.NOW || isAtRename) {
                 return false;
             }
             if (blocked.evaluated() == from) {
@@ -296,6 +301,11 @@ public final class OrderedGrantPlanner implements GrantPlanner {
                     : filter.dueMillis(batch, i, group.config().delayMillis());
             if (dueMillis > nowMillis) {
                 notBeforeMillis = dueMillis;
+                return;
+            }
+            if (batch.columns().action(i) == Action.SCHEMA
+                    && blocking.waitsForOtherNames(batch.version(i).orElseThrow(), offset, picks)) {
+                isAtRename = true;
                 return;
             }
             KeyOrder order = values.order(orders, batch, i, subjects);

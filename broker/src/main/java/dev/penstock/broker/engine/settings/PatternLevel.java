@@ -5,10 +5,12 @@ import dev.penstock.broker.base.ports.ErrorCode;
 import dev.penstock.broker.base.ports.Refused;
 import dev.penstock.broker.expressions.ExpressionRefused;
 import dev.penstock.broker.expressions.Where;
+import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.KeyColumns;
 import dev.penstock.storage.model.TablePattern;
+import dev.penstock.storage.model.TableVersion;
 import dev.penstock.storage.model.TransactionContext;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -31,6 +33,13 @@ public final class PatternLevel {
     public static void require(AppliedState state, EventFilter before, EventFilter filter) {
         if (!filter.tables().equals(before.tables())) {
             require(state, patterns(filter));
+        }
+        if (!state.hasFeatureLevel(TableVersion.FEATURE_LEVEL)
+                && filter.actions().contains(Action.SCHEMA.word())) {
+            throw new Refused(
+                    ErrorCode.UPGRADE_UNFINISHED,
+                    "the action schema can be used when the upgrade of the cluster is finished, because a node of the"
+                            + " version before does not know it");
         }
         if (!state.hasFeatureLevel(Where.SQL_FEATURE_LEVEL) && uses(filter.where(), Where::hasSqlSyntax)) {
             throw new Refused(

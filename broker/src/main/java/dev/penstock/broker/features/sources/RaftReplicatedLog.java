@@ -10,6 +10,7 @@ import dev.penstock.storage.command.BackfillCommand;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.HistoryCommand;
 import dev.penstock.storage.command.Reply;
+import dev.penstock.storage.command.VersionCommand;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.BackfillState;
 import dev.penstock.storage.model.ClusterHistory;
@@ -18,6 +19,8 @@ import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SlotClaim;
 import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.SourceState;
+import dev.penstock.storage.model.StreamTables;
+import dev.penstock.storage.model.TableVersion;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -121,6 +124,26 @@ public final class RaftReplicatedLog implements ReplicatedLog {
         return submitter
                 .append(new Command.Append(streamId(), BatchCodec.encode(batch)), term)
                 .handle((result, failure) -> appendOutcomeOf(reply(result, failure)));
+    }
+
+    @Override
+    public CompletableFuture<AppendOutcome> append(List<TableVersion> versions, EventBatch batch) {
+        Command command = new VersionCommand.AppendVersions(
+                streamId(), batch.header().previous(), versions, BatchCodec.encode(batch));
+        return submitter.append(command, term).handle((result, failure) -> appendOutcomeOf(reply(result, failure)));
+    }
+
+    @Override
+    public CompletableFuture<Outcome> recordVersions(SourcePosition previous, List<TableVersion> versions) {
+        Command command = new VersionCommand.AppendVersions(streamId(), previous, versions, new byte[0]);
+        return submitter.append(command, term).handle((result, failure) -> outcomeOf(reply(result, failure)));
+    }
+
+    @Override
+    public StreamTables tables() {
+        try (MachineView view = state.openView()) {
+            return view.tables(streamId());
+        }
     }
 
     @Override

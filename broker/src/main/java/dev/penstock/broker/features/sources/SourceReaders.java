@@ -97,7 +97,7 @@ public final class SourceReaders implements SourceView {
     @Override
     public CompletableFuture<Void> refreshPublished(String source) {
         return replicator(source)
-                .map(Replicator::refreshCoverage)
+                .map(one -> CompletableFuture.allOf(one.refreshTables(), one.refreshCoverage()))
                 .orElseGet(() -> CompletableFuture.completedFuture(null));
     }
 

@@ -7,6 +7,7 @@ import dev.penstock.broker.raft.propose.ProposedEntry.Lane;
 import dev.penstock.storage.command.BackfillCommand;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.DeadLetterCommand;
+import dev.penstock.storage.command.VersionCommand;
 import dev.penstock.storage.machine.ApplyResult;
 import java.util.ArrayList;
 import java.util.List;
@@ -133,6 +134,7 @@ public final class Proposer implements CommandSubmitter, AutoCloseable {
     private static boolean bringsEvents(Command command) {
         return command instanceof Command.Append
                 || command instanceof BackfillCommand.BackfillChunk
+                || command instanceof VersionCommand.AppendVersions
                 || command instanceof Command.StopSource
                 || command instanceof DeadLetterCommand.DeadLetter;
     }

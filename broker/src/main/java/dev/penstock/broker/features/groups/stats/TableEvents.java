@@ -3,6 +3,8 @@ package dev.penstock.broker.features.groups.stats;
 import dev.penstock.broker.base.ports.AppliedState;
 import dev.penstock.storage.codec.BatchCodec;
 import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.Action;
+import dev.penstock.storage.model.BatchHeader;
 import dev.penstock.storage.model.EventBatch;
 import dev.penstock.storage.model.EventSubject;
 import dev.penstock.storage.model.StoredBatch;
@@ -72,14 +74,16 @@ public final class TableEvents {
     }
 
     private void count(String stream, StoredBatch batch) {
-        List<EventSubject> subjects = BatchCodec.header(batch.encoded()).subjects();
+        BatchHeader header = BatchCodec.header(batch.encoded());
+        List<EventSubject> subjects = header.subjects();
         long[] events = new long[subjects.size()];
-        if (events.length == 1) {
+        // A schema event brings a subject of its own, unless it is the first event.
+        if (events.length == 1 && header.first().schemaStep() == 0) {
             events[0] = batch.eventCount();
         } else {
             EventBatch.Columns columns = BatchCodec.columns(batch.encoded());
             for (int i = 0; i < batch.eventCount(); i++) {
-                events[columns.subject(i)]++;
+                events[columns.subject(i)] += columns.action(i) == Action.SCHEMA ? 0 : 1;
             }
         }
         for (int i = 0; i < events.length; i++) {

@@ -1,0 +1,80 @@
+package dev.penstock.replicator.feed;
+
+import dev.penstock.replicator.pgoutput.Relation;
+import dev.penstock.storage.model.TableColumn;
+import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.model.TableVersion;
+import java.util.List;
+
+/**
+ * A table as the catalog has it, which can be several migrations ahead of the slot.
+ *
+ * @param files digest of the files of the table or its partitions; 0 while they have their first ones
+ * @param attributes all that the table ever had, by rising number
+ */
+public record TableShape(
+        int oid,
+        TableName name,
+        boolean published,
+        boolean hasColumnList,
+        List<TableVersion.Ancestor> ancestors,
+        Relation.Identity identity,
+        SourceSession.KeyFacts key,
+        long files,
+        List<Attribute> attributes) {
+
+    public enum Presence {
+        PUBLISHED,
+        /** The publication's list of columns leaves it out. */
+        NOT_LISTED,
+        /** It is generated, and the publication does not send it. */
+        GENERATED,
+        DROPPED
+    }
+
+    /**
+     * @param alteredBy the transaction that added it, or last altered or dropped it
+     * @param missing what rows have in it that were written before it was added, unless the table was rewritten since
+     */
+    public record Attribute(
+            int number,
+            Relation.Column column,
+            Presence presence,
+            boolean notNull,
+            int alteredBy,
+            TableColumn.OldRows missing) {
+
+        public boolean isDropped() {
+            return presence == Presence.DROPPED;
+        }
+    }
+
+    public TableShape {
+        ancestors = List.copyOf(ancestors);
+        attributes = List.copyOf(attributes);
+    }
+
+    public List<Attribute> publishedAttributes() {
+        return attributes.stream()
+                .filter(attribute -> attribute.presence == Presence.PUBLISHED)
+                .toList();
+    }
+
+    /** Returns what the stream announces before the next row that is written. */
+    public Relation relation() {
+        return new Relation(
+                oid,
+                name.schema(),
+                name.table(),
+                identity,
+                publishedAttributes().stream().map(Attribute::column).toList());
+    }
+
+    /** Returns a digest that changes when one of the attributes up to this number is altered. */
+    public long alterations(int lastAttribute) {
+        return attributes.stream()
+                .limit(lastAttribute)
+                .mapToLong(Attribute::alteredBy)
+                .reduce(1, (digest, xid) -> digest * 1_000_003 + xid);
+    }
+}

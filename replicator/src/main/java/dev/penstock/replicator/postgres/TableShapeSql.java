@@ -1,0 +1,136 @@
+package dev.penstock.replicator.postgres;
+
+/**
+ * The queries of {@link PgTableShapes}. They lock no table, as {@code pg_publication_tables} and {@code pg_partition_tree} would, so they
+ * do not wait for a running migration. The first parameter of each is the publication, and the second an array of oids.
+ */
+final class TableShapeSql {
+
+    /** Columns that not all versions of Postgres have are read through JSON. */
+    private static final String PUBLICATION = """
+            with recursive publication as (
+                select oid, puballtables, pubviaroot, to_jsonb(p) ->> 'pubgencols' = 's' as sends_generated
+                from pg_publication p where pubname = ?),
+            schemas(oid) as (%s),
+            asked(oid) as (select unnest(cast(? as oid[]))),
+            """;
+
+    private static final String SCHEMAS =
+            "select pnnspid from pg_publication_namespace where pnpubid = (select oid from publication)";
+    private static final String NO_SCHEMAS = "select cast(0 as oid)";
+    private static final int PUBLISHES_SCHEMAS = 15;
+
+    private static final String ASKED = "wanted(oid, published) as (select oid, true from asked)\n";
+
+    /** In a publication of all tables the listed ones are exceptions. */
+    private static final String PUBLISHED_OR_ASKED = """
+            listed(oid) as (select prrelid from pg_publication_rel where prpubid = (select oid from publication)),
+            named(oid) as (
+                select c.oid from pg_class c, publication p
+                where c.relkind in ('r', 'p') and c.oid >= 16384
+                  and case when p.puballtables then not c.relispartition and c.oid not in (select oid from listed)
+                           else c.oid in (select oid from listed) or c.relnamespace in (select oid from schemas) end),
+            covered(oid, by_parent) as (
+                select oid, false from named
+                union
+                select i.inhrelid, true from covered join pg_inherits i on i.inhparent = covered.oid
+                where (select relispartition from pg_class where oid = i.inhrelid)),
+            wanted(oid, published) as (
+                select oid, bool_or(published) from (
+                    select oid, false as published from asked
+                    union all
+                    select t.oid, true from (select oid, bool_or(by_parent) as by_parent from covered group by oid) t, publication p
+                    where (select relpersistence = 'p' and case when p.pubviaroot then not by_parent else relkind = 'r' end
+                           from pg_class where oid = t.oid)) either
+                group by oid)
+            """;
+
+    /** Each alteration gives a row of the catalog a new {@code xmin}, or removes one. */
+    private static final String DIGEST = """
+            select concat(count(*), ':', sum(hashtext(cast(xid as text)))) from (
+                select unnest(array(select xmin from pg_attribute where attrelid = wanted.oid and attnum > 0
+                                    union all select xmin from pg_index where indrelid = wanted.oid)) from wanted
+                union all select xmin from pg_class where relkind in ('r', 'p') and relpersistence = 'p' and oid >= 16384
+                union all select xmin from pg_type where typtype in ('d', 'e') and oid >= 16384
+                union all select xmin from pg_namespace
+                union all select xmin from pg_inherits
+                union all select xmin from pg_enum
+                union all select xmin from pg_publication
+                union all select xmin from pg_publication_rel) altered(xid)
+            """;
+
+    /**
+     * One row for each table, or one without a table. Partitions have the missing values of their root, which count only if they agree.
+     * The text of money depends on the session.
+     */
+    private static final String SHAPES = """
+            select (select cast(pg_current_snapshot() as text)) as snapshot,
+                   (select cast(case when pg_is_in_recovery() then pg_last_wal_replay_lsn() else pg_current_wal_flush_lsn() end as text)) as wal_end,
+                   cast(extract(epoch from statement_timestamp()) * 1000000 as bigint) as micros,
+                   (select cast(oid as bigint) from pg_database where datname = current_database()) as database, shape.*
+            from (select) once left join wanted on true left join lateral (
+                select cast(c.oid as bigint) as oid, wanted.published, c.relreplident, c.relkind = 'p' as partitioned, leaves.files,
+                       (select bytes{nspname} from pg_namespace where oid = c.relnamespace) as schema, bytes{c.relname} as name,
+                       array(select cast(unnest((cast(indkey as int2[]))[0 : indnkeyatts - 1]) as bigint)
+                             from pg_index where indrelid = c.oid and indisprimary) as primary_key,
+                       (select not indimmediate from pg_index where indrelid = c.oid and indisprimary) as is_deferrable,
+                       array(select cast(unnest((cast(indkey as int2[]))[0 : indnkeyatts - 1]) as bigint) from pg_index
+                             where indrelid = c.oid and indimmediate and indisvalid
+                               and (c.relreplident = 'd' and indisprimary or c.relreplident = 'i' and indisreplident)) as identity,
+                       list.numbers is not null as has_list, ancestors.*, attributes.*
+                from pg_class c
+                cross join lateral (
+                    select (select nullif(to_jsonb(r) -> 'prattrs', 'null') from pg_publication_rel r
+                            where r.prrelid = c.oid and r.prpubid = (select oid from publication)
+                              and c.relnamespace not in (select oid from schemas)) as numbers offset 0) list
+                cross join lateral (
+                    with recursive down(oid) as (
+                        select c.oid
+                        union all
+                        select unnest(array(select inhrelid from pg_inherits where inhparent = down.oid)) from down where c.relkind = 'p')
+                    select array_agg(oid) as oids, cast(sum(cast(file as bigint) - cast(oid as bigint)) as bigint) as files
+                    from (select oid, (select relfilenode from pg_class where oid = down.oid) as file from down) leaf
+                    where file <> 0) leaves
+                cross join lateral (
+                    with recursive up(oid, depth) as (
+                        select c.oid, 0
+                        union all
+                        select unnest(array(select inhparent from pg_inherits where inhrelid = up.oid)), depth + 1 from up)
+                    select array_agg(cast(oid as bigint)) as ancestor_oids,
+                           array_agg((select bytes{nspname} from pg_namespace
+                                      where oid = (select relnamespace from pg_class where oid = line.oid))) as ancestor_schemas,
+                           array_agg((select bytes{relname} from pg_class where oid = line.oid)) as ancestor_names
+                    from (select oid from up where depth > 0 group by oid order by min(depth), oid) line) ancestors
+                cross join lateral (
+                    select array_agg(bytes{attname}) as names, array_agg(cast(atttypid as bigint)) as types,
+                           array_agg(cast(atttypmod as bigint)) as modifiers, array_agg(attnotnull) as not_nulls,
+                           array_agg(cast(cast(xmin as text) as bigint)) as xids,
+                           array_agg(case when attisdropped then 'DROPPED'
+                                          when list.numbers @> to_jsonb(attnum) then 'PUBLISHED'
+                                          when list.numbers is not null then 'NOT_LISTED'
+                                          when attgenerated = '' or attgenerated = 's' and (select sends_generated from publication)
+                                          then 'PUBLISHED' else 'GENERATED' end) as presences,
+                           array_agg(case when cardinality(missing) = 0 then 'NULL'
+                                          when cardinality(missing) = 1 and octet_length(missing[1]) <= 1024
+                                               and atttypid not in (cast('money' as regtype), cast('money[]' as regtype))
+                                          then 'VALUE' else 'UNKNOWN' end) as missing_kinds,
+                           array_agg(bytes{coalesce(left(missing[1], 1024), '')}) as missing_values
+                    from (select a.xmin, attnum, attname, atttypid, atttypmod, attnotnull, attisdropped, attgenerated,
+                                 array(select distinct array_to_string(m.attmissingval, '') from pg_attribute m
+                                       where (a.atthasmissing or c.relkind = 'p') and m.attrelid = any (leaves.oids)
+                                         and m.attname = a.attname and m.atthasmissing) as missing
+                          from pg_attribute a where a.attrelid = c.oid and a.attnum > 0 order by a.attnum) ordered) attributes
+                where c.oid = wanted.oid and c.relkind in ('r', 'p') offset 0) shape on true
+            """;
+
+    final String asked;
+    final String publishedOrAsked;
+    final String digest;
+
+    TableShapeSql(int majorVersion) {
+        String publication = PUBLICATION.formatted(majorVersion >= PUBLISHES_SCHEMAS ? SCHEMAS : NO_SCHEMAS);
+        asked = CatalogText.expand(publication + ASKED + SHAPES);
+        publishedOrAsked = CatalogText.expand(publication + PUBLISHED_OR_ASKED + SHAPES);
+        digest = publication + PUBLISHED_OR_ASKED + DIGEST;
+    }
+}

@@ -1,0 +1,39 @@
+package dev.penstock.replicator.versions;
+
+import dev.penstock.storage.json.SchemaRecord;
+import dev.penstock.storage.model.Action;
+import dev.penstock.storage.model.ChangeEvent;
+import dev.penstock.storage.model.EventSubject;
+import dev.penstock.storage.model.SourcePosition;
+import dev.penstock.storage.model.TableChange;
+import dev.penstock.storage.model.TableVersion;
+import java.util.Optional;
+
+/** The step from a table's last version, if it has one, to what it is at some later place. */
+record Migration(Optional<TableVersion> before, TableVersion after) {
+
+    /** Returns whether readers are told. A constraint changes no row, and a new table concerns them only if it replaces another. */
+    boolean needsEvent() {
+        return before.map(was -> TableChange.between(was, after).stream()
+                        .anyMatch(change -> change.kind() != TableChange.Kind.NULLABILITY_CHANGED))
+                .orElse(!after.replaces().isEmpty());
+    }
+
+    boolean needsVersion() {
+        return before.filter(was -> was.origin().catalog() == after.origin().catalog()
+                        && was.origin().attributes().equals(after.origin().attributes())
+                        && was.equals(NextVersion.copy(after, was.number(), after.state(), was.origin())))
+                .isEmpty();
+    }
+
+    ChangeEvent event(SourcePosition at, long commitMicros, int xid) {
+        EventSubject subject =
+                EventSubject.table(after.name().schema(), after.name().table(), after.key());
+        return new ChangeEvent.Builder(at, Action.SCHEMA, subject.withVersion(after.number()))
+                .commitMicros(commitMicros)
+                .xid(xid)
+                .barrier(true)
+                .record(SchemaRecord.of(before, after))
+                .build();
+    }
+}

@@ -1,0 +1,249 @@
+package dev.penstock.replicator.versions;
+
+import dev.penstock.replicator.feed.TableShape;
+import dev.penstock.replicator.feed.TableShape.Attribute;
+import dev.penstock.replicator.pgoutput.Relation;
+import dev.penstock.replicator.versions.ColumnIdentities.Identity;
+import dev.penstock.storage.model.ColumnType;
+import dev.penstock.storage.model.Lsn;
+import dev.penstock.storage.model.TableColumn;
+import dev.penstock.storage.model.TableColumn.OldRows;
+import dev.penstock.storage.model.TableOrigin;
+import dev.penstock.storage.model.TableVersion;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Makes a table's version of a sighting and of its last version. Pure. */
+final class NextVersion {
+
+    /** A table whose enums have more labels together is stored without them, so that its version fits into an entry of the log. */
+    private static final int MAX_LABELS = 20_000;
+
+    private final Sighting seen;
+    private final Optional<TableVersion> last;
+    private final int number;
+    private final long catalog;
+
+    /** The last version, unless the database has been dumped and restored since, which changes oids and attribute numbers. */
+    private final Optional<TableVersion> comparable;
+
+    private final TableOrigin lastOrigin;
+
+    NextVersion(Sighting seen, Optional<TableVersion> last, int number, long catalog) {
+        this.seen = seen;
+        this.last = last;
+        this.number = number;
+        this.catalog = catalog;
+        this.comparable = last.filter(version -> version.origin().catalog() == catalog);
+        this.lastOrigin = comparable.map(TableVersion::origin).orElse(TableOrigin.NONE);
+    }
+
+    static TableVersion dropped(TableVersion last, int number, Lsn lsn, long micros) {
+        TableOrigin was = last.origin();
+        TableOrigin origin = new TableOrigin(
+                lsn,
+                micros,
+                0,
+                was.catalog(),
+                was.oid(),
+                was.attributes(),
+                was.lastAttribute(),
+                was.mayLackColumns(),
+                was.idBase(),
+                was.files(),
+                was.alterations());
+        return copy(last, number, TableVersion.State.DROPPED, origin);
+    }
+
+    static TableVersion copy(TableVersion of, int number, TableVersion.State state, TableOrigin origin) {
+        return new TableVersion(
+                number,
+                of.tableId(),
+                state,
+                of.name(),
+                of.ancestors(),
+                of.columns(),
+                of.key(),
+                of.replicaIdentity(),
+                of.identityColumns(),
+                of.rewrites(),
+                of.replaces(),
+                origin);
+    }
+
+    TableVersion make(int tableId, List<Integer> replaces) {
+        Relation relation = seen.relation();
+        List<TableColumn> before = last.map(TableVersion::columns).orElse(List.of());
+        long idBase =
+                last.isPresent() && comparable.isEmpty() ? ColumnIdentities.newIdBase(number) : lastOrigin.idBase();
+        List<List<Integer>> lastNumbers =
+                comparable.isPresent() ? lastOrigin.attributes() : unknownNumbers(before.size());
+        List<Identity> identities =
+                new ColumnIdentities(before, lastNumbers, relation.columns(), number, idBase).of(numbers());
+        List<TableColumn> columns = columns(identities);
+        Optional<TableShape> settled = seen.shape().filter(shape -> isSettled(shape, columns));
+        boolean rewritten = settled.filter(this::isRewritten).isPresent()
+                || columns.stream().anyMatch(this::hasLostLabel);
+        return new TableVersion(
+                number,
+                tableId,
+                TableVersion.State.LIVE,
+                seen.name(),
+                seen.catalog()
+                        .table(relation.oid())
+                        .map(TableShape::ancestors)
+                        .or(() -> last.map(TableVersion::ancestors))
+                        .orElse(List.of()),
+                columns,
+                seen.key(),
+                TableVersion.ReplicaIdentity.valueOf(relation.identity().name()),
+                relation.columns().stream()
+                        .filter(Relation.Column::identity)
+                        .map(Relation.Column::name)
+                        .toList(),
+                last.map(TableVersion::rewrites).orElse(0) + (rewritten ? 1 : 0),
+                replaces,
+                origin(identities, idBase, settled));
+    }
+
+    private List<List<Integer>> numbers() {
+        TableShape shape = seen.shape().orElse(null);
+        if (shape == null) {
+            return unknownNumbers(seen.relation().columns().size());
+        }
+        return seen.xid() == 0
+                ? shape.publishedAttributes().stream()
+                        .map(attribute -> List.of(attribute.number()))
+                        .toList()
+                : new AttributeMatch(
+                                comparable,
+                                seen.relation(),
+                                seen.xid(),
+                                shape,
+                                seen.catalog().snapshot())
+                        .numbers();
+    }
+
+    private static List<List<Integer>> unknownNumbers(int columns) {
+        return Collections.nCopies(columns, List.of());
+    }
+
+    private List<TableColumn> columns(List<Identity> identities) {
+        List<Relation.Column> announced = seen.relation().columns();
+        long labels = announced.stream()
+                .flatMap(column -> seen.catalog().typeOf(column).stream())
+                .mapToLong(type -> type.labels().size())
+                .sum();
+        List<TableColumn> columns = new ArrayList<>();
+        for (int i = 0; i < announced.size(); i++) {
+            Relation.Column column = announced.get(i);
+            Identity identity = identities.get(i);
+            ColumnType type = type(column, identity);
+            columns.add(new TableColumn(
+                    identity.id(),
+                    column.name(),
+                    labels > MAX_LABELS ? type.withoutLabels() : type,
+                    isNotNull(identity),
+                    identity.mayBe(),
+                    identity.before().map(TableColumn::oldRows).orElseGet(() -> oldRows(column, identity))));
+        }
+        return columns;
+    }
+
+    private ColumnType type(Relation.Column column, Identity identity) {
+        return seen.catalog()
+                .typeOf(column)
+                .or(() -> identity.before().map(TableColumn::type).filter(type -> type.oid() == column.type()))
+                .orElseGet(() -> ColumnType.unknown(column.type(), column.modifier()));
+    }
+
+    private Optional<Attribute> attribute(Identity identity) {
+        return seen.shape()
+                .filter(shape -> identity.numbers().size() == 1
+                        && identity.numbers().get(0) <= shape.attributes().size())
+                .map(shape -> shape.attributes().get(identity.numbers().get(0) - 1))
+                .filter(attribute -> !attribute.isDropped());
+    }
+
+    private boolean isNotNull(Identity identity) {
+        boolean was = identity.before().filter(TableColumn::notNull).isPresent();
+        return attribute(identity)
+                .map(now -> now.notNull() && (was || !seen.mayBeAlteredLater(now)))
+                .orElse(was);
+    }
+
+    /** A rewrite moves the missing value into the rows, so the catalog tells only while the table has the same files. */
+    private OldRows oldRows(Relation.Column column, Identity identity) {
+        boolean hasSameFiles = comparable.isPresent()
+                && seen.shape()
+                        .filter(shape -> shape.files() == lastOrigin.files())
+                        .isPresent();
+        return attribute(identity)
+                .filter(now -> hasSameFiles
+                        && identity.mayBe().isEmpty()
+                        && now.column().type() == column.type()
+                        && isNew(now))
+                .map(Attribute::missing)
+                .orElse(OldRows.UNKNOWN);
+    }
+
+    /** An attribute that enters the publication later has values of its own. */
+    private boolean isNew(Attribute attribute) {
+        return attribute.number() > lastOrigin.lastAttribute() && !lastOrigin.mayLackColumns();
+    }
+
+    /** Returns whether the catalog is not ahead of the sighting, so that a rewrite which it shows belongs before it. */
+    private boolean isSettled(TableShape shape, List<TableColumn> columns) {
+        boolean isAltered =
+                last.filter(version -> !version.columns().equals(columns)).isPresent();
+        return shape.relation().columns().equals(seen.relation().columns())
+                && shape.attributes().stream()
+                        .noneMatch(attribute ->
+                                isAltered ? seen.isAlteredLater(attribute) : seen.mayBeAlteredLater(attribute));
+    }
+
+    /** TRUNCATE, VACUUM FULL and CLUSTER give a table new files too, but alter no attribute. */
+    private boolean isRewritten(TableShape shape) {
+        return comparable.isPresent()
+                && shape.files() != lastOrigin.files()
+                && shape.alterations(lastOrigin.lastAttribute()) != lastOrigin.alterations();
+    }
+
+    /** Renaming a label changes the rows that have it. */
+    private boolean hasLostLabel(TableColumn now) {
+        return now.type().kind() == ColumnType.Kind.ENUM
+                && comparable
+                        .flatMap(version -> version.column(now.id()))
+                        .filter(was -> !Set.copyOf(now.type().labels())
+                                .containsAll(was.type().labels()))
+                        .isPresent();
+    }
+
+    private TableOrigin origin(List<Identity> identities, long idBase, Optional<TableShape> settled) {
+        List<List<Integer>> numbers = identities.stream().map(Identity::numbers).toList();
+        int lastAttribute = numbers.stream()
+                .filter(some -> !some.isEmpty())
+                .mapToInt(some -> some.get(0))
+                .reduce(lastOrigin.lastAttribute(), Math::max);
+        boolean mayLackColumns = seen.shape()
+                .map(shape -> shape.hasColumnList()
+                        || shape.attributes().stream()
+                                .anyMatch(attribute -> attribute.presence() == TableShape.Presence.GENERATED))
+                .orElse(true);
+        return new TableOrigin(
+                seen.lsn(),
+                seen.micros(),
+                seen.xid(),
+                catalog,
+                seen.relation().oid(),
+                numbers,
+                lastAttribute,
+                mayLackColumns || (settled.isEmpty() && lastOrigin.mayLackColumns()),
+                idBase,
+                settled.map(TableShape::files).orElse(lastOrigin.files()),
+                settled.map(shape -> shape.alterations(lastAttribute)).orElse(lastOrigin.alterations()));
+    }
+}

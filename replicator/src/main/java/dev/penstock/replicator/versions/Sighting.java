@@ -1,0 +1,50 @@
+package dev.penstock.replicator.versions;
+
+import dev.penstock.replicator.feed.CatalogView;
+import dev.penstock.replicator.feed.TableShape;
+import dev.penstock.replicator.pgoutput.Relation;
+import dev.penstock.replicator.render.TableRenderer;
+import dev.penstock.storage.model.Lsn;
+import dev.penstock.storage.model.TableName;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A table as the stream or the catalog shows it at one place in the log.
+ *
+ * @param key the columns of its events' key
+ * @param xid the transaction that has a change of this shape; 0 if the shape is the catalog's
+ */
+record Sighting(Relation relation, List<String> key, CatalogView catalog, Lsn lsn, long micros, int xid) {
+
+    static Sighting inCatalog(TableShape table, CatalogView catalog, Lsn lsn) {
+        Relation relation = table.relation();
+        return new Sighting(
+                relation,
+                TableRenderer.keyColumns(
+                        relation, table.key().primaryKey(), table.key().deferrable()),
+                catalog,
+                lsn,
+                catalog.micros(),
+                0);
+    }
+
+    TableName name() {
+        return new TableName(relation.schema(), relation.name());
+    }
+
+    /** Returns nothing if the table is gone, or if the catalog is behind because the commit waits for a standby. */
+    Optional<TableShape> shape() {
+        return catalog.table(relation.oid())
+                .filter(table -> xid == 0 || catalog.snapshot().sees(xid));
+    }
+
+    boolean isAlteredLater(TableShape.Attribute attribute) {
+        return xid != 0 && catalog.snapshot().beganAfter(attribute.alteredBy(), xid);
+    }
+
+    /** The change can be before or after an alteration in its own transaction. */
+    boolean mayBeAlteredLater(TableShape.Attribute attribute) {
+        return attribute.alteredBy() == xid || isAlteredLater(attribute);
+    }
+}

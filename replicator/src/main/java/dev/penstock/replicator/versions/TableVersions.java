@@ -1,0 +1,252 @@
+package dev.penstock.replicator.versions;
+
+import dev.penstock.replicator.feed.CatalogView;
+import dev.penstock.replicator.feed.SourceFault;
+import dev.penstock.replicator.feed.SourceSession;
+import dev.penstock.replicator.feed.TableShape;
+import dev.penstock.replicator.log.BatchAssembler;
+import dev.penstock.replicator.log.ReplicatedLog;
+import dev.penstock.replicator.pgoutput.Relation;
+import dev.penstock.replicator.render.TableRenderer;
+import dev.penstock.storage.model.Lsn;
+import dev.penstock.storage.model.SourcePosition;
+import dev.penstock.storage.model.TableVersion;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** Gives the events of one connection their table versions, and puts new versions and their events into its batches. One thread. */
+public final class TableVersions {
+
+    /** The versions of one view of the catalog that are proposed at a time. The next view brings the others. */
+    private static final int MAX_AT_ONCE = 2_000;
+
+    /** The stream has a commit a moment before the catalog shows it. */
+    private static final long MARKER_SEEN_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    /** What a view of the catalog has to add to the log. */
+    public enum News {
+        NOTHING,
+        VERSIONS,
+        EVENTS
+    }
+
+    /** The transaction of a marker, which has no events of its own. */
+    public record Marker(SourcePosition at, long commitMicros, int xid, Lsn end) {}
+
+    private final ReplicatedLog log;
+    private final SourceSession session;
+    private final BatchAssembler batches;
+    private final KnownTables known;
+
+    /** By oid. They get a version that comes from the catalog without a new announcement. */
+    private final Map<Integer, TableRenderer> renderers = new HashMap<>();
+
+    /** @param systemId of the Postgres cluster */
+    public TableVersions(ReplicatedLog log, SourceSession session, BatchAssembler batches, String systemId) {
+        this.log = log;
+        this.session = session;
+        this.batches = batches;
+        this.known = new KnownTables(systemId, log.tables());
+    }
+
+    public boolean areStored() {
+        return log.featureLevel() >= TableVersion.FEATURE_LEVEL;
+    }
+
+    /** Returns the number of the newest version that was made, which the log may not have yet. */
+    public int lastNumber() {
+        return known.lastNumber();
+    }
+
+    /** Returns the oids of the tables that are not known to be dropped. */
+    public Set<Integer> oids() {
+        return known.oids();
+    }
+
+    // ---- what the stream announces ----
+
+    /** Gives a newly announced table its version, before a change that the log does not have yet. The caller adds that change next. */
+    public void before(TableRenderer table, SourcePosition at, long commitMicros, int xid, long nowNanos)
+            throws SourceFault {
+        if (table.version() == TableVersion.NONE && areStored()) {
+            Relation relation = table.relation();
+            CatalogView view = describe(relation);
+            Sighting seen = new Sighting(relation, table.keyColumns(), view, at.commitLsn(), commitMicros, xid);
+            Migration migration = known.compare(seen);
+            table.setVersion(apply(migration, at, commitMicros, xid, nowNanos).number());
+            renderers.put(relation.oid(), table);
+            seen.shape().flatMap(shape -> preview(shape, view)).ifPresent(this::add);
+            previewRelatives(migration);
+        }
+    }
+
+    private CatalogView describe(Relation relation) throws SourceFault {
+        return session.describe(Set.of(relation.oid()), relation.columns());
+    }
+
+    /** A new partition or copy can have a column under a new name before any row of the older tables has announced that rename. */
+    private void previewRelatives(Migration migration) throws SourceFault {
+        Set<Integer> relatives = migration.needsVersion() ? known.relativesOf(migration.after()) : Set.of();
+        if (!relatives.isEmpty()) {
+            CatalogView view = session.describe(relatives, List.of());
+            tablesOf(view).forEach(table -> preview(table, view).ifPresent(this::add));
+        }
+    }
+
+    /**
+     * Returns the number of the version for rows of a backfill at their marker. Returns nothing if the table has needed a new one: the rows
+     * have to wait until that is stored.
+     */
+    public OptionalInt ofBackfill(Relation relation, List<String> key, Marker marker, long nowNanos)
+            throws SourceFault {
+        if (!areStored()) {
+            return OptionalInt.of(TableVersion.NONE);
+        }
+        session.awaitSeen(marker.xid, MARKER_SEEN_NANOS);
+        Migration migration = known.compare(new Sighting(
+                relation, key, describe(relation), marker.at.commitLsn(), marker.commitMicros, marker.xid));
+        if (!migration.needsVersion()) {
+            return OptionalInt.of(known.keep(migration).number());
+        }
+        apply(migration, Optional.of(marker), nowNanos);
+        batches.closeVersions(nowNanos);
+        return OptionalInt.empty();
+    }
+
+    /** Returns the most that any reader of the slot can have added to the log for this announcement, whenever it asked the catalog. */
+    public News newsOf(TableRenderer table, int xid) throws SourceFault {
+        CatalogView view = describe(table.relation());
+        Sighting announced =
+                new Sighting(table.relation(), table.keyColumns(), view, view.walEnd(), view.micros(), xid);
+        return news(Stream.concat(
+                        Stream.of(announced),
+                        announced.shape().map(shape -> Sighting.inCatalog(shape, view, view.walEnd())).stream())
+                .map(known::compare));
+    }
+
+    // ---- what only the catalog shows ----
+
+    /** Compares a view with the versions. It adds nothing to the log, because the stream may not have reached the view yet. */
+    public News compare(CatalogView view, Set<Integer> asked) {
+        List<Migration> migrations = new ArrayList<>();
+        for (TableShape table : tablesOf(view)) {
+            Migration migration = known.compare(Sighting.inCatalog(table, view, view.walEnd()));
+            if (migration.needsVersion()) {
+                migrations.add(migration);
+            } else {
+                known.keep(migration);
+            }
+        }
+        return known.goneFrom(view, asked).isEmpty() ? news(migrations.stream()) : News.EVENTS;
+    }
+
+    private static News news(Stream<Migration> migrations) {
+        return migrations
+                .filter(Migration::needsVersion)
+                .map(migration -> migration.needsEvent() ? News.EVENTS : News.VERSIONS)
+                .max(Comparator.naturalOrder())
+                .orElse(News.NOTHING);
+    }
+
+    /** Returns whether the view is too old for some table, so that another one is needed. */
+    public boolean isOutdated(CatalogView view, Set<Integer> asked) {
+        return Stream.concat(asked.stream(), view.tables().keySet().stream())
+                .anyMatch(oid -> known.isAheadOf(view, oid));
+    }
+
+    /**
+     * Stores the versions of a view that the stream has passed. A table gives up its name before another one takes it.
+     *
+     * @param marker the place for events. Without it, versions that need an event are left out.
+     */
+    public void store(CatalogView view, Set<Integer> asked, Optional<Marker> marker, long nowNanos) {
+        Lsn lsn = marker.map(place -> place.at.commitLsn()).orElse(view.walEnd());
+        int limit = known.lastNumber() + MAX_AT_ONCE;
+        for (TableVersion gone : known.goneFrom(view, asked)) {
+            if (known.lastNumber() < limit) {
+                apply(
+                        new Migration(
+                                Optional.of(gone),
+                                NextVersion.dropped(gone, known.lastNumber() + 1, lsn, view.micros())),
+                        marker,
+                        nowNanos);
+            }
+        }
+        List<TableShape> left = tablesOf(view);
+        while (!left.isEmpty()) {
+            List<TableShape> waiting = left.stream().filter(known::isNameTaken).toList();
+            boolean isCircle = waiting.size() == left.size();
+            for (TableShape table : left.stream()
+                    .filter(one -> isCircle || !known.isNameTaken(one))
+                    .toList()) {
+                if (known.lastNumber() < limit) {
+                    apply(known.compare(Sighting.inCatalog(table, view, lsn)), marker, nowNanos);
+                }
+            }
+            left = isCircle ? List.of() : waiting;
+        }
+        batches.closeVersions(nowNanos);
+    }
+
+    /** Stores the names of a view at once, wherever the stream is. */
+    public void storePreviews(CatalogView view, long nowNanos) {
+        for (TableShape table : tablesOf(view)) {
+            preview(table, view).ifPresent(this::add);
+            batches.closeVersionsIfMany(nowNanos);
+        }
+        batches.closeVersions(nowNanos);
+    }
+
+    private Optional<TableVersion> preview(TableShape table, CatalogView view) {
+        return known.preview(Sighting.inCatalog(table, view, view.walEnd()));
+    }
+
+    private List<TableShape> tablesOf(CatalogView view) {
+        return view.tables().values().stream()
+                .filter(table -> table.published() && !known.isAheadOf(view, table.oid()))
+                .toList();
+    }
+
+    private void apply(Migration migration, Optional<Marker> marker, long nowNanos) {
+        if (marker.isPresent()) {
+            Marker place = marker.get();
+            apply(migration, place.at, place.commitMicros, place.xid, nowNanos);
+            // Each event ends the transaction, because the next leader would not continue it.
+            batches.endTransaction(place.end, nowNanos);
+        } else if (migration.needsVersion() && !migration.needsEvent()) {
+            add(migration.after());
+        }
+        batches.closeVersionsIfMany(nowNanos);
+    }
+
+    /** Returns the table's version from here on. */
+    private TableVersion apply(Migration migration, SourcePosition at, long commitMicros, int xid, long nowNanos) {
+        if (!migration.needsVersion()) {
+            return known.keep(migration);
+        }
+        add(migration.after());
+        if (migration.needsEvent()) {
+            batches.add(migration.event(at.schemaEventAfter(batches.lastAdded()), commitMicros, xid), nowNanos);
+        }
+        return migration.after();
+    }
+
+    private void add(TableVersion version) {
+        known.add(version);
+        batches.describe(version);
+        TableRenderer renderer = renderers.get(version.origin().oid());
+        if (version.isDropped()) {
+            renderers.remove(version.origin().oid());
+        } else if (renderer != null && !version.isPreview()) {
+            renderer.setVersion(version.number());
+        }
+    }
+}
