@@ -97,17 +97,26 @@ public final class Request {
         return found.stream().findFirst();
     }
 
-    /**
-     * Refuses query parameters that the handler does not know, so that a misspelt one is not ignored in silence. Those of a
-     * presigned request belong to its signature.
-     */
+    /** Refuses query parameters that the handler does not know, so that a misspelt one is not ignored in silence. */
     public void onlyQuery(String... known) {
-        List<String> names = List.of(known);
+        firstQueryBeside(known).ifPresent(name -> {
+            throw HttpFailure.invalid("unknown query parameter '" + HttpFailure.shown(name) + "'; known here: "
+                    + (known.length == 0 ? "none" : String.join(", ", known)));
+        });
+    }
+
+    /** Returns whether the query has a parameter that is none of these. */
+    public boolean hasQueryBeside(String... names) {
+        return firstQueryBeside(names).isPresent();
+    }
+
+    /** The parameters of a presigned request belong to its signature, and do not count. */
+    private Optional<String> firstQueryBeside(String... names) {
         for (PercentCoding.Parameter parameter : PercentCoding.parameters(head.rawQuery())) {
-            if (!names.contains(parameter.name()) && !parameter.name().startsWith("X-Amz-")) {
-                throw HttpFailure.invalid("unknown query parameter '" + HttpFailure.shown(parameter.name())
-                        + "'; known here: " + (names.isEmpty() ? "none" : String.join(", ", names)));
+            if (!List.of(names).contains(parameter.name()) && !parameter.name().startsWith("X-Amz-")) {
+                return Optional.of(parameter.name());
             }
         }
+        return Optional.empty();
     }
 }

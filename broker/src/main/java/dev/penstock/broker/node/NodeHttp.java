@@ -196,7 +196,8 @@ final class NodeHttp implements AutoCloseable {
                 HealthRoutes.metrics(services.metrics::scrape, config.metrics().isPublic(), readers));
         routes.addAll(
                 BackupRoutes.of(services.backups.exports, services.backups::status, services::startOver, readers));
-        routes.add(StatsApi.route(services.sampler.history(), groups, services.ports, readers, Clock.systemUTC()));
+        routes.add(
+                new StatsApi(services.sampler.history(), groups, services.ports, readers, Clock.systemUTC()).route());
         ClusterKeyUses uses = new ClusterKeyUses(
                 services.keyRing.uses(), services.ports, network.peers()::others, network.client(), network.handlers());
         routes.addAll(new KeyApi(services.keys, NodeSettings.keys(config), uses, readers).routes());

@@ -314,7 +314,7 @@ public final class TestNode implements AutoCloseable {
         routes.add(HealthRoutes.metrics(() -> "penstock_up 1\n", false, readers));
         routes.addAll(
                 BackupRoutes.of(exports, Optional::empty, () -> CompletableFuture.completedFuture(false), readers));
-        routes.add(StatsApi.route(sampler.history(), service, stored, readers, groups.clock));
+        routes.add(new StatsApi(sampler.history(), service, stored, readers, groups.clock).route());
         KeyRing ring = new KeyRing(keyLog, masterKey, System::nanoTime);
         routes.addAll(new KeyApi(
                         keys,

@@ -11,7 +11,6 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.TimeUnit;
 
 /**
  * @param max 1 to 1,000
@@ -37,7 +36,7 @@ public record ReceiveRequest(
         long followerIndex) {
 
     /** Longest visibility timeout of a request or a group, as in SQS, and longest delay of a group or a nack. */
-    public static final long MAX_VISIBILITY_MILLIS = TimeUnit.HOURS.toMillis(12);
+    public static final long MAX_VISIBILITY_MILLIS = 12 * 3_600_000L;
 
     /** A transform makes at most 32 KiB more than four times an event. So each of these limits uses half of a response. */
     private static final int MAX_UNRELEASABLE_MESSAGES = 50;

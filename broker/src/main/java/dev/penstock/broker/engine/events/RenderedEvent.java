@@ -3,10 +3,12 @@ package dev.penstock.broker.engine.events;
 import dev.penstock.broker.expressions.transforms.TableRules;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.Lsn;
+import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TableVersion;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One event as served: the JSON object of the contract, and the metadata that protocols return beside it.
@@ -101,5 +103,10 @@ public record RenderedEvent(
     /** The id as the event has it: a ULID. */
     public String ulid() {
         return EventId.text(id);
+    }
+
+    /** Returns {@code schema.table}, or null if the event has no table. */
+    public @Nullable String qualifiedTable() {
+        return table.isEmpty() ? null : TableName.text(schema, table);
     }
 }

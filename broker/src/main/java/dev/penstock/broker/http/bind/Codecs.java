@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.broker.base.config.Sizes;
 import dev.penstock.broker.engine.events.Offsets;
+import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.OffsetInput;
 import java.io.IOException;
 import java.util.OptionalLong;
@@ -59,6 +60,26 @@ public final class Codecs {
             } catch (IllegalArgumentException e) {
                 throw Scalars.expected("a size such as \"20GiB\", or a number of bytes", name);
             }
+        }
+    }
+
+    /** The number of items in a page, as a parameter of a query. */
+    public static final class Limit implements Codec<Integer> {
+
+        private static final int MAX = 1_000;
+
+        @Override
+        public ObjectNode schema(Schemas schemas) {
+            return Schemas.type("integer").put("minimum", 1).put("maximum", MAX);
+        }
+
+        @Override
+        public Integer read(JsonNode json, String name) {
+            int limit = json.asText().matches("[0-9]{1,4}") ? json.asInt() : 0;
+            if (limit < 1 || limit > MAX) {
+                throw HttpFailure.invalid("expected a limit from 1 to " + MAX);
+            }
+            return limit;
         }
     }
 

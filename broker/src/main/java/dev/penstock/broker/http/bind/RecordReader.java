@@ -85,6 +85,12 @@ public final class RecordReader {
             return nodes.numberNode(new BigInteger(text));
         } else if (member.codec().isEmpty() && form.isFlag() && (text.equals("true") || text.equals("false"))) {
             return nodes.booleanNode(text.equals("true"));
+        } else if (member.codec().isEmpty()
+                && !form.words().isEmpty()
+                && !form.words().contains(text)) {
+            String words = String.join(", ", form.words()).replaceFirst(", (?=[^,]*$)", " or ");
+            throw HttpFailure.invalid(
+                    "expected " + words + " for '" + member.name() + "', but got '" + HttpFailure.shown(text) + "'");
         }
         return nodes.textNode(text);
     }

@@ -29,6 +29,12 @@ public final class TransformCodec implements Codec<Transform> {
             Optional<Map<String, List<String>>> mask,
 
             @Safe @Doc("The new name of each column.") Optional<Map<String, Map<String, String>>> rename,
+
+            @Safe
+            @Doc("Whether the context of a transaction is shown, or the names of its members that are.")
+            @As(ShownContext.class)
+            Optional<JsonNode> context,
+
             @Safe Optional<Format> format,
 
             @Doc("An expression that builds the whole message. It excludes `format`.")
@@ -36,6 +42,13 @@ public final class TransformCodec implements Codec<Transform> {
 
             @Safe @Doc("Names that are not published give a warning instead of an error.")
             Optional<Boolean> allowUnknown) {}
+
+    static final class ShownContext implements Codec<JsonNode> {
+        @Override
+        public ObjectNode schema(Schemas schemas) {
+            return Schemas.anyOf(List.of(Schemas.type("boolean"), Schemas.arrayOf(Schemas.type("string"))));
+        }
+    }
 
     @Override
     public ObjectNode schema(Schemas schemas) {

@@ -189,9 +189,15 @@ public final class OpenApi {
                     ? Schemas.type("string").put("format", "binary")
                     : responses.of(outcome.type());
             ObjectNode content = response.withObjectProperty("content").withObjectProperty(outcome.mediaType());
-            content.set(
-                    "schema",
-                    content.get("schema") instanceof ObjectNode other ? Schemas.anyOf(List.of(other, schema)) : schema);
+            if (content.path("schema").get("anyOf") instanceof ArrayNode others) {
+                others.add(schema);
+            } else {
+                content.set(
+                        "schema",
+                        content.get("schema") instanceof ObjectNode other
+                                ? Schemas.anyOf(List.of(other, schema))
+                                : schema);
+            }
         }
     }
 

@@ -62,7 +62,10 @@ final class DeclaredShapes {
             if (member.getValue().has(Schemas.SAFE)) {
                 shape = switch (Safe.Part.valueOf(
                         member.getValue().get(Schemas.SAFE).asText())) {
-                    case ALL -> shape.with(member.getKey(), add(Shape.SCALAR, member.getValue()));
+                    case ALL ->
+                        shape.with(
+                                member.getKey(),
+                                add(shape.safe().getOrDefault(member.getKey(), Shape.SCALAR), member.getValue()));
                     case BEFORE_QUOTE -> shape.withPartOf(member.getKey(), ForeignText::beforeQuote);
                     case KNOWN_WORDS -> shape.withPartOf(member.getKey(), ForeignText::knownWords);
                 };

@@ -67,7 +67,7 @@ public record ResourceSections(
     }
 
     public List<Route> routes(AuditTrail trail) {
-        return ResourceRoutes.of(this::resources, state, formedAtLevel, trail);
+        return new ResourceRoutes(this::resources, state, formedAtLevel, trail).routes();
     }
 
     private ClusterResources resources() {

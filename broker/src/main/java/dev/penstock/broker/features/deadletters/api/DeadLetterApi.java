@@ -1,88 +1,204 @@
 package dev.penstock.broker.features.deadletters.api;
 
+import static dev.penstock.broker.base.ports.ErrorCode.GROUP_CHANGED;
+import static dev.penstock.broker.base.ports.ErrorCode.NOT_FOUND;
+import static dev.penstock.broker.base.ports.ErrorCode.UNKNOWN_GROUP;
+import static dev.penstock.broker.features.deadletters.DeadLetterService.MAX_CHANGED;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.penstock.broker.base.ports.ErrorCode;
 import dev.penstock.broker.base.ports.Refused;
 import dev.penstock.broker.engine.events.Offsets;
+import dev.penstock.broker.engine.events.RenderedEvent;
 import dev.penstock.broker.features.deadletters.DeadLetterService;
-import dev.penstock.broker.features.deadletters.DeadLetterService.Changed;
 import dev.penstock.broker.features.deadletters.DeadLetterService.Listed;
 import dev.penstock.broker.features.deadletters.DeadLetterService.Page;
 import dev.penstock.broker.features.deadletters.DeadLetterService.Query;
 import dev.penstock.broker.features.deadletters.DeadLetterService.Selection;
-import dev.penstock.broker.features.groups.GroupService;
-import dev.penstock.broker.features.groups.api.GroupResponses;
-import dev.penstock.broker.features.groups.api.InspectMessages;
-import dev.penstock.broker.features.groups.api.InspectionResponses;
+import dev.penstock.broker.features.streams.api.Event;
 import dev.penstock.broker.features.streams.api.EventPreview;
 import dev.penstock.broker.features.streams.api.FilterMembers;
-import dev.penstock.broker.features.streams.api.ReadEvents;
-import dev.penstock.broker.features.streams.api.SearchEvents;
 import dev.penstock.broker.http.HttpFailure;
-import dev.penstock.broker.http.JsonMembers;
 import dev.penstock.broker.http.OffsetInput;
-import dev.penstock.broker.http.Request;
-import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.auth.Identity;
 import dev.penstock.broker.http.auth.Scope;
-import dev.penstock.broker.http.route.Exchange;
+import dev.penstock.broker.http.bind.As;
+import dev.penstock.broker.http.bind.Codecs;
+import dev.penstock.broker.http.bind.Default;
+import dev.penstock.broker.http.bind.Doc;
+import dev.penstock.broker.http.bind.Range;
+import dev.penstock.broker.http.bind.Safe;
+import dev.penstock.broker.http.bind.Words;
+import dev.penstock.broker.http.route.Access;
+import dev.penstock.broker.http.route.Api;
 import dev.penstock.broker.http.route.GroupNames;
+import dev.penstock.broker.http.route.GroupNames.GroupPath;
 import dev.penstock.broker.http.route.ReaderPool;
-import dev.penstock.broker.http.route.RouteHandler;
+import dev.penstock.broker.http.route.Reply;
+import dev.penstock.broker.http.route.Route;
+import dev.penstock.broker.http.route.Route.Repeat;
 import dev.penstock.broker.http.route.WebhookGuard;
+import dev.penstock.storage.json.JsonSlice;
+import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.EventFilter;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/**
- * {@code /v1/groups/{group}/dead-letters} and {@code …/redrive}: each call does a bounded part and returns the position
- * for the next one.
- */
-public final class DeadLetterApi {
+/** The routes of dead letters. Each request does a bounded part, and returns the position for the next one. Thread-safe. */
+public record DeadLetterApi(DeadLetterService deadLetters, ReaderPool readers, WebhookGuard guard) {
 
-    private static final int DEFAULT_LISTED = 100;
-    private static final int DEFAULT_CHANGED = 1_000;
+    private static final Api API = new Api("dead letters", "Messages that have failed too often.");
+    private static final String ALL = "/v1/groups/{group}/dead-letters";
+    private static final String ONE = ALL + "/{dead_letter}";
+    private static final String FROM = "The number to start at, such as `next` of the previous response.";
 
-    /** A second's worth. */
-    private static final int MAX_RATE = DeadLetterService.MAX_CHANGED;
+    record ListQuery(
+            @As(GroupNames.OfGroup.class) String group,
+            @Doc(FROM) @As(Codecs.Offset.class) Optional<Long> offset,
+            @Default("100") @As(Codecs.Limit.class) int limit,
+            @Doc("Includes the events.") @Default("false") boolean events,
 
-    private final GroupService groups;
-    private final ReaderPool readers;
-    private final WebhookGuard guard;
+            @Doc(
+                    "Lists only those whose last error, table or row contains this text in any case, with their events. One request reads at most 10,000 dead letters. The scope `view` cannot search.")
+            @Range(min = 1, max = 200)
+            Optional<String> search,
 
-    public DeadLetterApi(GroupService groups, ReaderPool readers, WebhookGuard guard) {
-        this.groups = groups;
-        this.readers = readers;
-        this.guard = guard;
+            @Default("asc") @Words({"asc", "desc"}) String order,
+            @JsonUnwrapped EventPreview preview) {}
+
+    record OnePath(
+            @As(GroupNames.OfGroup.class) String group,
+
+            @Doc("The number of the dead letter.") @As(Codecs.Offset.class)
+            long deadLetter) {}
+
+    record ShowQuery(
+            @JsonUnwrapped OnePath path, @JsonUnwrapped EventPreview preview) {}
+
+    record DropQuery(
+            @As(GroupNames.OfGroup.class) String group,
+
+            @Doc(FROM) @Default("0") @As(Codecs.Offset.class)
+            long offset,
+
+            @Default("1000") @Range(min = 1, max = MAX_CHANGED)
+            int max) {}
+
+    record RedriveDeadLettersRequest(
+            @As(FilterMembers.class) Optional<EventFilter> filter,
+
+            @Doc("Redrives only the dead letters with these numbers.") @Default("") @Range(max = MAX_CHANGED)
+            List<String> deadLetters,
+
+            @Doc(FROM) @Default("0") @As(Codecs.Offset.class)
+            long offset,
+
+            @Default("1000") @Range(min = 1, max = MAX_CHANGED)
+            int max,
+
+            @Doc("Dead letters a second. This request redrives those of one second.") @Range(min = 1, max = MAX_CHANGED)
+            Optional<Integer> rate) {}
+
+    record DeadLetterPage(
+            @Safe List<DeadLetter> deadLetters,
+
+            @Safe @Doc("Where the next request starts, or null at the end.") @As(Codecs.Offset.class) @Nullable
+            Long next) {}
+
+    public record DeadLetter(
+            @Safe @Doc("Its number in the group.") @As(Codecs.Offset.class)
+            long deadLetter,
+
+            @Safe @As(Codecs.Offset.class) long offset,
+            @Safe String id,
+            @Safe @Nullable String table,
+            @Safe Action action,
+            @Safe @Words("dead") String state,
+
+            @Doc("It is `max_deliveries`, `transform_failed`, or `rejected` by a sink.")
+            String reason,
+
+            @Safe @Doc("All deliveries, also those before an earlier redrive.")
+            int deliveryCount,
+
+            @Safe Instant firstDeliveredAt,
+            @Safe Instant lastDeliveredAt,
+            @Safe Instant diedAt,
+
+            @Doc("The last `error` of a nack, or the last failure at a destination.")
+            Optional<String> lastError,
+
+            @As(Event.OrMessage.class) Optional<JsonSlice> event) {}
+
+    record Dropped(
+            int dropped,
+
+            @Doc("Where the next request starts, or null at the end.") @As(Codecs.Offset.class) @Nullable
+            Long next) {}
+
+    public List<Route> routes() {
+        return List.of(
+                API.get(ALL, Access.group().orView())
+                        .named("listDeadLetters", "List the dead letters of a group, sorted by number.")
+                        .parameters(ListQuery.class)
+                        .returns(200, DeadLetterPage.class, "A page, which may be short without being the last.")
+                        .fails(UNKNOWN_GROUP)
+                        .handle(call -> list(call.exchange().identity(), call.parameters()))
+                        .around(guard::aroundListing)
+                        .onLeader(Repeat.SAFE),
+                API.get(ONE, Access.group().orView())
+                        .named("showDeadLetter", "Get a dead letter with its event.")
+                        .parameters(ShowQuery.class)
+                        .returns(200, DeadLetter.class, "The dead letter.")
+                        .fails(UNKNOWN_GROUP, NOT_FOUND)
+                        .handle(call -> readers.readEvents(() -> show(call.parameters())))
+                        .around(guard::aroundListing)
+                        .onLeader(Repeat.SAFE),
+                API.delete(ALL, Access.admin())
+                        .named("dropDeadLetters", "Delete dead letters, a limited number in each request.")
+                        .parameters(DropQuery.class)
+                        .returns(200, Dropped.class, "How many were deleted, and where to continue.")
+                        .fails(UNKNOWN_GROUP, GROUP_CHANGED)
+                        .handle(call -> drop(call.parameters(), List.of()))
+                        .onLeader(Repeat.NEVER),
+                API.delete(ONE, Access.admin())
+                        .named("dropDeadLetter", "Delete a dead letter.")
+                        .parameters(OnePath.class)
+                        .returns(200, Dropped.class, "The count is 0 if it was not stored any more.")
+                        .fails(UNKNOWN_GROUP, GROUP_CHANGED)
+                        .handle(call -> drop(call.parameters()))
+                        .onLeader(Repeat.SAFE),
+                API.post("/v1/groups/{group}/redrive", Access.admin())
+                        .named("redriveDeadLetters", "Deliver dead letters again, a limited number in each request.")
+                        .parameters(GroupPath.class)
+                        .body(RedriveDeadLettersRequest.class)
+                        .returns(200, Redriven.class, "How many were redriven, and where to continue.")
+                        .fails(UNKNOWN_GROUP, GROUP_CHANGED)
+                        .handle(call -> redrive(call.parameters().group(), call.body()))
+                        .onLeader(Repeat.NEVER));
     }
 
-    public RouteHandler list() {
-        return exchange -> {
-            Request request = exchange.request();
-            request.onlyQuery("offset", "limit", "events", "order", "preview", "search");
-            Optional<DeadLetterSearch> search = request.query("search").map(text -> search(exchange, text));
-            boolean newestFirst = SearchEvents.isNewestFirst(request);
-            EventPreview preview = EventPreview.of(request);
-            Query query = new Query(
-                    GroupNames.ofGroup(exchange),
-                    request.query("offset").map(OffsetInput::parse).orElse(newestFirst ? Long.MAX_VALUE : 0),
-                    request.query("limit").map(ReadEvents::limit).orElse(DEFAULT_LISTED),
-                    request.query("events").map(InspectMessages::flag).orElse(false) || search.isPresent(),
-                    newestFirst);
-            return readers.readEvents(() -> InspectionResponses.deadLetters(
-                    search.isPresent()
-                            ? groups.deadLetters().search(query, search.get()::matches)
-                            : groups.deadLetters().list(query),
-                    "dead_letters",
-                    preview));
-        };
+    private CompletableFuture<Reply<DeadLetterPage>> list(Identity identity, ListQuery wanted) {
+        Optional<DeadLetterSearch> search = wanted.search().map(text -> search(identity, wanted.group(), text));
+        boolean newestFirst = wanted.order().equals("desc");
+        long from = wanted.offset().orElse(newestFirst ? Long.MAX_VALUE : 0);
+        Query query =
+                new Query(wanted.group(), from, wanted.limit(), wanted.events() || search.isPresent(), newestFirst);
+        return readers.readEvents(() -> {
+            Page page = search.isPresent() ? deadLetters.search(query, search.get()::matches) : deadLetters.list(query);
+            List<DeadLetter> found = page.deadLetters().stream()
+                    .map(listed -> shown(listed, wanted.preview()))
+                    .toList();
+            return Reply.ok(new DeadLetterPage(found, Codecs.Offset.orNull(page.next())))
+                    .withLogIndex(page.logIndex());
+        });
     }
 
     /** The scope view lists dead letters without their contents, which the results of searches would reveal. */
-    private DeadLetterSearch search(Exchange exchange, String text) {
-        String group = GroupNames.ofGroup(exchange);
-        Identity identity = exchange.identity();
+    private DeadLetterSearch search(Identity identity, String group, String text) {
         guard.check(identity, group);
         if (!identity.may(Scope.CONSUME, group)) {
             throw new HttpFailure(
@@ -93,17 +209,9 @@ public final class DeadLetterApi {
         return new DeadLetterSearch(text);
     }
 
-    public RouteHandler show() {
-        return exchange -> {
-            exchange.request().onlyQuery("preview");
-            EventPreview preview = EventPreview.of(exchange.request());
-            long number = number(exchange);
-            Query query = new Query(GroupNames.ofGroup(exchange), number, 1, true);
-            return readers.readEvents(() -> one(groups.deadLetters().list(query), number, preview));
-        };
-    }
-
-    private static Response one(Page page, long number, EventPreview preview) {
+    private Reply<DeadLetter> show(ShowQuery query) {
+        long number = query.path().deadLetter();
+        Page page = deadLetters.list(new Query(query.path().group(), number, 1, true));
         Listed found = page.deadLetters().stream()
                 .filter(listed -> listed.deadLetter().number() == number)
                 .findFirst()
@@ -112,88 +220,47 @@ public final class DeadLetterApi {
                                 "there is no dead letter " + Offsets.format(number)
                                         + " in this group: it was put back, dropped, or never there")
                         .withLogIndex(page.logIndex()));
-        return InspectionResponses.deadLetter(found, page.logIndex(), preview);
+        return Reply.ok(shown(found, query.preview())).withLogIndex(page.logIndex());
     }
 
-    private static long number(Exchange exchange) {
-        return OffsetInput.parse(exchange.parameter("dead_letter"));
+    public static DeadLetter shown(Listed listed, EventPreview preview) {
+        var stored = listed.deadLetter();
+        RenderedEvent event = listed.event();
+        return new DeadLetter(
+                stored.number(),
+                event.offset(),
+                event.ulid(),
+                event.qualifiedTable(),
+                event.action(),
+                "dead",
+                stored.reason(),
+                stored.deliveries(),
+                Instant.ofEpochMilli(stored.firstDeliveredWallMillis()),
+                Instant.ofEpochMilli(stored.lastDeliveredWallMillis()),
+                Instant.ofEpochMilli(stored.deadLetteredWallMillis()),
+                listed.lastError(),
+                preview.ifRendered(event));
     }
 
-    public RouteHandler redrive() {
-        return exchange -> {
-            exchange.request().onlyQuery();
-            String group = GroupNames.ofGroup(exchange);
-            JsonMembers members = JsonMembers.ofBody(exchange.request());
-            EventFilter filter = FilterMembers.of(members);
-            List<Long> numbers = members.texts("dead_letters", DeadLetterService.MAX_CHANGED).stream()
-                    .map(OffsetInput::parse)
-                    .toList();
-            long from = members.offset("offset").orElse(0);
-            long max = members.integer("max", 1, DeadLetterService.MAX_CHANGED).orElse(DEFAULT_CHANGED);
-            OptionalLong rate = members.integer("rate", 1, MAX_RATE);
-            members.end();
-            Selection selection = new Selection(group, filter, numbers, from, (int) Math.min(max, rate.orElse(max)));
-            return groups.deadLetters().redrive(selection).thenApply(changed -> redriven(changed, rate.isPresent()));
-        };
+    private CompletableFuture<Reply<Redriven>> redrive(String group, RedriveDeadLettersRequest request) {
+        Selection selection = new Selection(
+                group,
+                request.filter().orElse(EventFilter.ALL),
+                request.deadLetters().stream().map(OffsetInput::parse).toList(),
+                request.offset(),
+                Math.min(request.max(), request.rate().orElse(MAX_CHANGED)));
+        boolean paced = request.rate().isPresent();
+        return deadLetters.redrive(selection).thenApply(changed -> Redriven.reply(changed, paced));
     }
 
-    public static Response redriven(Changed changed, boolean paced) {
-        return GroupResponses.json(200, changed.logIndex(), out -> {
-            out.writeStartObject();
-            out.writeNumberField("redriven", changed.changed());
-            out.writeNumberField("looked_at", changed.looked());
-            out.writeStringField("next", next(changed));
-            if (paced && changed.next().isPresent()) {
-                out.writeStringField("again_in", "1s");
-            }
-            out.writeEndObject();
-        });
+    private CompletableFuture<Reply<Dropped>> drop(OnePath one) {
+        return drop(new DropQuery(one.group(), one.deadLetter(), 1), List.of(one.deadLetter()));
     }
 
-    public RouteHandler purge() {
-        return exchange -> {
-            Request request = exchange.request();
-            request.onlyQuery("offset", "max");
-            Selection selection = new Selection(
-                    GroupNames.ofGroup(exchange),
-                    EventFilter.ALL,
-                    List.of(),
-                    request.query("offset").map(OffsetInput::parse).orElse(0L),
-                    request.query("max").map(DeadLetterApi::max).orElse(DEFAULT_CHANGED));
-            return groups.deadLetters().drop(selection).thenApply(DeadLetterApi::dropped);
-        };
-    }
-
-    private static int max(String text) {
-        int bound = DeadLetterService.MAX_CHANGED;
-        if (!text.matches("\\d{1,5}") || Integer.parseInt(text) < 1 || Integer.parseInt(text) > bound) {
-            throw HttpFailure.invalid("expected a whole number from 1 to " + bound + " for 'max', but got '"
-                    + HttpFailure.shown(text) + "'");
-        }
-        return Integer.parseInt(text);
-    }
-
-    /** One that is not there any more is dropped already. */
-    public RouteHandler drop() {
-        return exchange -> {
-            exchange.request().onlyQuery();
-            long number = number(exchange);
-            Selection selection =
-                    new Selection(GroupNames.ofGroup(exchange), EventFilter.ALL, List.of(number), number, 1);
-            return groups.deadLetters().drop(selection).thenApply(DeadLetterApi::dropped);
-        };
-    }
-
-    private static Response dropped(Changed changed) {
-        return GroupResponses.json(200, changed.logIndex(), out -> {
-            out.writeStartObject();
-            out.writeNumberField("dropped", changed.changed());
-            out.writeStringField("next", next(changed));
-            out.writeEndObject();
-        });
-    }
-
-    private static @Nullable String next(Changed changed) {
-        return changed.next().isPresent() ? Offsets.format(changed.next().getAsLong()) : null;
+    private CompletableFuture<Reply<Dropped>> drop(DropQuery query, List<Long> numbers) {
+        return deadLetters
+                .drop(new Selection(query.group(), EventFilter.ALL, numbers, query.offset(), query.max()))
+                .thenApply(changed -> Reply.ok(new Dropped(changed.changed(), Codecs.Offset.orNull(changed.next())))
+                        .withLogIndex(changed.logIndex()));
     }
 }

@@ -2,7 +2,6 @@ package dev.penstock.broker.features.deadletters.api;
 
 import dev.penstock.broker.engine.events.RenderedEvent;
 import dev.penstock.broker.features.deadletters.DeadLetterService.Listed;
-import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.storage.json.JsonSlice;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
@@ -13,18 +12,13 @@ import java.util.Locale;
  */
 final class DeadLetterSearch {
 
-    private static final int MAX_CHARACTERS = 200;
-
     private final String wanted;
 
     /** As it stands within a string of JSON. */
     private final String escaped;
 
     DeadLetterSearch(String text) {
-        if (text.isEmpty() || text.length() > MAX_CHARACTERS) {
-            throw HttpFailure.invalid(
-                    "expected 1 to " + MAX_CHARACTERS + " characters for 'search', but got " + text.length());
-        }
+
         wanted = text.toLowerCase(Locale.ROOT);
         escaped = wanted.replace("\\", "\\\\").replace("\"", "\\\"");
     }

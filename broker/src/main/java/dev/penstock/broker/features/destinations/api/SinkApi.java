@@ -25,9 +25,9 @@ import dev.penstock.broker.features.destinations.webhook.SigningSecret;
 import dev.penstock.broker.features.groups.GroupDescription;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.features.groups.GroupWriter;
-import dev.penstock.broker.features.groups.api.CreateGroup;
 import dev.penstock.broker.features.groups.api.FreshPublication;
 import dev.penstock.broker.features.groups.api.GroupBackfill;
+import dev.penstock.broker.features.groups.api.GroupMembers;
 import dev.penstock.broker.features.groups.api.RetryNow;
 import dev.penstock.broker.features.sources.BackfillRecipients;
 import dev.penstock.broker.features.sources.BackfillService;
@@ -199,7 +199,7 @@ public record SinkApi(
     CompletableFuture<Response> create(Prefix<?> at, ObjectNode body) {
         SinkRequests.Creation request = requests().creation(body, Optional.empty());
         SinkService.Wanted sink = request.sink();
-        CreateGroup.checkDeadLetterGroup(groups, sink.name(), sink.group().deadLetterGroup());
+        GroupMembers.checkDeadLetterGroup(groups, sink.name(), sink.group().deadLetterGroup());
         GroupBackfill.Wanted wanted = request.group().wantedBackfill();
         if (wanted == GroupBackfill.Wanted.NONE) {
             return service.create(sink, request.group().start())
@@ -251,7 +251,7 @@ public record SinkApi(
         SinkService.Change change = requests().change(body, sink);
         change.group()
                 .deadLetterGroup()
-                .ifPresent(target -> CreateGroup.checkDeadLetterGroup(groups, sink.name(), target));
+                .ifPresent(target -> GroupMembers.checkDeadLetterGroup(groups, sink.name(), target));
         return service.update(sink.name(), change).thenCompose(index -> respond(at, sink.name(), index));
     }
 

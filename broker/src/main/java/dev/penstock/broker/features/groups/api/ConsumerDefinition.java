@@ -9,8 +9,9 @@ import dev.penstock.broker.engine.resources.ResourceDefinition;
 import dev.penstock.broker.engine.settings.Setting;
 import dev.penstock.broker.engine.settings.ValueType;
 import dev.penstock.broker.features.streams.api.FilterMembers;
+import dev.penstock.broker.features.streams.api.KeyColumnsMember;
 import dev.penstock.broker.features.streams.api.StartPositions;
-import dev.penstock.broker.http.JsonMembers;
+import dev.penstock.broker.http.bind.RecordReader;
 import dev.penstock.broker.http.route.GroupNames;
 import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupName;
@@ -43,8 +44,10 @@ public record ConsumerDefinition(List<Setting<?>> members) implements ResourceDe
                             "key_columns",
                             Member.json(
                                     "type: object, additionalProperties: { type: array, items: { type: string } }",
-                                    (value, name) ->
-                                            keyColumns(CreateGroup.keyColumns(JsonMembers.of(name, value), Set.of()))),
+                                    (value, name) -> keyColumns(RecordReader.readPart(
+                                                    KeyColumnsMember.class,
+                                                    Member.object().set(name, value))
+                                            .stored(Set.of()))),
                             "The columns that replace the key of a table's rows in the order.")
                     .byDefault(Member.object()),
             Member.of(
@@ -92,7 +95,7 @@ public record ConsumerDefinition(List<Setting<?>> members) implements ResourceDe
     }
 
     private static JsonNode readFilter(JsonNode value, String name) {
-        EventFilter filter = FilterMembers.of(JsonMembers.of(name, value));
+        EventFilter filter = new FilterMembers().read(value, name);
         GroupFilter.compile(filter);
         return filter(filter);
     }

@@ -20,10 +20,8 @@ import dev.penstock.broker.expressions.transforms.Transform;
 import dev.penstock.broker.features.sources.BackfillService;
 import dev.penstock.broker.features.sources.api.SourceResources;
 import dev.penstock.broker.features.sources.warnings.Warning;
-import dev.penstock.broker.features.streams.api.FilterMembers;
-import dev.penstock.broker.features.streams.api.StartPositions;
 import dev.penstock.broker.features.streams.api.TransformMembers;
-import dev.penstock.broker.http.JsonMembers;
+import dev.penstock.broker.http.bind.RecordReader;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupChange;
@@ -93,7 +91,12 @@ public record ConsumerResources(
     }
 
     public GroupConfig config(Resource group) {
-        return CreateGroup.config(JsonMembers.of(group.members()), values.codec(), group.name());
+        return declared(group)
+                .config(
+                        SettingValues.read(GroupSettings.ALL, group.members()),
+                        values.codec(),
+                        group.name(),
+                        Optional.empty());
     }
 
     /** Returns the change of the filter and of the settings that every group has. */
@@ -106,7 +109,7 @@ public record ConsumerResources(
         SettingValues given = SettingValues.read(GroupSettings.ALL, update.patch());
         GroupChange.Builder change = GroupSettings.releasedChange(given);
         if (update.sets("filter")) {
-            change.filter(FilterMembers.of(JsonMembers.of(group.members())));
+            declared(group).filter().ifPresent(change::filter);
         }
         own.accept(change);
         return change.build()
@@ -182,7 +185,7 @@ public record ConsumerResources(
             Function<StartPosition, CompletableFuture<?>> create) {
         Resource group = change.resource();
         String stream = group.text("stream");
-        GroupBackfill.Wanted backfill = backfill(group);
+        GroupBackfill.Wanted backfill = declared(group).wantedBackfill();
         boolean copiesRows = backfill != GroupBackfill.Wanted.NONE;
         sources.await(
                 stream,
@@ -196,7 +199,7 @@ public record ConsumerResources(
                         backfills, stream, config.filter(), group.kind().word())
                 : List.of();
         change.before().ifPresent(run.delete());
-        create.apply(start(group)).join();
+        create.apply(declared(group).start()).join();
         if (copiesRows) {
             startBackfill(new GroupBackfill(
                     backfills, group.name(), stream, tables, backfill == GroupBackfill.Wanted.EXCLUSIVE));
@@ -216,14 +219,8 @@ public record ConsumerResources(
         }
     }
 
-    private static StartPosition start(Resource group) {
-        return group.members().has("start")
-                ? StartPositions.parse(group.members().path("start"), "start")
-                : new StartPosition.Latest();
-    }
-
-    private static GroupBackfill.Wanted backfill(Resource group) {
-        return GroupBackfill.Wanted.read(JsonMembers.of(group.members()));
+    private static NewConsumer declared(Resource group) {
+        return RecordReader.readPart(NewConsumer.class, group.members());
     }
 
     /** Refuses a new transform that names a table or a column wrongly, because a misspelt mask would hide nothing. */
@@ -256,7 +253,7 @@ public record ConsumerResources(
     }
 
     private void checkStart(Resource group, EventFilter filter, Checks checks) {
-        if (start(group) instanceof StartPosition.AtOffset at) {
+        if (declared(group).start() instanceof StartPosition.AtOffset at) {
             Optional<StreamState> stream = inView(view -> view.stream(group.text("stream")));
             long earliest = stream.map(of -> of.shown(of.earliest())).orElse(0L);
             long end = stream.map(of -> of.shown(of.end())).orElse(0L);
@@ -270,7 +267,7 @@ public record ConsumerResources(
                     "the offset is of a history that a restore has abandoned");
         }
         checks.require(
-                backfill(group) == GroupBackfill.Wanted.NONE
+                declared(group).wantedBackfill() == GroupBackfill.Wanted.NONE
                         || filter.actions().isEmpty()
                         || filter.actions().contains("read"),
                 "filter.actions",

@@ -7,10 +7,10 @@ import dev.penstock.broker.features.groups.GroupDelivery;
 import dev.penstock.broker.features.groups.GroupDescription;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.features.sources.FilterCheck;
-import dev.penstock.broker.features.streams.api.FilterMembers;
+import dev.penstock.broker.features.streams.api.StreamSelection;
 import dev.penstock.broker.features.streams.api.TransformMembers;
 import dev.penstock.broker.http.HttpFailure;
-import dev.penstock.broker.http.JsonMembers;
+import dev.penstock.broker.http.bind.RecordReader;
 import dev.penstock.broker.http.route.GroupNames;
 import dev.penstock.broker.http.route.ReaderPool;
 import dev.penstock.broker.http.route.RouteHandler;
@@ -32,23 +32,13 @@ public record FreshPublication(FilterCheck check, DefaultStream defaultStream) {
 
     /** @param groups by name. A request that repeats a group's transform is not refused after its tables have changed */
     public RouteHandler before(RouteHandler handler, Function<String, Optional<GroupState>> groups) {
-        return exchange -> {
-            JsonMembers members = JsonMembers.ofBody(exchange.request());
-            Transform transform = TransformMembers.of(members);
-            if (!members.has("filter") && !members.has("key_columns") && transform.isNone()) {
-                return handler.handle(exchange);
-            }
-            String stream = members.text("stream").orElseGet(defaultStream::required);
-            return check.refresh(stream)
-                    .thenComposeAsync(
-                            refreshed -> {
-                                if (isNew(transform, members.text("name").flatMap(groups))) {
-                                    TransformMembers.requireNames(check, transform, FilterMembers.of(members), stream);
-                                }
-                                return handler.handle(exchange);
-                            },
-                            exchange.executor());
-        };
+        return StreamSelection.checkedBefore(
+                handler,
+                check,
+                defaultStream,
+                (body, transform) -> !isNew(
+                        transform,
+                        Optional.ofNullable(body.path("name").textValue()).flatMap(groups)));
     }
 
     /**
@@ -58,8 +48,9 @@ public record FreshPublication(FilterCheck check, DefaultStream defaultStream) {
     public RouteHandler beforeChange(String parameter, GroupService groups, ReaderPool readers, RouteHandler handler) {
         return exchange -> {
             String name = GroupNames.checkedGroup(exchange.parameter(parameter));
-            JsonMembers members = JsonMembers.ofBody(exchange.request());
-            Transform transform = TransformMembers.of(members);
+            StreamSelection wanted = RecordReader.readPart(
+                    StreamSelection.class, exchange.request().json());
+            Transform transform = wanted.shown();
             if (transform.isNone() || !isNew(transform, groups.state(name))) {
                 return handler.handle(exchange);
             }
@@ -67,9 +58,8 @@ public record FreshPublication(FilterCheck check, DefaultStream defaultStream) {
                     .thenCompose(found -> check.refresh(found.stream()).thenApply(refreshed -> found))
                     .thenComposeAsync(
                             found -> {
-                                EventFilter filter = members.any("filter").isPresent()
-                                        ? FilterMembers.of(members)
-                                        : found.group().config().filter();
+                                EventFilter filter = wanted.filter()
+                                        .orElse(found.group().config().filter());
                                 TransformMembers.requireNames(check, transform, filter, found.stream());
                                 return handler.handle(exchange);
                             },

@@ -6,7 +6,6 @@ import dev.penstock.broker.features.sources.BackfillRecipients;
 import dev.penstock.broker.features.sources.BackfillService;
 import dev.penstock.broker.features.streams.api.FilterMembers;
 import dev.penstock.broker.http.HttpFailure;
-import dev.penstock.broker.http.JsonMembers;
 import dev.penstock.broker.http.route.ReaderPool;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.EventFilter;
@@ -28,15 +27,7 @@ public record GroupBackfill(
     public enum Wanted {
         NONE,
         SHARED,
-        EXCLUSIVE;
-
-        public static Wanted read(JsonMembers members) {
-            boolean shared = members.flag("backfill", false);
-            if (members.flag("exclusive_backfill", false)) {
-                return EXCLUSIVE;
-            }
-            return shared ? SHARED : NONE;
-        }
+        EXCLUSIVE
     }
 
     /** Returns the other groups and webhooks that get the rows. Refuses a backfill that the cluster cannot make. */

@@ -1,7 +1,7 @@
 package dev.penstock.broker.features.groups.api;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.penstock.broker.http.HttpFailure;
-import dev.penstock.broker.http.JsonMembers;
 import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
@@ -30,9 +30,9 @@ final class PulseGroup {
     private PulseGroup() {}
 
     /** Returns the configuration with the defaults of a group that the client creates, or refuses the request. */
-    static GroupConfig config(GroupConfig given, JsonMembers members) {
+    static GroupConfig config(GroupConfig given, JsonNode body) {
         for (String member : WITHOUT_EFFECT) {
-            if (members.any(member).isPresent()) {
+            if (body.hasNonNull(member)) {
                 throw HttpFailure.invalid(
                         "expected no '" + member + "', because it has no effect on a stream of Prisma Pulse");
             }
@@ -45,7 +45,7 @@ final class PulseGroup {
         List<String> actions = filter.actions().isEmpty() ? ACTIONS : filter.actions();
         return new GroupChange.Builder()
                 .filter(new EventFilter(List.of(onlyTable(filter.tables()).exactText()), actions, filter.where()))
-                .hold(given.hold() || members.any("retention").isEmpty())
+                .hold(given.hold() || !body.hasNonNull("retention"))
                 .build()
                 .applyTo(given);
     }

@@ -1,8 +1,10 @@
 package dev.penstock.broker.features.groups.api;
 
-import com.fasterxml.jackson.core.JsonGenerator;
+import static dev.penstock.broker.base.ports.ErrorCode.UNKNOWN_GROUP;
+import static dev.penstock.broker.base.ports.ErrorCode.UPGRADE_UNFINISHED;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.penstock.broker.base.ports.AppliedState;
-import dev.penstock.broker.base.ports.ErrorCode;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.features.groups.stats.History;
 import dev.penstock.broker.features.groups.stats.History.Slot;
@@ -10,35 +12,36 @@ import dev.penstock.broker.features.groups.stats.Sample;
 import dev.penstock.broker.features.groups.stats.Sample.Figures;
 import dev.penstock.broker.features.groups.stats.Step;
 import dev.penstock.broker.features.groups.stats.TableEvents;
-import dev.penstock.broker.http.Durations;
 import dev.penstock.broker.http.HttpFailure;
-import dev.penstock.broker.http.Json;
-import dev.penstock.broker.http.Response;
+import dev.penstock.broker.http.bind.As;
+import dev.penstock.broker.http.bind.Default;
+import dev.penstock.broker.http.bind.Doc;
+import dev.penstock.broker.http.bind.Safe;
 import dev.penstock.broker.http.route.Access;
-import dev.penstock.broker.http.route.Exchange;
+import dev.penstock.broker.http.route.Api;
 import dev.penstock.broker.http.route.GroupNames;
-import dev.penstock.broker.http.route.ProblemForm;
 import dev.penstock.broker.http.route.ReaderPool;
+import dev.penstock.broker.http.route.Reply;
 import dev.penstock.broker.http.route.Route;
-import dev.penstock.broker.http.route.RouteHandler;
 import dev.penstock.storage.model.GroupState;
-import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
+import org.jspecify.annotations.Nullable;
 
-/** {@code GET /v1/stats}. Each node responds from its own copy of the history. Thread-safe. */
-public final class StatsApi implements RouteHandler {
+/** The route of the statistics. Each node responds from its own copy of the history. Thread-safe. */
+public record StatsApi(History history, GroupService groups, AppliedState state, ReaderPool readers, Clock clock) {
 
     /** Below this level the other nodes get no samples from the leader. */
     private static final int FEATURE_LEVEL = 5;
@@ -58,83 +61,98 @@ public final class StatsApi implements RouteHandler {
             Map.entry("latency_p50_seconds", Figures::latencyP50Seconds),
             Map.entry("latency_p99_seconds", Figures::latencyP99Seconds));
 
-    private final History history;
-    private final GroupService groups;
-    private final AppliedState state;
-    private final ReaderPool readers;
-    private final Clock clock;
+    record StatsQuery(
+            @Doc("From `1m` to `1h`. A step has 5 seconds up to `10m`, and else 30.") @Default("10m")
+            Duration range,
 
-    private StatsApi(History history, GroupService groups, AppliedState state, ReaderPool readers, Clock clock) {
-        this.history = history;
-        this.groups = groups;
-        this.state = state;
-        this.readers = readers;
-        this.clock = clock;
+            @Doc("Returns the series of this group, without `events`, `sources`, `tables` and `groups`.")
+            @As(GroupNames.OfGroup.class)
+            Optional<String> group) {}
+
+    @Doc("Each series has a value for each of `times`, which is null if it is unknown.")
+    record Stats(
+            @Safe int stepSeconds,
+
+            @Safe @Doc("The end of each step, in seconds since 1970.")
+            List<Long> times,
+
+            @Safe List<SamplingLeader> leaders,
+
+            @Safe
+            @Doc(
+                    "`events`, `delivered`, `acknowledged`, `redelivered` and `dead` per second; `backlog`, `in_flight` and `oldest_unsettled_seconds`; `latency_p50_seconds` and `latency_p99_seconds` from commit to acknowledgement.")
+            Map<String, List<@Nullable BigDecimal>> series,
+
+            @JsonUnwrapped Optional<OfCluster> cluster) {}
+
+    record OfCluster(
+            @Safe List<SourceSeries> sources,
+
+            @Safe @Doc("The 100 busiest tables, with their mean rate.")
+            List<TableRate> tables,
+
+            @Safe @Doc("The number of groups.") @Nullable Integer groups) {}
+
+    record SamplingLeader(
+            @Safe String node, @Safe long term, @Safe Instant since) {}
+
+    record SourceSeries(
+            @Safe String name,
+            @Safe List<@Nullable BigDecimal> events,
+            @Safe List<@Nullable BigDecimal> lagBytes,
+            @Safe List<@Nullable BigDecimal> retainedWalBytes) {}
+
+    record TableRate(
+            @Safe String stream, @Safe String table, @Safe BigDecimal eventsPerSecond) {}
+
+    public Route route() {
+        return Api.NODE
+                .get("/v1/stats", Access.monitor())
+                .named("stats", "Get rates, backlogs and latencies, with up to an hour of history.")
+                .parameters(StatsQuery.class)
+                .returns(200, Stats.class, "The history, oldest first.")
+                .fails(UNKNOWN_GROUP, UPGRADE_UNFINISHED)
+                .handle(call -> readers.read(() -> Reply.ok(read(call.parameters()))));
     }
 
-    public static Route route(
-            History history, GroupService groups, AppliedState state, ReaderPool readers, Clock clock) {
-        return Route.of(
-                "GET",
-                "/v1/stats",
-                Access.monitor(),
-                new ProblemForm(),
-                new StatsApi(history, groups, state, readers, clock));
-    }
-
-    @Override
-    public CompletableFuture<Response> handle(Exchange exchange) {
-        exchange.request().onlyQuery("range", "group");
-        long range = Durations.parseMillis(exchange.request().query("range").orElse("10m"), "'range'") / 1_000;
+    private Stats read(StatsQuery query) {
+        long range = query.range().toSeconds();
         if (range < MIN_RANGE_SECONDS || range > MAX_RANGE_SECONDS) {
             throw HttpFailure.invalid("expected 1m to 1h for 'range'");
         }
-        Optional<String> group = exchange.request().query("group").map(GroupNames::checkedGroup);
-        return readers.read(() -> {
-            if (!state.hasFeatureLevel(FEATURE_LEVEL)) {
-                throw new HttpFailure(
-                        ErrorCode.UPGRADE_UNFINISHED,
-                        "statistics are available when the upgrade of the cluster is finished");
-            }
-            Step step = Step.forRange(range);
-            List<Slot> slots = history.range(step, range, clock.instant().getEpochSecond());
-            Optional<GroupState> ofGroup = group.map(this::watched);
-            return Response.of(200, Response.JSON, Json.bytes(out -> write(out, step, slots, ofGroup)));
-        });
+        if (!state.hasFeatureLevel(FEATURE_LEVEL)) {
+            throw new HttpFailure(
+                    UPGRADE_UNFINISHED, "statistics are available when the upgrade of the cluster is finished");
+        }
+        Step step = Step.forRange(range);
+        List<Slot> slots = history.range(step, range, clock.instant().getEpochSecond());
+        List<Sample> samples =
+                slots.stream().flatMap(slot -> slot.sample().stream()).toList();
+        Optional<GroupState> group = query.group().map(this::watched);
+        Map<String, List<@Nullable BigDecimal>> series = new LinkedHashMap<>();
+        if (group.isEmpty()) {
+            series.put("events", series(slots, Optional::of, Sample::eventsPerSecond));
+        }
+        SERIES.forEach(one ->
+                series.put(one.getKey(), series(slots, sample -> figures(sample, group), one.getValue())));
+        return new Stats(
+                step.seconds(),
+                slots.stream().map(Slot::seconds).toList(),
+                samples.stream()
+                        .map(Sample::leader)
+                        .distinct()
+                        .map(one ->
+                                new SamplingLeader(one.node(), one.term(), Instant.ofEpochMilli(one.sinceWallMillis())))
+                        .toList(),
+                series,
+                group.isEmpty() ? Optional.of(ofCluster(slots, samples)) : Optional.empty());
     }
 
     private GroupState watched(String name) {
         GroupState group = groups.state(name)
-                .orElseThrow(() ->
-                        new HttpFailure(ErrorCode.UNKNOWN_GROUP, "expected a group, but there is no '" + name + "'"));
+                .orElseThrow(() -> new HttpFailure(UNKNOWN_GROUP, "expected a group, but there is no '" + name + "'"));
         history.watch(name, clock.instant().getEpochSecond());
         return group;
-    }
-
-    private static void write(JsonGenerator out, Step step, List<Slot> slots, Optional<GroupState> group)
-            throws IOException {
-        List<Sample> samples =
-                slots.stream().flatMap(slot -> slot.sample().stream()).toList();
-        out.writeStartObject();
-        out.writeNumberField("step_seconds", step.seconds());
-        out.writeObjectField("times", slots.stream().mapToLong(Slot::seconds).toArray());
-        writeLeaders(out, samples);
-        out.writeObjectFieldStart("series");
-        if (group.isEmpty()) {
-            writeSeries(out, "events", slots, Optional::of, Sample::eventsPerSecond);
-        }
-        for (Map.Entry<String, ToDoubleFunction<Figures>> series : SERIES) {
-            writeSeries(out, series.getKey(), slots, sample -> figures(sample, group), series.getValue());
-        }
-        out.writeEndObject();
-        if (group.isEmpty()) {
-            writeSources(out, slots, samples);
-            writeTables(out, samples);
-            out.writeObjectField(
-                    "groups",
-                    slots.get(slots.size() - 1).sample().map(Sample::groupCount).orElse(null));
-        }
-        out.writeEndObject();
     }
 
     /** Samples from before a group's creation say nothing of it, or describe an earlier group of its name. */
@@ -147,82 +165,57 @@ public final class StatsApi implements RouteHandler {
                 : sample.group(group.get().name());
     }
 
-    private static void writeLeaders(JsonGenerator out, List<Sample> samples) throws IOException {
-        out.writeArrayFieldStart("leaders");
-        for (Sample.Leader leader :
-                samples.stream().map(Sample::leader).distinct().toList()) {
-            out.writeStartObject();
-            out.writeStringField("node", leader.node());
-            out.writeNumberField("term", leader.term());
-            out.writeStringField(
-                    "since", Instant.ofEpochMilli(leader.sinceWallMillis()).toString());
-            out.writeEndObject();
-        }
-        out.writeEndArray();
+    private static OfCluster ofCluster(List<Slot> slots, List<Sample> samples) {
+        Set<String> sources = samples.isEmpty()
+                ? Set.of()
+                : samples.get(samples.size() - 1).sources().keySet();
+        return new OfCluster(
+                sources.stream().sorted().map(name -> ofSource(name, slots)).toList(),
+                busiestTables(samples),
+                slots.get(slots.size() - 1).sample().map(Sample::groupCount).orElse(null));
     }
 
-    private static void writeSources(JsonGenerator out, List<Slot> slots, List<Sample> samples) throws IOException {
-        out.writeArrayFieldStart("sources");
-        for (String name : new TreeSet<>(
-                samples.isEmpty()
-                        ? Set.of()
-                        : samples.get(samples.size() - 1).sources().keySet())) {
-            Function<Sample, Optional<Sample.Source>> source =
-                    sample -> Optional.ofNullable(sample.sources().get(name));
-            out.writeStartObject();
-            out.writeStringField("name", name);
-            writeSeries(out, "events", slots, source, Sample.Source::eventsPerSecond);
-            writeSeries(out, "lag_bytes", slots, source, Sample.Source::lagBytes);
-            writeSeries(out, "retained_wal_bytes", slots, source, Sample.Source::retainedWalBytes);
-            out.writeEndObject();
-        }
-        out.writeEndArray();
+    private static SourceSeries ofSource(String name, List<Slot> slots) {
+        Function<Sample, Optional<Sample.Source>> source =
+                sample -> Optional.ofNullable(sample.sources().get(name));
+        return new SourceSeries(
+                name,
+                series(slots, source, Sample.Source::eventsPerSecond),
+                series(slots, source, Sample.Source::lagBytes),
+                series(slots, source, Sample.Source::retainedWalBytes));
     }
 
-    private static void writeTables(JsonGenerator out, List<Sample> samples) throws IOException {
+    private static List<TableRate> busiestTables(List<Sample> samples) {
         Map<TableEvents.Table, Double> means = new HashMap<>();
         samples.forEach(sample -> sample.tables()
                 .forEach((table, rate) -> means.merge(table, (double) rate / samples.size(), Double::sum)));
-        out.writeArrayFieldStart("tables");
-        for (Map.Entry<TableEvents.Table, Double> table : means.entrySet().stream()
+        return means.entrySet().stream()
                 .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
                 .limit(MAX_TABLES)
-                .toList()) {
-            out.writeStartObject();
-            out.writeStringField("stream", table.getKey().stream());
-            out.writeStringField("table", table.getKey().table());
-            out.writeFieldName("events_per_second");
-            writeFigure(out, table.getValue());
-            out.writeEndObject();
-        }
-        out.writeEndArray();
+                .map(mean -> new TableRate(mean.getKey().stream(), mean.getKey().table(), rounded(mean.getValue())))
+                .toList();
     }
 
-    private static <T> void writeSeries(
-            JsonGenerator out,
-            String name,
-            List<Slot> slots,
-            Function<Sample, Optional<T>> part,
-            ToDoubleFunction<T> value)
-            throws IOException {
-        out.writeArrayFieldStart(name);
+    private static <T> List<@Nullable BigDecimal> series(
+            List<Slot> slots, Function<Sample, Optional<T>> part, ToDoubleFunction<T> value) {
+        List<@Nullable BigDecimal> figures = new ArrayList<>();
         for (Slot slot : slots) {
-            writeFigure(
-                    out, slot.sample().flatMap(part).map(value::applyAsDouble).orElse(Double.NaN));
+            figures.add(
+                    figure(slot.sample().flatMap(part).map(value::applyAsDouble).orElse(Double.NaN)));
         }
-        out.writeEndArray();
+        return figures;
     }
 
-    /** Writes null for NaN and for a negative number, which both stand for unknown. */
-    static void writeFigure(JsonGenerator out, double value) throws IOException {
-        if (Double.isNaN(value) || value < 0) {
-            out.writeNull();
-        } else if (value == Math.rint(value)) {
-            out.writeNumber((long) value);
-        } else {
-            out.writeNumber(BigDecimal.valueOf(Math.round(value * 10_000), 4)
-                    .stripTrailingZeros()
-                    .toPlainString());
-        }
+    /** Returns null for NaN and for a negative number, which both stand for unknown. */
+    static @Nullable BigDecimal figure(double value) {
+        return Double.isNaN(value) || value < 0 ? null : rounded(value);
+    }
+
+    private static BigDecimal rounded(double value) {
+        return value == Math.rint(value)
+                ? BigDecimal.valueOf((long) value)
+                : new BigDecimal(BigDecimal.valueOf(Math.round(value * 10_000), 4)
+                        .stripTrailingZeros()
+                        .toPlainString());
     }
 }

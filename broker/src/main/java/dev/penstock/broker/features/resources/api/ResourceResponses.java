@@ -1,6 +1,6 @@
 package dev.penstock.broker.features.resources.api;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.broker.engine.resources.Change;
 import dev.penstock.broker.engine.resources.Kind;
@@ -10,11 +10,38 @@ import dev.penstock.broker.engine.resources.Resource;
 import dev.penstock.broker.engine.settings.Setting;
 import dev.penstock.broker.features.resources.ClusterResources;
 import dev.penstock.broker.features.resources.Plan;
+import dev.penstock.broker.http.bind.Doc;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Writes resources and plans as JSON, without their secrets. Thread-safe. */
+/** Makes the responses about resources and plans, without their secrets. Thread-safe. */
 record ResourceResponses(ClusterResources cluster) {
+
+    record ResourcePlan(
+            List<ResourceChange> changes,
+            @Doc("The resources that `prune` would delete.") List<String> unlisted,
+            List<ResourceProblem> problems,
+            List<ResourceProblem> warnings) {}
+
+    record ResourceChange(
+            Change.Action action,
+            Kind kind,
+            String name,
+
+            @Doc("The place in the document. It is empty for a deletion.")
+            String key,
+
+            List<ChangedMember> members,
+            List<String> effects) {}
+
+    record ChangedMember(String name, boolean secret, Optional<JsonNode> from, Optional<JsonNode> to) {}
+
+    record ResourceProblem(
+            @Doc("The place in the document, such as `groups[0].filter`.")
+            String key,
+
+            String message) {}
 
     ObjectNode document(List<Resource> resources) {
         ObjectNode document = Member.object();
@@ -29,45 +56,38 @@ record ResourceResponses(ClusterResources cluster) {
         return document;
     }
 
-    ObjectNode plan(Plan plan) {
-        ObjectNode json = Member.object();
-        ArrayNode changes = json.putArray("changes");
-        ArrayNode unlisted = json.putArray("unlisted");
+    ResourcePlan plan(Plan plan) {
         // An invalid member counts as missing, so the changes would be misleading.
-        if (plan.problems().isEmpty()) {
-            plan.changes().forEach(change -> write(changes.addObject(), change));
-            plan.unlisted().forEach(resource -> unlisted.add(resource.toString()));
-        }
-        write(json.putArray("problems"), plan.problems());
-        write(json.putArray("warnings"), plan.warnings());
-        return json;
+        boolean isValid = plan.problems().isEmpty();
+        return new ResourcePlan(
+                isValid ? plan.changes().stream().map(this::shown).toList() : List.of(),
+                isValid ? plan.unlisted().stream().map(Resource::toString).toList() : List.of(),
+                shown(plan.problems()),
+                shown(plan.warnings()));
     }
 
-    private static void write(ArrayNode json, List<Problem> problems) {
-        problems.forEach(problem -> json.addObject().put("key", problem.key()).put("message", problem.message()));
+    private static List<ResourceProblem> shown(List<Problem> problems) {
+        return problems.stream()
+                .map(problem -> new ResourceProblem(problem.key(), problem.message()))
+                .toList();
     }
 
-    private void write(ObjectNode json, Change change) {
+    private ResourceChange shown(Change change) {
         Resource resource = change.resource();
-        json.put("action", change.action().word())
-                .put("kind", resource.kind().word())
-                .put("name", resource.name())
-                .put("key", resource.key());
-        ArrayNode members = json.putArray("members");
+        List<ChangedMember> members = new ArrayList<>();
         for (String name : change.action() == Change.Action.CREATE ? withoutDefaults(resource) : change.members()) {
             if (!name.equals(resource.kind().identifier())) {
                 Optional<Resource> before =
                         change.before().filter(one -> one.members().has(name));
-                ObjectNode member = members.addObject()
-                        .put("name", name)
-                        .put("secret", before.orElse(resource).secrets().contains(name));
-                before.ifPresent(one -> member.set("from", one.shown(name)));
-                if (resource.members().has(name)) {
-                    member.set("to", resource.shown(name));
-                }
+                members.add(new ChangedMember(
+                        name,
+                        before.orElse(resource).secrets().contains(name),
+                        before.map(one -> one.shown(name)),
+                        Optional.of(resource.shown(name)).filter(value -> !value.isMissingNode())));
             }
         }
-        json.set("effects", Member.array(cluster.effects(change)));
+        return new ResourceChange(
+                change.action(), resource.kind(), resource.name(), resource.key(), members, cluster.effects(change));
     }
 
     private List<String> withoutDefaults(Resource resource) {

@@ -1,28 +1,38 @@
 package dev.penstock.broker.features.resources.api;
 
+import static dev.penstock.broker.base.ports.ErrorCode.GROUP_EXISTS;
+import static dev.penstock.broker.base.ports.ErrorCode.NOT_READY;
+import static dev.penstock.broker.base.ports.ErrorCode.OVERLOADED;
+import static dev.penstock.broker.base.ports.ErrorCode.SOURCE_CONFLICT;
+import static dev.penstock.broker.base.ports.ErrorCode.UPGRADE_UNFINISHED;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.broker.base.ports.AppliedState;
 import dev.penstock.broker.base.ports.DaemonThreads;
-import dev.penstock.broker.base.ports.ErrorCode;
 import dev.penstock.broker.base.ports.Refused;
 import dev.penstock.broker.engine.resources.Change;
 import dev.penstock.broker.engine.resources.Problem;
 import dev.penstock.broker.features.resources.ClusterResources;
 import dev.penstock.broker.features.resources.Plan;
 import dev.penstock.broker.features.resources.Refusals;
+import dev.penstock.broker.features.resources.api.ResourceResponses.ResourcePlan;
 import dev.penstock.broker.http.HttpFailure;
-import dev.penstock.broker.http.Json;
-import dev.penstock.broker.http.JsonMembers;
 import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.audit.AuditEntry;
 import dev.penstock.broker.http.audit.AuditKind;
 import dev.penstock.broker.http.audit.AuditTrail;
 import dev.penstock.broker.http.audit.AuditedValues;
+import dev.penstock.broker.http.bind.Default;
+import dev.penstock.broker.http.bind.Doc;
+import dev.penstock.broker.http.bind.RecordReader;
 import dev.penstock.broker.http.route.Access;
+import dev.penstock.broker.http.route.Api;
 import dev.penstock.broker.http.route.Exchange;
 import dev.penstock.broker.http.route.OwnRequests;
-import dev.penstock.broker.http.route.ProblemForm;
+import dev.penstock.broker.http.route.Reply;
 import dev.penstock.broker.http.route.Route;
+import dev.penstock.broker.http.route.Route.Repeat;
 import dev.penstock.replicator.postgres.ClusterPaused;
 import dev.penstock.storage.machine.MachineView;
 import java.net.InetAddress;
@@ -33,8 +43,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -45,6 +55,7 @@ import java.util.stream.Collectors;
  */
 public final class ResourceRoutes {
 
+    private static final Api API = new Api("resources", "Everything that a cluster is set up with, as one document.");
     private static final String APPLY = "/v1/resources/apply";
     private static final int FEATURE_LEVEL = 5;
     private static final int MAX_WAITING = 16;
@@ -56,6 +67,20 @@ public final class ResourceRoutes {
     private static final long NEW_CLUSTER_WAIT_MILLIS = 10_000;
 
     private static final long POLL_MILLIS = 20;
+
+    record PlanResourcesRequest(
+            @Doc(
+                    "The sections of a resource file, with values for its references. A secret that is `true` keeps its stored value.")
+            ObjectNode resources,
+
+            @Doc("Deletes the resources that the document does not have.") @Default("false")
+            boolean prune) {}
+
+    record ApplyResourcesRequest(
+            @JsonUnwrapped PlanResourcesRequest wanted,
+
+            @Doc("Allows changes by which a group loses its position.") @Default("false")
+            boolean allowReplace) {}
 
     private final Supplier<ClusterResources> resources;
     private final AppliedState state;
@@ -71,10 +96,11 @@ public final class ResourceRoutes {
             new ArrayBlockingQueue<>(MAX_WAITING),
             new DaemonThreads("penstock-resources"),
             (task, pool) -> {
-                throw new HttpFailure(ErrorCode.OVERLOADED, "too many plans are waiting; repeat the request");
+                throw new HttpFailure(OVERLOADED, "too many plans are waiting; repeat the request");
             });
 
-    private ResourceRoutes(
+    /** @param resources is called for each request, so that a node starts without the definitions */
+    public ResourceRoutes(
             Supplier<ClusterResources> resources, AppliedState state, IntSupplier formedAtLevel, AuditTrail trail) {
         this.resources = resources;
         this.state = state;
@@ -82,32 +108,50 @@ public final class ResourceRoutes {
         this.trail = trail;
     }
 
-    /** @param resources is called for each request, so that a node starts without the definitions */
-    public static List<Route> of(
-            Supplier<ClusterResources> resources, AppliedState state, IntSupplier formedAtLevel, AuditTrail trail) {
-        ResourceRoutes routes = new ResourceRoutes(resources, state, formedAtLevel, trail);
+    public List<Route> routes() {
         return List.of(
-                routes.route("GET", "/v1/resources", exchange -> routes.export())
-                        .onLeader(Route.Repeat.SAFE)
+                API.get("/v1/resources", Access.admin())
+                        .named(
+                                "exportResources",
+                                "Export all resources, without defaults and with `true` for each secret.")
+                        .returns(200, ObjectNode.class, "The sections of a resource file.")
+                        .handle(call -> inTurn(this::export))
+                        .onLeader(Repeat.SAFE)
                         .waiting(exchange -> NEW_CLUSTER_WAIT_MILLIS),
-                routes.route("POST", "/v1/resources/plan", routes::plan)
+                API.post("/v1/resources/plan", Access.admin())
+                        .named("planResources", "Compare a document with the cluster, and change nothing.")
+                        .body(PlanResourcesRequest.class)
+                        .returns(200, ResourcePlan.class, "The changes, or else the problems of the document.")
+                        .fails(UPGRADE_UNFINISHED)
+                        .handleUnbound(exchange -> inTurn(exchange, PlanResourcesRequest.class, this::checked))
                         .withBatchBody()
-                        .onLeader(Route.Repeat.SAFE)
+                        .onLeader(Repeat.SAFE)
                         .waiting(exchange -> WAIT_MILLIS),
                 // A repetition would succeed without saying that a backfill was not started.
-                routes.route("POST", APPLY, routes::apply)
+                API.post(APPLY, Access.admin())
+                        .named("applyResources", "Give the cluster the resources of a document.")
+                        .body(ApplyResourcesRequest.class)
+                        .returns(200, ResourcePlan.class, "The changes that were made.")
+                        .fails(GROUP_EXISTS, SOURCE_CONFLICT, UPGRADE_UNFINISHED)
+                        .handleUnbound(exchange -> inTurn(exchange, ApplyResourcesRequest.class, this::apply))
                         .withBatchBody()
-                        .onLeaderThenHere(Route.Repeat.NEVER)
+                        .onLeaderThenHere(Repeat.NEVER)
                         .waiting(exchange -> WAIT_MILLIS));
     }
 
-    private Route route(String method, String path, Function<Exchange, ObjectNode> handler) {
-        return Route.of(method, path, Access.admin(), new ProblemForm(), exchange -> {
-            exchange.request().onlyQuery();
-            return CompletableFuture.supplyAsync(() -> handler.apply(exchange), thread)
-                    .thenApply(body -> Response.of(200, Response.JSON, Json.bytes(out -> out.writeTree(body)))
-                            .withLogIndex(state.appliedIndex()));
-        });
+    private <R> CompletableFuture<Reply<R>> inTurn(Supplier<R> work) {
+        return CompletableFuture.supplyAsync(() -> Reply.ok(work.get()).withLogIndex(state.appliedIndex()), thread);
+    }
+
+    /** A document is parsed only when it has its turn, because its tree is many times as large as its text. */
+    private <B> CompletableFuture<Response> inTurn(
+            Exchange exchange, Class<B> type, BiFunction<Exchange, B, Plan> work) {
+        exchange.request().onlyQuery();
+        Supplier<ResourcePlan> planned = () -> {
+            B body = RecordReader.read(type, exchange.request().json(), "");
+            return new ResourceResponses(resources.get()).plan(work.apply(exchange, body));
+        };
+        return inTurn(planned).thenApply(Reply::toResponse);
     }
 
     private ObjectNode export() {
@@ -115,23 +159,16 @@ public final class ResourceRoutes {
         return new ResourceResponses(resources.get()).document(resources.get().all());
     }
 
-    private ObjectNode plan(Exchange exchange) {
-        return new ResourceResponses(resources.get()).plan(checked(exchange, JsonMembers.ofBody(exchange.request())));
-    }
-
-    private Plan checked(Exchange exchange, JsonMembers body) {
-        boolean prune = body.flag("prune", false);
-        if (!(body.any("resources").orElse(null) instanceof ObjectNode document)) {
-            throw HttpFailure.invalid("expected an object for 'resources'");
-        }
-        body.end();
+    private Plan checked(Exchange exchange, PlanResourcesRequest wanted) {
         requireReady();
         boolean unattended = OwnRequests.isOwn(exchange);
         if (unattended && state.takeover().paused()) {
             // The checks of a file connect to its databases.
-            throw new HttpFailure(ErrorCode.NOT_READY, ClusterPaused.MESSAGE);
+            throw new HttpFailure(NOT_READY, ClusterPaused.MESSAGE);
         }
-        return resources.get().plan(document, prune, exchange.identity().keyId());
+        return resources
+                .get()
+                .plan(wanted.resources(), wanted.prune(), exchange.identity().keyId());
     }
 
     /** A new cluster raises its feature level and stores its default retention by itself, right after its first election. */
@@ -154,20 +191,17 @@ public final class ResourceRoutes {
         awaitNewCluster();
         if (!state.hasFeatureLevel(FEATURE_LEVEL)) {
             throw new Refused(
-                    ErrorCode.UPGRADE_UNFINISHED,
+                    UPGRADE_UNFINISHED,
                     "resources can be planned and applied when the upgrade of the cluster is finished");
         }
         // The default would overwrite a retention that keeps everything.
         if (!hasDefaultRetention()) {
-            throw new Refused(
-                    ErrorCode.NOT_READY, "the cluster has not stored its default retention yet; repeat the request");
+            throw new Refused(NOT_READY, "the cluster has not stored its default retention yet; repeat the request");
         }
     }
 
-    private ObjectNode apply(Exchange exchange) {
-        JsonMembers body = JsonMembers.ofBody(exchange.request());
-        boolean mayReplace = body.flag("allow_replace", false);
-        Plan checked = checked(exchange, body);
+    private Plan apply(Exchange exchange, ApplyResourcesRequest request) {
+        Plan checked = checked(exchange, request.wanted());
         if (!checked.problems().isEmpty()) {
             throw HttpFailure.invalid("nothing was applied, because of these problems:\n"
                     + checked.problems().stream().map(Problem::toString).collect(Collectors.joining("\n")));
@@ -176,14 +210,14 @@ public final class ResourceRoutes {
                 .filter(change -> change.action() == Change.Action.REPLACE)
                 .map(change -> change.resource().name())
                 .toList();
-        if (!mayReplace && !replaced.isEmpty()) {
+        if (!request.allowReplace() && !replaced.isEmpty()) {
             throw new Refused(
-                    ErrorCode.GROUP_EXISTS,
+                    GROUP_EXISTS,
                     "nothing was applied, because these groups would lose their positions, which needs 'allow_replace': "
                             + String.join(", ", replaced));
         }
         write(checked, exchange);
-        return new ResourceResponses(resources.get()).plan(checked);
+        return checked;
     }
 
     private void write(Plan checked, Exchange exchange) {
@@ -194,7 +228,7 @@ public final class ResourceRoutes {
             Change change = changes.get(made);
             try {
                 if (isLate.getAsBoolean()) {
-                    throw new Refused(ErrorCode.OVERLOADED, "the time of the request is over");
+                    throw new Refused(OVERLOADED, "the time of the request is over");
                 }
                 cluster.write(change, isLate, OwnRequests.isOwn(exchange));
             } catch (RuntimeException failure) {

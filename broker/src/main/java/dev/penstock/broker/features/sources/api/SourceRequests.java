@@ -22,9 +22,9 @@ import java.util.List;
 import java.util.Optional;
 
 /** The parts that several requests about sources have. */
-final class SourceRequests {
+public final class SourceRequests {
 
-    static final Api API = new Api("sources", "The databases that are read, and their existing rows.");
+    public static final Api API = new Api("sources", "The databases that are read, and their existing rows.");
 
     static final int MAX_TABLES = 1_000;
 

@@ -63,7 +63,13 @@ public record Event(
             Optional<List<String>> unparsed,
 
             @Doc("The changed columns whose old value is not in `changes`, because the event would exceed 16 MiB.")
-            Optional<List<String>> changesOmitted) {}
+            Optional<List<String>> changesOmitted,
+
+            @Doc("What the application has said about the transaction.")
+            Optional<ObjectNode> context,
+
+            @Doc("Why the context of the transaction could not be used.")
+            Optional<String> contextError) {}
 
     @Doc("Only in a preview that differs from the event. Each value that was cut is a string that ends in `…`.")
     record PreviewCut(@Doc("The size of the whole event.") int bytes, List<String> columns) {}

@@ -2,7 +2,6 @@ package dev.penstock.broker.features.streams.api;
 
 import dev.penstock.broker.engine.events.EventReader.Page;
 import dev.penstock.broker.engine.events.RenderedEvent;
-import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.Pieces;
 import dev.penstock.broker.http.Request;
 import dev.penstock.broker.http.Response;
@@ -48,15 +47,13 @@ enum EventFraming {
                 .max(Comparator.comparingDouble(framing -> request.head().weightOf(framing.contentType)));
     }
 
-    static EventFraming of(Request request) {
-        Optional<String> live = request.query("live");
-        if (live.isEmpty()) {
-            return accepted(request).orElse(ONCE);
-        }
-        return Stream.of(LONG_POLL, SSE, NDJSON)
-                .filter(framing -> framing.word.equals(live.get()))
+    /** @param live the query parameter, which wins over the header */
+    static EventFraming of(Request request, Optional<String> live) {
+        return Stream.of(values())
+                .filter(framing -> live.equals(Optional.of(framing.word)))
                 .findFirst()
-                .orElseThrow(() -> HttpFailure.invalid("expected live=sse, live=ndjson or live=long-poll"));
+                .or(() -> accepted(request))
+                .orElse(ONCE);
     }
 
     /** The begin of a response, before its first events. */

@@ -2,6 +2,7 @@ package dev.penstock.broker.features.streams.api;
 
 import dev.penstock.broker.base.ports.ErrorCode;
 import dev.penstock.broker.engine.events.EventReader.Page;
+import dev.penstock.broker.http.Durations;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.route.Exchange;
 import dev.penstock.broker.http.route.ReaderPool;
@@ -12,6 +13,8 @@ import java.util.function.Supplier;
 
 /** A long poll: reads a stream, and waits for events if there are none. Thread-safe. */
 public final class EventPoll {
+
+    static final long MAX_WAIT_MILLIS = 60_000;
 
     /** How long after the end of its wait a request goes on reading past events that are not selected. */
     private static final long SEARCH_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -71,5 +74,17 @@ public final class EventPoll {
                                     : CompletableFuture.completedFuture(empty);
                         },
                         exchange.executor());
+    }
+
+    /** Returns the wait that the query names, or -1. The handler refuses an invalid one. */
+    static long waitMillis(Exchange exchange) {
+        try {
+            return exchange.request()
+                    .query("wait")
+                    .map(text -> Math.min(Durations.parseMillis(text, "'wait'"), MAX_WAIT_MILLIS))
+                    .orElse(-1L);
+        } catch (HttpFailure notWellFormed) {
+            return -1;
+        }
     }
 }

@@ -1,10 +1,10 @@
 package dev.penstock.broker.features.streams.api;
 
 import dev.penstock.broker.engine.events.RenderedEvent;
-import dev.penstock.broker.features.groups.api.GroupResponses;
-import dev.penstock.broker.http.HttpFailure;
-import dev.penstock.broker.http.Json;
-import dev.penstock.broker.http.Request;
+import dev.penstock.broker.http.Pieces;
+import dev.penstock.broker.http.bind.Doc;
+import dev.penstock.broker.http.bind.Range;
+import dev.penstock.broker.http.bind.RecordWriter;
 import dev.penstock.storage.json.JsonOutput;
 import dev.penstock.storage.json.JsonSlice;
 import java.util.LinkedHashMap;
@@ -12,38 +12,33 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 
 /**
  * Shortens large events for lists. A preview has the members of its event, with the longest values of the row replaced by their
- * beginning, and the member {@code cut}. Immutable.
- *
- * @param maxBytes of the row's values together
+ * beginning, and the member {@code cut}. Requests have it as an unwrapped member. Immutable.
  */
-public record EventPreview(int maxBytes) {
-
-    static final int MIN_BYTES = 256;
-    static final int MAX_BYTES = 1 << 20;
+public record EventPreview(
+        @Doc("Cuts the longest values of an event whose row has more than this many bytes.")
+        @Range(min = 256, max = 1 << 20)
+        Optional<Integer> preview) {
 
     /** Leaves every event whole. */
-    public static final EventPreview NONE = new EventPreview(Integer.MAX_VALUE);
+    public static final EventPreview NONE = new EventPreview(Optional.empty());
 
     /** Even in a row of many columns, numbers, times and UUIDs stay whole. */
     private static final int MIN_VALUE_BYTES = 48;
 
     private static final List<String> ROWS = List.of("record", "changes");
 
-    /** Reads the query parameter {@code preview}. */
-    public static EventPreview of(Request request) {
-        return request.query("preview").map(EventPreview::parse).orElse(NONE);
+    private int maxBytes() {
+        return preview.orElse(Integer.MAX_VALUE);
     }
 
-    private static EventPreview parse(String text) {
-        if (!text.matches("\\d{1,7}") || Integer.parseInt(text) < MIN_BYTES || Integer.parseInt(text) > MAX_BYTES) {
-            throw HttpFailure.invalid("expected a number of bytes from " + MIN_BYTES + " to " + MAX_BYTES
-                    + " for 'preview', but got '" + HttpFailure.shown(text) + "'");
-        }
-        return new EventPreview(Integer.parseInt(text));
+    /** Returns nothing if the event was read without its JSON, or if its transform has failed. */
+    public Optional<JsonSlice> ifRendered(RenderedEvent event) {
+        return Optional.of(ofMessage(event)).filter(json -> json.length > 0).map(JsonSlice::of);
     }
 
     /** A format or a body has no row whose values could be cut, so such a message is cut as a whole. */
@@ -51,14 +46,14 @@ public record EventPreview(int maxBytes) {
         if (!event.isShaped()) {
             return of(event.json());
         }
-        return event.body().length <= maxBytes
+        return event.body().length <= maxBytes()
                 ? event.body()
-                : beginning(JsonSlice.of(event.body()), maxBytes).bytes();
+                : beginning(JsonSlice.of(event.body()), maxBytes()).bytes();
     }
 
     /** Returns the event itself if its values are short enough. */
     public byte[] of(byte[] event) {
-        if (event.length <= maxBytes) {
+        if (event.length <= maxBytes()) {
             return event;
         }
         Map<String, JsonSlice> members = JsonSlice.of(event).members();
@@ -82,19 +77,16 @@ public record EventPreview(int maxBytes) {
         if (cut.isEmpty()) {
             return event;
         }
-        members.put("cut", JsonSlice.of(Json.bytes(out -> {
-            out.writeStartObject();
-            out.writeNumberField("bytes", event.length);
-            GroupResponses.writeTexts(out, "columns", List.copyOf(cut));
-            out.writeEndObject();
-        })));
+        members.put(
+                "cut",
+                JsonSlice.of(Pieces.joined(RecordWriter.pieces(new Event.PreviewCut(event.length, List.copyOf(cut))))));
         return JsonOutput.object(members).bytes();
     }
 
     /** Returns how long each value may be: short values stay whole, and the long ones share what is left. */
     public int valueBytes(List<JsonSlice> values) {
         int[] lengths = values.stream().mapToInt(JsonSlice::length).sorted().toArray();
-        int left = maxBytes;
+        int left = maxBytes();
         for (int i = 0; i < lengths.length; i++) {
             int share = left / (lengths.length - i);
             if (lengths[i] > share) {

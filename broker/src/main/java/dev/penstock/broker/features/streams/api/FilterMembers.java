@@ -8,8 +8,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.http.HttpFailure;
-import dev.penstock.broker.http.JsonMembers;
-import dev.penstock.broker.http.Request;
 import dev.penstock.broker.http.bind.Codec;
 import dev.penstock.broker.http.bind.Doc;
 import dev.penstock.broker.http.bind.Like;
@@ -70,18 +68,20 @@ public final class FilterMembers implements Codec<EventFilter> {
         RecordWriter.write(out, new Filter(filter.tables(), filter.actions(), where));
     }
 
-    public static EventFilter of(JsonMembers body) {
-        return body.any("filter")
-                .map(json -> new FilterMembers().read(json, "filter"))
-                .orElse(EventFilter.ALL);
-    }
+    /** A filter as unwrapped parameters of a query. */
+    record InQuery(
+            @Doc("Tables or patterns, separated by commas.") Optional<String> tables,
+            @Doc("Actions, separated by commas.") Optional<String> actions,
 
-    /** Reads it from a query, where commas separate tables and actions. */
-    static EventFilter of(Request request) {
-        return checked(
-                request.query("tables").map(FilterMembers::parted).orElse(List.of()),
-                request.query("actions").map(FilterMembers::parted).orElse(List.of()),
-                request.query("where").orElse(""));
+            @Doc("An expression, as in the filter of a group.")
+            Optional<String> where) {
+
+        EventFilter filter() {
+            return checked(
+                    tables.map(FilterMembers::parted).orElse(List.of()),
+                    actions.map(FilterMembers::parted).orElse(List.of()),
+                    where.orElse(""));
+        }
     }
 
     /** Compiles a filter, or refuses the request with the fault of its expression. */

@@ -1,5 +1,7 @@
 package dev.penstock.broker.features.streams.api;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.penstock.broker.base.ports.AppliedState;
 import dev.penstock.broker.base.ports.ErrorCode;
 import dev.penstock.broker.base.ports.Refused;
@@ -11,7 +13,10 @@ import dev.penstock.broker.engine.settings.PatternLevel;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.Request;
 import dev.penstock.broker.http.Response;
-import dev.penstock.broker.http.auth.StreamTokens;
+import dev.penstock.broker.http.bind.As;
+import dev.penstock.broker.http.bind.Doc;
+import dev.penstock.broker.http.bind.Range;
+import dev.penstock.broker.http.bind.Words;
 import dev.penstock.broker.http.route.Exchange;
 import dev.penstock.broker.http.route.GroupNames;
 import dev.penstock.broker.http.route.ReaderPool;
@@ -25,11 +30,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * {@code GET /v1/streams/{stream}?offset=&live=}: the log after an offset, as this node has it. With {@code live} it
@@ -46,9 +51,30 @@ public final class FollowStream {
     private static final long PAUSE_MILLIS = 1_000;
     private static final int TAG_BYTES = 16;
 
-    private static final String[] PARAMETERS = {
-        "offset", "live", "wait", "tables", "actions", "where", "transform", "cursor", StreamTokens.PARAMETER
-    };
+    record Query(
+            @As(GroupNames.OfStream.class) String stream,
+
+            @Doc(
+                    "Reads the events after this offset. The default `-1` is the start of the stream, and `now` is its end.")
+            Optional<String> offset,
+
+            @Doc("With `sse` and `ndjson` the response does not end. With `long-poll` it waits for the first event.")
+            @Words({"sse", "ndjson", "long-poll"})
+            Optional<String> live,
+
+            @Doc("The longest wait with `live=long-poll`, at most 60s. The default is 15s.")
+            @JsonProperty("wait")
+            @Range(max = EventPoll.MAX_WAIT_MILLIS)
+            Optional<Duration> maxWait,
+
+            @JsonUnwrapped FilterMembers.InQuery selection,
+            @JsonUnwrapped ReaderTransform transform,
+
+            @Doc("The last `Stream-Cursor`, which clients of Durable Streams send for caches.")
+            Optional<String> cursor,
+
+            @Doc("A token of `createStreamToken`, in place of a key.")
+            Optional<String> token) {}
 
     private final EventPages pages;
     private final AppliedState state;
@@ -90,7 +116,7 @@ public final class FollowStream {
 
     /** Whether events are wanted, not the description of the stream. */
     static boolean isAsked(Request request) {
-        return Stream.of(PARAMETERS).anyMatch(name -> request.query(name).isPresent())
+        return request.hasQueryBeside()
                 || request.headers().first("Last-Event-ID").isPresent()
                 || EventFraming.accepted(request).isPresent();
     }
@@ -100,23 +126,23 @@ public final class FollowStream {
         if (exchange.request().query("live").filter("long-poll"::equals).isEmpty()) {
             return -1;
         }
-        return exchange.request().query("wait").isPresent() ? ReadEvents.waitMillis(exchange) : HEARTBEAT.toMillis();
+        return exchange.request().query("wait").isPresent() ? EventPoll.waitMillis(exchange) : HEARTBEAT.toMillis();
     }
 
-    CompletableFuture<Response> handle(Exchange exchange) {
+    CompletableFuture<Response> handle(Exchange exchange, Query query) {
         Request request = exchange.request();
-        request.onlyQuery(PARAMETERS);
-        String stream = GroupNames.ofStream(exchange);
-        EventFraming framing = EventFraming.of(request);
-        if (framing != EventFraming.LONG_POLL && request.query("wait").isPresent()) {
+
+        String stream = query.stream();
+        EventFraming framing = EventFraming.of(request, query.live());
+        if (framing != EventFraming.LONG_POLL && query.maxWait().isPresent()) {
             throw HttpFailure.invalid("expected live=long-poll with wait");
         }
         Reader reader = new Reader(
                 stream,
                 framing,
-                filters(exchange),
-                TransformMembers.ofReader(exchange),
-                StreamCursor.after(request.query("cursor"), Instant.now()));
+                filters(exchange, query.selection().filter()),
+                query.transform().withToken(exchange),
+                StreamCursor.after(query.cursor(), Instant.now()));
         PatternLevel.require(state, reader.filters().get(0));
         TransformMembers.requireLevel(state, reader.transforms().asked());
         EventSelector selector = selector(reader);
@@ -124,23 +150,25 @@ public final class FollowStream {
         String after = request.headers()
                 .first("Last-Event-ID")
                 .filter(id -> !id.isEmpty())
-                .or(() -> request.query("offset"))
+                .or(query::offset)
                 .orElse(StreamPositions.BEGINNING);
         CompletableFuture<Void> isThere = StreamPositions.isOffset(after)
                 ? end.reaches(stream, StreamPositions.firstAfter(after), exchange.executor())
                 : CompletableFuture.completedFuture(null);
-        return isThere.thenCompose(yes -> firstPage(exchange, reader, selector, after))
+        return isThere.thenCompose(yes -> firstPage(
+                        exchange, reader, selector, after, query.maxWait().orElse(HEARTBEAT)))
                 .thenApply(page -> framing.isEndless()
                         ? endless(exchange, reader, page)
                         : array(reader, page, !after.equals(StreamPositions.END)));
     }
 
-    private CompletableFuture<Page> firstPage(Exchange exchange, Reader reader, EventSelector selector, String after) {
+    private CompletableFuture<Page> firstPage(
+            Exchange exchange, Reader reader, EventSelector selector, String after, Duration maxWait) {
         Supplier<Page> first = () -> readAfter(reader.stream(), after, selector);
         if (reader.framing() != EventFraming.LONG_POLL) {
             return readers.readEvents(first);
         }
-        long untilNanos = ReadEvents.untilNanos(exchange, HEARTBEAT.toMillis());
+        long untilNanos = System.nanoTime() + maxWait.toNanos();
         return new EventPoll(growth, readers)
                 .read(exchange, first, next -> read(reader.stream(), next, selector), untilNanos);
     }
@@ -192,8 +220,7 @@ public final class FollowStream {
     }
 
     /** What the client asks for and, if it has a token, what that lets it see. */
-    private static List<EventFilter> filters(Exchange exchange) {
-        EventFilter asked = FilterMembers.of(exchange.request());
+    private static List<EventFilter> filters(Exchange exchange, EventFilter asked) {
         return exchange.token().map(token -> List.of(asked, token.filter())).orElse(List.of(asked));
     }
 

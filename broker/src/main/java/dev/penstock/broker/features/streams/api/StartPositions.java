@@ -5,8 +5,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.broker.engine.events.Offsets;
 import dev.penstock.broker.http.HttpFailure;
-import dev.penstock.broker.http.OffsetInput;
-import dev.penstock.broker.http.Request;
 import dev.penstock.broker.http.bind.As;
 import dev.penstock.broker.http.bind.Codec;
 import dev.penstock.broker.http.bind.Codecs;
@@ -18,9 +16,7 @@ import dev.penstock.broker.http.bind.Schemas;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.StartPosition;
 import java.io.IOException;
-import java.time.DateTimeException;
 import java.time.Instant;
-import java.time.OffsetDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +29,7 @@ import java.util.Optional;
  */
 public final class StartPositions implements Codec<StartPosition> {
 
-    @Doc("A position in a stream, which exactly one of the members gives.")
+    /** A position in a stream, which exactly one of the members gives. */
     record Position(
             @Safe @As(Codecs.Offset.class) Optional<Long> offset,
 
@@ -52,11 +48,20 @@ public final class StartPositions implements Codec<StartPosition> {
         }
     }
 
+    /** Each member of {@link Position} is an alternative of its own. A response has the forms of a request. */
     @Override
     public ObjectNode schema(Schemas schemas) {
-        return schemas.named(
-                "Start",
-                () -> Schemas.anyOf(List.of(Schemas.words(List.of("earliest", "latest")), schemas.of(Position.class))));
+        ObjectNode members = schemas.object(Position.class).withObjectProperty("properties");
+        members.set("offset", schemas.safe(schemas.textOr("integer", "StartOffset", "An offset, padded or not.")));
+        List<ObjectNode> forms = new ArrayList<>(List.of(Schemas.words(List.of("earliest", "latest"))));
+        members.forEachEntry((name, member) ->
+                forms.add(schemas.named("StartAt" + Character.toUpperCase(name.charAt(0)) + name.substring(1), () -> {
+                    ObjectNode form = Schemas.type("object").put("additionalProperties", false);
+                    form.putObject("properties").set(name, member);
+                    form.putArray("required").add(name);
+                    return form;
+                })));
+        return schemas.named("Start", () -> Schemas.anyOf(forms));
     }
 
     @Override
@@ -90,39 +95,6 @@ public final class StartPositions implements Codec<StartPosition> {
             return new StartPosition.Latest();
         }
         throw notUnderstood(name);
-    }
-
-    /** Reads the query parameters {@code offset}, {@code time} and {@code lsn}; empty if the request has none of them. */
-    static Optional<StartPosition> of(Request request) {
-        List<StartPosition> given = new ArrayList<>();
-        request.query("offset").ifPresent(text -> given.add(new StartPosition.AtOffset(OffsetInput.parse(text))));
-        request.query("time")
-                .ifPresent(text -> given.add(new StartPosition.AtTime(micros(text, "time"), StartPosition.UNRESOLVED)));
-        request.query("lsn")
-                .ifPresent(text -> given.add(new StartPosition.AtLsn(lsn(text, "lsn"), StartPosition.UNRESOLVED)));
-        if (given.size() > 1) {
-            throw HttpFailure.invalid("expected only one of 'offset', 'time' and 'lsn'");
-        }
-        return given.stream().findFirst();
-    }
-
-    private static long micros(String text, String name) {
-        try {
-            return ChronoUnit.MICROS.between(
-                    Instant.EPOCH, OffsetDateTime.parse(text).toInstant());
-        } catch (DateTimeException | ArithmeticException e) {
-            throw HttpFailure.invalid("expected a time with its zone, such as 2026-11-21T10:00:00Z, for '" + name
-                    + "', but got '" + HttpFailure.shown(text) + "'");
-        }
-    }
-
-    private static Lsn lsn(String text, String name) {
-        try {
-            return Lsn.parse(text);
-        } catch (IllegalArgumentException e) {
-            throw HttpFailure.invalid(
-                    "expected an LSN such as 0/16B3748 for '" + name + "', but got '" + HttpFailure.shown(text) + "'");
-        }
     }
 
     private static HttpFailure notUnderstood(String name) {

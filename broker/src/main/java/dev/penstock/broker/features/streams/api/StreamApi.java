@@ -1,170 +1,193 @@
 package dev.penstock.broker.features.streams.api;
 
-import com.fasterxml.jackson.core.JsonGenerator;
+import static dev.penstock.broker.base.ports.ErrorCode.OFFSET_ABANDONED;
+import static dev.penstock.broker.base.ports.ErrorCode.OFFSET_OUT_OF_RANGE;
+import static dev.penstock.broker.base.ports.ErrorCode.OFFSET_TRIMMED;
+import static dev.penstock.broker.base.ports.ErrorCode.SOURCE_CONFLICT;
+import static dev.penstock.broker.base.ports.ErrorCode.UNKNOWN_STREAM;
+import static dev.penstock.broker.base.ports.ErrorCode.UPGRADE_UNFINISHED;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.broker.base.ports.AppliedState;
 import dev.penstock.broker.base.ports.Streams;
-import dev.penstock.broker.engine.events.Offsets;
 import dev.penstock.broker.features.streams.StreamRetention;
-import dev.penstock.broker.http.Durations;
 import dev.penstock.broker.http.HttpFailure;
-import dev.penstock.broker.http.Json;
-import dev.penstock.broker.http.JsonMembers;
 import dev.penstock.broker.http.Response;
+import dev.penstock.broker.http.auth.Identity;
 import dev.penstock.broker.http.auth.Scope;
+import dev.penstock.broker.http.bind.As;
+import dev.penstock.broker.http.bind.Codec;
+import dev.penstock.broker.http.bind.Codecs;
+import dev.penstock.broker.http.bind.Doc;
+import dev.penstock.broker.http.bind.Patch;
+import dev.penstock.broker.http.bind.Safe;
+import dev.penstock.broker.http.bind.Schemas;
 import dev.penstock.broker.http.route.Access;
-import dev.penstock.broker.http.route.Exchange;
-import dev.penstock.broker.http.route.GroupNames;
+import dev.penstock.broker.http.route.Api;
+import dev.penstock.broker.http.route.GroupNames.StreamPath;
 import dev.penstock.broker.http.route.ReaderPool;
-import dev.penstock.broker.http.route.RouteHandler;
+import dev.penstock.broker.http.route.Reply;
+import dev.penstock.broker.http.route.Route;
+import dev.penstock.broker.http.route.Route.Repeat;
+import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.DiskShare;
 import dev.penstock.storage.model.Retention;
 import dev.penstock.storage.model.StreamState;
-import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
-/**
- * {@code GET /v1/streams} and {@code GET /v1/streams/{stream}}, as this node has applied them, the latter with {@code offset}
- * or {@code live} for {@link FollowStream}; {@code PATCH
- * /v1/streams/{stream}}: how long events stay; {@code DELETE}: 204.
- */
-public final class StreamApi {
+/** The routes that describe, follow, limit and delete streams. Each node reads its own copy. Thread-safe. */
+public record StreamApi(AppliedState state, StreamRetention retention, ReaderPool readers, FollowStream follow) {
 
-    /** A hundred years; the machine allows little more. */
-    private static final long MAX_AGE_MILLIS = 100L * 365 * 24 * 3_600_000;
+    public static final Api API = new Api("streams", "The stored events of each source, to read, search and follow.");
 
-    public record Wanted(Retention limits, int diskShare) {
-        static final Wanted EVERYTHING = new Wanted(Retention.UNLIMITED, DiskShare.NONE);
+    /** Trimming may take one command for each thousand batches of the stream. */
+    private static final long DELETION_MILLIS = 30_000;
+
+    record StreamList(@Safe List<Stream> streams) {}
+
+    record Stream(
+            @Safe String name,
+            @Safe @As(Codecs.Offset.class) long earliest,
+
+            @Safe @Doc("The offset after the last event.") @As(Codecs.Offset.class)
+            long latest,
+
+            @Safe long events,
+            @Safe long bytes,
+
+            @Safe @Doc("Null if all events are kept.") @Nullable
+            StreamLimits retention) {}
+
+    record StreamLimits(
+            @Safe Optional<Duration> time,
+            @Safe Optional<Long> bytes,
+            @Safe long holdBytes,
+            @Safe @Doc("In percent of the smallest disk.") Optional<Integer> diskShare) {}
+
+    record UpdateStreamRequest(
+            @Doc("It must be given. Null keeps all events.") Patch<RetentionLimits> retention) {}
+
+    @As(Events.class)
+    static final class Events implements Codec<JsonSlice> {
+        @Override
+        public ObjectNode schema(Schemas schemas) {
+            return schemas.named("Events", () -> Schemas.arrayOf(schemas.of(Event.OrMessage.class)));
+        }
     }
 
-    private final AppliedState state;
-    private final StreamRetention retention;
-    private final ReaderPool readers;
-    private final FollowStream follow;
-
-    public StreamApi(AppliedState state, StreamRetention retention, ReaderPool readers, FollowStream follow) {
-        this.follow = follow;
-        this.state = state;
-        this.retention = retention;
-        this.readers = readers;
+    List<Route> routes() {
+        return List.of(
+                API.get(
+                                "/v1/streams",
+                                Access.any("the list leaves out the other streams", Scope.READ)
+                                        .orView())
+                        .named("listStreams", "List the streams that the key may read.")
+                        .returns(200, StreamList.class, "The streams, as this node has them.")
+                        .handle(call -> readers.read(() -> list(call.exchange().identity()))),
+                describeOrFollow(),
+                API.patch("/v1/streams/{stream}", Access.admin())
+                        .named("updateStream", "Set the retention of a stream. It replaces all limits.")
+                        .parameters(StreamPath.class)
+                        .body(UpdateStreamRequest.class)
+                        .returns(200, Stream.class, "The stream.")
+                        .fails(UNKNOWN_STREAM, UPGRADE_UNFINISHED)
+                        .handle(call ->
+                                update(call.parameters().stream(), call.body().retention()))
+                        .onLeader(Repeat.SAFE),
+                // A repetition after it was applied would respond that the stream does not exist.
+                API.delete("/v1/streams/{stream}", Access.admin())
+                        .named("deleteStream", "Delete a stream with its events. It must have no source and no groups.")
+                        .parameters(StreamPath.class)
+                        .returns(204, "The stream was deleted.")
+                        .fails(UNKNOWN_STREAM, SOURCE_CONFLICT)
+                        .handle(call ->
+                                retention.delete(call.parameters().stream()).thenApply(Reply.noContent()::withLogIndex))
+                        .onLeader(Repeat.NEVER)
+                        .waiting(exchange -> DELETION_MILLIS));
     }
 
-    public RouteHandler all() {
-        return this::list;
-    }
-
-    public RouteHandler one() {
-        return exchange -> {
-            if (!FollowStream.isAsked(exchange.request())) {
-                return describe(exchange);
-            }
-            // The route lets in the scope view, which is enough for the description only.
-            Access.followedStream().check(exchange);
-            return follow.handle(exchange);
-        };
-    }
-
-    public RouteHandler update() {
-        return this::update;
-    }
-
-    public RouteHandler delete() {
-        return this::delete;
-    }
-
-    private CompletableFuture<Response> list(Exchange exchange) {
-        exchange.request().onlyQuery();
-        return readers.read(() -> {
-                    try (MachineView view = state.openView()) {
-                        return Json.bytes(out -> {
-                            out.writeStartObject();
-                            out.writeArrayFieldStart("streams");
-                            for (StreamState stream : view.streams()) {
-                                if (exchange.identity().sees(Scope.READ, stream.name())) {
-                                    write(out, stream, view.diskShare(stream.id()));
-                                }
-                            }
-                            out.writeEndArray();
-                            out.writeEndObject();
-                        });
+    private Route describeOrFollow() {
+        return API.get("/v1/streams/{stream}", Access.followedStream().orView())
+                .named("describeStream", """
+                        Describe a stream, or with any parameter read its events. Without `live`, the response is one array of
+                        up to 256 KiB or one event. The header `Accept` can also select server-sent events or NDJSON. Messages
+                        to queues are left out unless `actions`, and the filter of a token, name `message`.""")
+                .parameters(FollowStream.Query.class)
+                .requestHeader("Last-Event-ID", "Replaces `offset`. Browsers send it when they reconnect.")
+                .returns(200, Stream.class, "The stream,")
+                .returns(200, Events.class, "or its events, as this node has them.")
+                .returns(
+                        200,
+                        Response.EVENT_STREAM,
+                        String.class,
+                        "The server-sent event `data` has an array of events, and `control` has `streamNextOffset`.")
+                .returns(
+                        200,
+                        EventFraming.NDJSON.contentType(),
+                        String.class,
+                        "NDJSON has an event in each line that is not empty.")
+                .returns(204, "No event came in time, with `live=long-poll`.")
+                .responseHeader("Stream-Next-Offset", "The `offset` with which to continue after these events.")
+                .responseHeader("Stream-Up-To-Date", "Present if the response has all events that this node has.")
+                .responseHeader("ETag", "The tag of an array for `If-None-Match`, unless `offset` is `now`.")
+                .fails(UNKNOWN_STREAM, OFFSET_OUT_OF_RANGE, OFFSET_TRIMMED, OFFSET_ABANDONED)
+                .handleRaw(call -> {
+                    if (!FollowStream.isAsked(call.exchange().request())) {
+                        return readers.read(() -> describe(call.parameters().stream()));
                     }
+                    // The route lets in the scope view, which is enough for the description only.
+                    Access.followedStream().check(call.exchange());
+                    return follow.handle(call.exchange(), call.parameters());
                 })
-                .thenApply(body -> Response.of(200, Response.JSON, body));
+                .waiting(FollowStream::waitMillis);
     }
 
-    private CompletableFuture<Response> describe(Exchange exchange) {
-        exchange.request().onlyQuery();
-        String name = GroupNames.ofStream(exchange);
-        return readers.read(() -> {
-            try (MachineView view = state.openView()) {
-                StreamState stream = Streams.named(name, state, view);
-                return follow.withEnd(described(stream, view.diskShare(stream.id())), stream);
-            }
-        });
+    private Reply<StreamList> list(Identity identity) {
+        try (MachineView view = state.openView()) {
+            return Reply.ok(new StreamList(view.streams().stream()
+                    .filter(stream -> identity.sees(Scope.READ, stream.name()))
+                    .map(stream -> described(stream, view.diskShare(stream.id())))
+                    .toList()));
+        }
     }
 
-    private static Response described(StreamState stream, int diskShare) {
-        return Response.of(200, Response.JSON, Json.bytes(out -> write(out, stream, diskShare)));
+    private Response describe(String name) {
+        try (MachineView view = state.openView()) {
+            StreamState stream = Streams.named(name, state, view);
+            return follow.withEnd(
+                    Reply.ok(described(stream, view.diskShare(stream.id()))).toResponse(), stream);
+        }
     }
 
-    private CompletableFuture<Response> update(Exchange exchange) {
-        exchange.request().onlyQuery();
-        String name = GroupNames.ofStream(exchange);
-        JsonMembers members = JsonMembers.ofBody(exchange.request());
-        if (!members.has("retention")) {
+    private CompletableFuture<Reply<Stream>> update(String name, Patch<RetentionLimits> given) {
+        if (!given.isGiven()) {
             throw HttpFailure.invalid("the member 'retention' is missing; null keeps everything");
         }
-        Wanted wanted = members.object("retention").map(StreamApi::wanted).orElse(Wanted.EVERYTHING);
-        members.end();
+        RetentionLimits limits = given.value().map(RetentionLimits::checked).orElse(RetentionLimits.NONE);
         return retention
-                .set(name, wanted.limits(), wanted.diskShare())
-                .thenApply(set -> described(set.stream(), set.diskShare()).withLogIndex(set.logIndex()));
+                .set(name, limits.retention(), limits.percent())
+                .thenApply(set ->
+                        Reply.ok(described(set.stream(), set.diskShare())).withLogIndex(set.logIndex()));
     }
 
-    private CompletableFuture<Response> delete(Exchange exchange) {
-        exchange.request().onlyQuery();
-        return retention.delete(GroupNames.ofStream(exchange)).thenApply(Response.empty(204)::withLogIndex);
-    }
-
-    /** The request replaces the whole retention: a member that is missing means no limit. */
-    public static Wanted wanted(JsonMembers members) {
-        long age = members.durationMillis("time", MAX_AGE_MILLIS).orElse(0);
-        long bytes = members.sizeBytes("bytes").orElse(0);
-        long hold = members.sizeBytes("hold_bytes").orElse(0);
-        int share =
-                (int) members.integer("disk_share", 1, DiskShare.MAX_PERCENT).orElse(DiskShare.NONE);
-        members.end();
-        if (age == 0 && bytes == 0 && share == DiskShare.NONE) {
-            throw HttpFailure.invalid("expected 'retention.time' or 'retention.bytes' above 0, or"
-                    + " 'retention.disk_share'; \"retention\":null keeps everything");
-        }
-        return new Wanted(new Retention(age, bytes, hold), share);
-    }
-
-    private static void write(JsonGenerator out, StreamState stream, int diskShare) throws IOException {
-        out.writeStartObject();
-        out.writeStringField("name", stream.name());
-        out.writeStringField("earliest", Offsets.format(stream.shown(stream.earliest())));
-        out.writeStringField("latest", Offsets.format(stream.shown(stream.end())));
-        out.writeNumberField("events", stream.end() - stream.earliest());
-        out.writeNumberField("bytes", stream.bytes());
+    private static Stream described(StreamState stream, int diskShare) {
         Retention kept = stream.retention();
-        if (kept.isUnlimited() && diskShare == DiskShare.NONE) {
-            out.writeNullField("retention");
-        } else {
-            out.writeObjectFieldStart("retention");
-            if (kept.ageMillis() > 0) {
-                out.writeStringField("time", Durations.format(kept.ageMillis()));
-            }
-            if (kept.bytes() > 0) {
-                out.writeNumberField("bytes", kept.bytes());
-            }
-            out.writeNumberField("hold_bytes", kept.holdLimitBytes());
-            if (diskShare != DiskShare.NONE) {
-                out.writeNumberField("disk_share", diskShare);
-            }
-            out.writeEndObject();
-        }
-        out.writeEndObject();
+        StreamLimits limits = new StreamLimits(
+                Optional.of(kept.ageMillis()).filter(millis -> millis > 0).map(Duration::ofMillis),
+                Optional.of(kept.bytes()).filter(bytes -> bytes > 0),
+                kept.holdLimitBytes(),
+                Optional.of(diskShare).filter(share -> share != DiskShare.NONE));
+        return new Stream(
+                stream.name(),
+                stream.shown(stream.earliest()),
+                stream.shown(stream.end()),
+                stream.end() - stream.earliest(),
+                stream.bytes(),
+                kept.isUnlimited() && diskShare == DiskShare.NONE ? null : limits);
     }
 }

@@ -5,9 +5,6 @@ import dev.penstock.broker.base.ports.ErrorCode;
 import dev.penstock.broker.base.ports.Refused;
 import dev.penstock.broker.base.ports.Streams;
 import dev.penstock.broker.engine.events.Offsets;
-import dev.penstock.broker.http.OffsetInput;
-import dev.penstock.broker.http.route.GroupNames;
-import dev.penstock.broker.http.route.RouteHandler;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.ClusterHistory;
 import dev.penstock.storage.model.Numbering;
@@ -29,7 +26,7 @@ public final class StreamEnd {
     private final StreamGrowth growth;
     private final Supplier<CompletableFuture<Boolean>> caughtUp;
 
-    /** @param caughtUp see {@code ApiRoutes.Ports} */
+    /** @param caughtUp true once this node has applied all that was committed when it was asked; false if it cannot know */
     public StreamEnd(AppliedState state, StreamGrowth growth, Supplier<CompletableFuture<Boolean>> caughtUp) {
         this.state = state;
         this.growth = growth;
@@ -37,21 +34,14 @@ public final class StreamEnd {
     }
 
     /**
-     * Guards a route that may wait for an offset beyond the end. In a restored cluster a very high one is of a jump that another
+     * Checks the offset of a read that may wait beyond the end. In a restored cluster a very high one is of a jump that another
      * restore has made, and would never be reached.
      */
-    public RouteHandler refusingOtherBranches(RouteHandler reads) {
-        return exchange -> {
-            long offset =
-                    exchange.request().query("offset").map(OffsetInput::parse).orElse(0L);
-            if (offset < Numbering.LOWEST_JUMP
-                    || SearchEvents.isNewestFirst(exchange.request())
-                    || state.history().flatMap(ClusterHistory::parent).isEmpty()) {
-                return reads.handle(exchange);
-            }
-            return reaches(GroupNames.ofStream(exchange), offset, exchange.executor())
-                    .thenCompose(reached -> reads.handle(exchange));
-        };
+    CompletableFuture<Void> refuseOtherBranches(String stream, long offset, Executor executor) {
+        return offset < Numbering.LOWEST_JUMP
+                        || state.history().flatMap(ClusterHistory::parent).isEmpty()
+                ? CompletableFuture.completedFuture(null)
+                : reaches(stream, offset, executor);
     }
 
     /** Completes when the stream reaches up to the offset, or the cluster cannot say whether it does. */

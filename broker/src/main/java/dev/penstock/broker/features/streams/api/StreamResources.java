@@ -14,7 +14,7 @@ import dev.penstock.broker.engine.settings.Setting;
 import dev.penstock.broker.engine.settings.ValueType;
 import dev.penstock.broker.features.sources.api.SourceResources;
 import dev.penstock.broker.features.streams.StreamRetention;
-import dev.penstock.broker.http.JsonMembers;
+import dev.penstock.broker.http.bind.RecordReader;
 import dev.penstock.broker.http.route.GroupNames;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.DiskShare;
@@ -71,8 +71,8 @@ public record StreamResources(AppliedState state, StreamRetention retention, Sou
     public void write(Change change, Run run) {
         Resource stream = change.resource();
         sources.await(stream.name(), false, run);
-        StreamApi.Wanted wanted = limits(stream.members().path("retention"));
-        retention.set(stream.name(), wanted.limits(), wanted.diskShare()).join();
+        RetentionLimits wanted = limits(stream.members().path("retention"));
+        retention.set(stream.name(), wanted.retention(), wanted.percent()).join();
     }
 
     @Override
@@ -105,17 +105,15 @@ public record StreamResources(AppliedState state, StreamRetention retention, Sou
         return (bytes >> (10 * unit)) + units.get(unit);
     }
 
-    private static StreamApi.Wanted limits(JsonNode retention) {
-        JsonMembers members =
-                JsonMembers.of("retention", retention).object("retention").orElseThrow();
-        return retention.isEmpty()
-                ? new StreamApi.Wanted(Retention.UNLIMITED, DiskShare.NONE)
-                : StreamApi.wanted(members);
+    private static RetentionLimits limits(JsonNode json) {
+        return json.isEmpty()
+                ? RetentionLimits.NONE
+                : RecordReader.read(RetentionLimits.class, json, "retention").checked();
     }
 
     private static JsonNode readRetention(JsonNode value, String name) {
         ValueType.require(value.isObject(), "limits such as {time: 7d}, or {} to keep everything,", name);
-        StreamApi.Wanted wanted = limits(value);
-        return json(wanted.limits(), wanted.diskShare());
+        RetentionLimits wanted = limits(value);
+        return json(wanted.retention(), wanted.percent());
     }
 }

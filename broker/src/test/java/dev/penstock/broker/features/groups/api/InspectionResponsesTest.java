@@ -78,7 +78,7 @@ class InspectionResponsesTest {
                 OptionalLong.of(9));
 
         // when
-        Response response = InspectionResponses.messages(found, EventPreview.NONE);
+        Response response = InspectionApi.messages(found, EventPreview.NONE).toResponse();
 
         // then
         assertThat(response.status()).isEqualTo(200);
@@ -105,7 +105,7 @@ class InspectionResponsesTest {
                         unsettled(4, State.LEASED, OptionalLong.of(1), Optional.of(event))),
                 OptionalLong.empty());
 
-        String text = text(InspectionResponses.messages(found, EventPreview.NONE));
+        String text = text(InspectionApi.messages(found, EventPreview.NONE).toResponse());
 
         assertThat(text).contains(",\"event\":" + new String(event.json(), StandardCharsets.UTF_8) + "}");
         assertThat(Json.object(text.getBytes(StandardCharsets.UTF_8)).path("messages"))
@@ -135,7 +135,7 @@ class InspectionResponsesTest {
                 Optional.of(new Place(9, 0xabcL)));
 
         // when
-        Response response = InspectionResponses.blocked(found, EventPreview.NONE);
+        Response response = InspectionApi.blocked(found, EventPreview.NONE).toResponse();
 
         // then
         assertThat(response.logIndex()).isEqualTo(91);
@@ -172,7 +172,8 @@ class InspectionResponsesTest {
                 92, 0, withoutJson(4), new SourcePosition(1, new Lsn(0x16B3748L), 2), batch, List.of(blocked, out));
 
         // when
-        String all = text(TraceEvent.response("main", trace, TraceEvent.Page.ALL));
+        String all = text(TraceApi.reply("main", trace, new TraceApi.Page(Optional.empty(), "", Optional.empty()))
+                .toResponse());
 
         // then
         assertThat(all)

@@ -1,0 +1,135 @@
+package dev.penstock.broker.features.groups.api;
+
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.penstock.broker.engine.delivery.Activities;
+import dev.penstock.broker.engine.delivery.GroupActivity;
+import dev.penstock.broker.engine.delivery.MessageCounts;
+import dev.penstock.broker.features.groups.GroupDescription;
+import dev.penstock.broker.features.groups.stats.Sampler;
+import dev.penstock.broker.features.sources.warnings.GroupNeeds;
+import dev.penstock.broker.http.bind.As;
+import dev.penstock.broker.http.bind.Codecs;
+import dev.penstock.broker.http.bind.Doc;
+import dev.penstock.broker.http.bind.Safe;
+import dev.penstock.storage.model.GroupState;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.util.Map;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/** The positions of a group and the counts of its messages, as unwrapped members of its description. */
+record GroupProgress(
+        @Safe @Doc("The attributes of SQS that are stored as they were set, such as Policy.") @JsonInclude(NON_EMPTY)
+        Map<String, String> queueAttributes,
+
+        @Safe @Doc("The low watermark. The group has finished all events below it.") @As(Codecs.Offset.class)
+        long floor,
+
+        @Safe
+        @Doc("The read position. The group has applied its filter to all events below it.")
+        @As(Codecs.Offset.class)
+        long scan,
+
+        @Safe @Doc("The events for the group that were never delivered. It is an estimate if there are many.")
+        long backlog,
+
+        @Safe @Doc("The messages that are leased.") long inFlight,
+
+        @Safe @Doc("The messages that were released with a delay.")
+        long delayed,
+
+        @Safe @Doc("The messages that were released or whose lease has ended.")
+        long ready,
+
+        @Safe @Doc("The keys whose messages wait for an earlier one. At 120,000 the group stops reading.")
+        long parked,
+
+        @Safe @Doc("The messages that have failed for the last time and are not yet stored as dead letters.")
+        long dying,
+
+        @Safe @Doc("How many of these messages were dead letters before.")
+        long redriven,
+
+        @Safe long deadLetters,
+
+        @Safe @Doc("When the dead letter with the lowest number failed for the last time.") @Nullable
+        Instant oldestDeadLetter,
+
+        @Safe @Doc("An upper bound of the messages that retention deleted before the group had finished them.")
+        long lostAtMost,
+
+        @Safe @Nullable Instant lastLostAt,
+
+        @Safe
+        @Doc("The events on which the filter has failed under this leader, plus one for each of `missing_columns`.")
+        long filterFailures,
+
+        @Safe @Doc("The age of the oldest unacknowledged message, in seconds.")
+        BigDecimal oldestUnsettledAge,
+
+        @Safe Activity activity) {
+
+    @Doc("What the present leader has counted, from `since` on.")
+    record Activity(
+            @Safe Instant since,
+
+            @Safe @Doc("All deliveries, including the repeated ones.")
+            long delivered,
+
+            @Safe long acknowledged,
+            @Safe long redelivered,
+            @Safe long dead,
+
+            @Safe @Doc("In the last step of five seconds. It is null until the leader has finished one.") @Nullable
+            BigDecimal acknowledgedPerSecond,
+
+            @Safe @Nullable Instant lastReceiveAt,
+            @Safe long waitingReceives) {
+
+        static Activity of(String group, Activities activities, Sampler sampler) {
+            GroupActivity activity = activities.of(group);
+            MessageCounts counts = activity.counts();
+            return new Activity(
+                    Instant.ofEpochMilli(activities.sinceWallMillis()),
+                    counts.delivered(),
+                    counts.acknowledged(),
+                    counts.redelivered(),
+                    counts.dead(),
+                    StatsApi.figure(sampler.acknowledgedPerSecond(group).orElse(Float.NaN)),
+                    timeOrNull(activity.lastReceiveWallMillis()),
+                    activity.waitingReceives());
+        }
+    }
+
+    static GroupProgress of(GroupDescription described, GroupNeeds missing, Activity activity) {
+        GroupState group = described.group();
+
+        OptionalLong oldest = described.oldestDeadLetterWallMillis();
+        return new GroupProgress(
+                described.attributes(),
+                described.numbering().shown(described.lowWatermark()),
+                described.numbering().shown(group.readPosition()),
+                described.backlog(),
+                group.leased(),
+                group.delayed(),
+                group.ready(),
+                group.blocked(),
+                group.exhausted(),
+                group.redriven(),
+                group.deadLetters(),
+                oldest.isPresent() ? Instant.ofEpochMilli(oldest.getAsLong()) : null,
+                group.losses().atMost(),
+                timeOrNull(group.losses().lastWallMillis()),
+                // A column that is gone fails the filter too, though no event shows it.
+                described.filterFailures() + missing.columns().size(),
+                BigDecimal.valueOf(described.oldestUnsettledMillis(), 3),
+                activity);
+    }
+
+    private static @Nullable Instant timeOrNull(long wallMillis) {
+        return wallMillis == 0 ? null : Instant.ofEpochMilli(wallMillis);
+    }
+}

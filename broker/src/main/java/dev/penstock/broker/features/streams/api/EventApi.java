@@ -1,0 +1,329 @@
+package dev.penstock.broker.features.streams.api;
+
+import static dev.penstock.broker.base.ports.ErrorCode.OFFSET_ABANDONED;
+import static dev.penstock.broker.base.ports.ErrorCode.OFFSET_TRIMMED;
+import static dev.penstock.broker.base.ports.ErrorCode.UNKNOWN_EVENT;
+import static dev.penstock.broker.base.ports.ErrorCode.UNKNOWN_STREAM;
+import static dev.penstock.broker.features.streams.api.StreamApi.API;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.penstock.broker.base.ports.AppliedState;
+import dev.penstock.broker.base.ports.Streams;
+import dev.penstock.broker.engine.events.EventReader.Page;
+import dev.penstock.broker.engine.events.EventSearch;
+import dev.penstock.broker.engine.events.EventSelector;
+import dev.penstock.broker.engine.events.Offsets;
+import dev.penstock.broker.engine.events.RenderedEvent;
+import dev.penstock.broker.engine.planning.GroupFilter;
+import dev.penstock.broker.http.HttpFailure;
+import dev.penstock.broker.http.Response;
+import dev.penstock.broker.http.auth.Scope;
+import dev.penstock.broker.http.bind.As;
+import dev.penstock.broker.http.bind.Codecs;
+import dev.penstock.broker.http.bind.Default;
+import dev.penstock.broker.http.bind.Doc;
+import dev.penstock.broker.http.bind.Range;
+import dev.penstock.broker.http.bind.Words;
+import dev.penstock.broker.http.route.Access;
+import dev.penstock.broker.http.route.Exchange;
+import dev.penstock.broker.http.route.GroupNames;
+import dev.penstock.broker.http.route.ReaderPool;
+import dev.penstock.broker.http.route.Reply;
+import dev.penstock.broker.http.route.Route;
+import dev.penstock.storage.json.JsonOutput;
+import dev.penstock.storage.json.JsonSlice;
+import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.EventFilter;
+import dev.penstock.storage.model.Lsn;
+import dev.penstock.storage.model.StartPosition;
+import dev.penstock.storage.model.StreamState;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongFunction;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The routes that read and search the events of a stream, as this node has them. Thread-safe. */
+record EventApi(
+        EventPages pages,
+        EventSearch search,
+        AppliedState state,
+        StreamGrowth growth,
+        StreamEnd end,
+        ReaderPool readers) {
+
+    private static final long MAX_BYTES = 4L << 20;
+    private static final byte[] OPEN = "{\"events\":[".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] COMMA = {','};
+    private static final String EVENT = "The id of the event, as ULID or UUID, or its offset.";
+
+    record EventsQuery(
+            @As(GroupNames.OfStream.class) String stream,
+
+            @Doc("The first event. By default it is the oldest, or the newest with `order=desc`.")
+            @As(Codecs.Offset.class)
+            Optional<Long> offset,
+
+            @Default("100") @As(Codecs.Limit.class) int limit,
+
+            @Doc("The longest wait for the first event, at most 60s. A search waits only until the stream grows.")
+            @JsonProperty("wait")
+            @Range(max = EventPoll.MAX_WAIT_MILLIS)
+            Optional<Duration> maxWait,
+
+            @Default("asc") @Words({"asc", "desc"}) String order,
+
+            @Doc("Starts at the first commit from this time on, or with `order=desc` at the last one up to it.")
+            Optional<Instant> time,
+
+            @Doc("Like `time`, for a commit LSN in the current epoch.")
+            Optional<Lsn> lsn,
+
+            @JsonUnwrapped FilterMembers.InQuery selection,
+            @JsonUnwrapped EventPreview preview,
+            @JsonUnwrapped ReaderTransform transform) {
+
+        Optional<StartPosition> start() {
+            List<StartPosition> given = new StartPositions.Position(offset, time, lsn).given();
+            if (given.size() > 1) {
+                throw HttpFailure.invalid("expected only one of 'offset', 'time' and 'lsn'");
+            }
+            return given.stream().findFirst();
+        }
+
+        long untilNanos() {
+            return System.nanoTime() + maxWait.orElse(Duration.ZERO).toNanos();
+        }
+    }
+
+    record EventQuery(
+            @As(GroupNames.OfStream.class) String stream,
+            @Doc(EVENT) String event,
+            @JsonUnwrapped EventPreview preview,
+            @JsonUnwrapped ReaderTransform transform) {}
+
+    record TransactionQuery(
+            @As(GroupNames.OfStream.class) String stream,
+            @Doc(EVENT) String event,
+
+            @Doc("The member `next` of the previous response.") @As(Codecs.Offset.class)
+            Optional<Long> offset,
+
+            @Default("100") @As(Codecs.Limit.class) int limit,
+            @JsonUnwrapped EventPreview preview,
+            @JsonUnwrapped ReaderTransform transform) {}
+
+    record EventPage(
+            @As(Event.OrMessage.class) List<JsonSlice> events,
+
+            @Doc("The next `offset`. It is null only with `order=desc`, at the oldest event.")
+            @As(Codecs.Offset.class)
+            @Nullable
+            Long next,
+
+            Optional<Scan> scan) {}
+
+    record TransactionPage(
+            @As(Event.OrMessage.class) List<JsonSlice> events,
+
+            @Doc("Where the next request starts, or null at the end.") @As(Codecs.Offset.class) @Nullable
+            Long next,
+
+            Scan scan,
+            Transaction transaction) {}
+
+    record Transaction(
+            Lsn commitLsn,
+            @As(Codecs.Offset.class) long from,
+
+            @Doc("The offset after its last event.") @As(Codecs.Offset.class)
+            long to,
+
+            long events,
+
+            @Doc("False if retention has deleted its first events, or its last ones are not stored yet.")
+            boolean whole) {}
+
+    List<Route> routes() {
+        return List.of(
+                API.get("/v1/streams/{stream}/events", Access.stream())
+                        .named("readEvents", """
+                                Read or search events, in either direction. A request with a parameter other than `offset`,
+                                `limit`, `wait` and `transform` is a search: it stops after about half a second, and `scan` says
+                                what it has covered. Messages to a queue are left out unless the key may receive from it.""")
+                        .parameters(EventsQuery.class)
+                        .returns(200, EventPage.class, "Up to 4 MiB of events.")
+                        .fails(UNKNOWN_STREAM, OFFSET_TRIMMED, OFFSET_ABANDONED)
+                        .handleRaw(call -> list(call.exchange(), call.parameters()))
+                        .waiting(EventPoll::waitMillis),
+                API.get("/v1/streams/{stream}/events/{event}", Access.stream())
+                        .named("showEvent", "Get one event.")
+                        .parameters(EventQuery.class)
+                        .returns(200, Event.OrMessage.class, "The event.")
+                        .fails(UNKNOWN_STREAM, UNKNOWN_EVENT, OFFSET_TRIMMED, OFFSET_ABANDONED)
+                        .handleRaw(call -> one(call.exchange(), call.parameters())),
+                API.get("/v1/streams/{stream}/events/{event}/transaction", Access.stream())
+                        .named("readTransaction", "List the events that were committed with an event, oldest first.")
+                        .parameters(TransactionQuery.class)
+                        .returns(200, TransactionPage.class, "Up to 4 MiB of the events.")
+                        .fails(UNKNOWN_STREAM, UNKNOWN_EVENT, OFFSET_TRIMMED, OFFSET_ABANDONED)
+                        .handle(call -> transaction(call.exchange(), call.parameters())));
+    }
+
+    private CompletableFuture<Response> list(Exchange exchange, EventsQuery query) {
+        if (query.order().equals("desc")) {
+            return newestFirst(exchange, query);
+        }
+        boolean isSearch = exchange.request().hasQueryBeside("offset", "limit", "wait", "transform");
+        return end.refuseOtherBranches(query.stream(), query.offset().orElse(0L), exchange.executor())
+                .thenCompose(reached -> isSearch ? oldestFirst(exchange, query) : read(exchange, query));
+    }
+
+    private CompletableFuture<Response> read(Exchange exchange, EventsQuery query) {
+        // This request has no filter that could name the messages to queues, so the key's scopes decide.
+        EventSelector selector = EventSelector.withQueues(
+                        queue -> exchange.identity().may(Scope.CONSUME, queue))
+                .with(query.transform().withToken(exchange));
+        TransformMembers.requireLevel(state, selector.transforms().asked());
+        LongFunction<Page> from = next -> pages.read(query.stream(), next, selector, query.limit(), MAX_BYTES);
+        Supplier<Page> first = () -> from.apply(query.offset().orElseGet(() -> earliest(query.stream())));
+        return new EventPoll(growth, readers)
+                .read(exchange, first, from, query.untilNanos())
+                .thenApply(EventApi::render);
+    }
+
+    private long earliest(String stream) {
+        try (MachineView view = state.openView()) {
+            StreamState found = Streams.named(stream, state, view);
+            return found.shown(found.earliest());
+        }
+    }
+
+    /** Writes an {@link EventPage} by hand, because replays read whole streams with it. */
+    private static Response render(Page page) {
+        List<byte[]> body = new ArrayList<>(2 + 2 * page.events().size());
+        body.add(OPEN);
+        for (RenderedEvent event : page.events()) {
+            if (body.size() > 1) {
+                body.add(COMMA);
+            }
+            body.add(event.body());
+        }
+        body.add(("],\"next\":\"" + Offsets.format(page.next()) + "\"}").getBytes(StandardCharsets.US_ASCII));
+        return Response.of(200, Response.JSON, body);
+    }
+
+    private CompletableFuture<Response> oldestFirst(Exchange exchange, EventsQuery query) {
+        StartPosition start = query.start().orElseGet(StartPosition.Earliest::new);
+        return poll(exchange, start, wanted(exchange, query), query.untilNanos())
+                .thenApply(page -> found(page, page.scanned().to()));
+    }
+
+    private CompletableFuture<Response> newestFirst(Exchange exchange, EventsQuery query) {
+        StartPosition start = query.start().orElseGet(StartPosition.Latest::new);
+        EventSearch.Wanted wanted = wanted(exchange, query);
+        if (query.maxWait().isPresent()) {
+            throw HttpFailure.invalid("expected no 'wait' with order=desc, because new events come only at the end");
+        }
+        return readers.search(timeOver -> search.newestFirst(query.stream(), start, wanted, timeOver))
+                .thenApply(page -> found(
+                        page, page.scanned().complete() ? null : page.scanned().from() - 1));
+    }
+
+    /** Waits only until there is something to scan, so that a reader with a narrow filter does not search after each append. */
+    private CompletableFuture<EventSearch.Page> poll(
+            Exchange exchange, StartPosition start, EventSearch.Wanted wanted, long untilNanos) {
+        String stream = GroupNames.ofStream(exchange);
+        // Registered before the read, so that no growth falls between the two.
+        StreamGrowth.StreamWaiter grown = growth.watch();
+        return readers.search(timeOver -> search.oldestFirst(stream, start, wanted, timeOver))
+                .thenCompose(page -> {
+                    long leftNanos = untilNanos - System.nanoTime();
+                    if (page.scanned().from() < page.scanned().to() || leftNanos <= 0) {
+                        return CompletableFuture.completedFuture(page);
+                    }
+                    exchange.onAbandoned(grown::leave);
+                    return grown.within(leftNanos)
+                            .thenComposeAsync(
+                                    more -> more && !exchange.abandoned()
+                                            ? poll(
+                                                    exchange,
+                                                    new StartPosition.AtOffset(
+                                                            page.scanned().to()),
+                                                    wanted,
+                                                    untilNanos)
+                                            : CompletableFuture.completedFuture(page),
+                                    exchange.executor());
+                })
+                .whenComplete((page, failure) -> grown.leave());
+    }
+
+    private CompletableFuture<Response> one(Exchange exchange, EventQuery query) {
+        EventSelector visible = selector(exchange, Optional.empty(), query.transform());
+        return readers.search(timeOver -> Response.of(
+                200, Response.JSON, query.preview().ofMessage(search.event(query.stream(), query.event(), visible))));
+    }
+
+    private CompletableFuture<Reply<TransactionPage>> transaction(Exchange exchange, TransactionQuery query) {
+        EventSearch.Wanted wanted =
+                wanted(selector(exchange, Optional.empty(), query.transform()), query.limit(), query.preview());
+        long offset = query.offset().orElse(0L);
+        return readers.search(timeOver -> {
+            var found = search.transaction(query.stream(), query.event(), offset, wanted, timeOver);
+            Scan scan = Scan.of(found.page().scanned());
+            return Reply.ok(new TransactionPage(
+                    events(found.page()),
+                    scan.complete() ? null : scan.to(),
+                    scan,
+                    new Transaction(found.commitLsn(), found.from(), found.to(), found.events(), found.whole())));
+        });
+    }
+
+    private static EventSearch.Wanted wanted(Exchange exchange, EventsQuery query) {
+        Optional<GroupFilter> filter = Optional.of(query.selection().filter())
+                .filter(given -> !given.equals(EventFilter.ALL))
+                .map(FilterMembers::compiled);
+        return wanted(selector(exchange, filter, query.transform()), query.limit(), query.preview());
+    }
+
+    private static EventSearch.Wanted wanted(EventSelector selector, int limit, EventPreview preview) {
+        return new EventSearch.Wanted(selector, limit, (event, stored) -> preview.ofMessage(event));
+    }
+
+    /** As in a plain read, the key's scopes decide whether it sees the messages to a queue. */
+    static EventSelector selector(Exchange exchange, Optional<GroupFilter> filter, ReaderTransform transform) {
+        return new EventSelector(
+                filter,
+                Optional.empty(),
+                queue -> exchange.identity().may(Scope.CONSUME, queue),
+                true,
+                transform.withToken(exchange));
+    }
+
+    private static Response found(EventSearch.Page page, @Nullable Long next) {
+        return Reply.ok(new EventPage(events(page), next, Optional.of(Scan.of(page.scanned()))))
+                .toResponse();
+    }
+
+    private static List<JsonSlice> events(EventSearch.Page page) {
+        return page.events().stream()
+                .map(found -> found.filterError()
+                        .map(error -> withFilterError(found.json(), error))
+                        .orElse(found.json()))
+                .map(JsonSlice::of)
+                .toList();
+    }
+
+    private static byte[] withFilterError(byte[] event, String error) {
+        Map<String, JsonSlice> members = JsonSlice.of(event).members();
+        members.put("filter_error", JsonOutput.quoted(error));
+        return JsonOutput.object(members).bytes();
+    }
+}

@@ -1,0 +1,110 @@
+package dev.penstock.broker.features.streams.api;
+
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
+import static dev.penstock.broker.base.ports.ErrorCode.UNKNOWN_STREAM;
+import static dev.penstock.broker.base.ports.ErrorCode.UPGRADE_UNFINISHED;
+import static dev.penstock.broker.features.streams.api.StreamApi.API;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.penstock.broker.base.ports.AppliedState;
+import dev.penstock.broker.base.ports.Streams;
+import dev.penstock.broker.engine.events.EventSelector;
+import dev.penstock.broker.engine.settings.PatternLevel;
+import dev.penstock.broker.expressions.transforms.Transform;
+import dev.penstock.broker.http.HttpFailure;
+import dev.penstock.broker.http.auth.ApiKey;
+import dev.penstock.broker.http.auth.StreamToken;
+import dev.penstock.broker.http.auth.StreamTokens;
+import dev.penstock.broker.http.bind.As;
+import dev.penstock.broker.http.bind.Default;
+import dev.penstock.broker.http.bind.Doc;
+import dev.penstock.broker.http.bind.Range;
+import dev.penstock.broker.http.bind.TransformCodec;
+import dev.penstock.broker.http.route.Access;
+import dev.penstock.broker.http.route.Exchange;
+import dev.penstock.broker.http.route.GroupNames.StreamPath;
+import dev.penstock.broker.http.route.ReaderPool;
+import dev.penstock.broker.http.route.Reply;
+import dev.penstock.broker.http.route.Route;
+import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.EventFilter;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** The route that creates the tokens with which browsers read a stream. Thread-safe. */
+record TokenApi(StreamTokens tokens, AppliedState state, LeaderWarnings warnings, ReaderPool readers) {
+
+    private static final long MAX_LIFE_MILLIS = 24 * 3_600_000;
+
+    /** The token has to fit into a request line of 8 KiB, beside the path and a filter of the page. */
+    private static final int MAX_CHARACTERS = 6_000;
+
+    record CreateStreamTokenRequest(
+            @Doc("The lifetime of the token, at most a day.") @Default("10m") @Range(max = MAX_LIFE_MILLIS)
+            Duration expiresIn,
+
+            @Doc("The events that the token can read.") @As(FilterMembers.class)
+            Optional<EventFilter> filter,
+
+            @Doc("What the token shows of each event.") @As(TransformCodec.class)
+            Optional<Transform> transform) {}
+
+    record IssuedToken(
+            String token,
+            Instant expiresAt,
+            @JsonInclude(NON_EMPTY) List<String> warnings) {}
+
+    Route route() {
+        return API.post("/v1/streams/{stream}/tokens", Access.stream())
+                .named(
+                        "createStreamToken",
+                        "Create a token with which a browser can read the stream. Only `describeStream` accepts it.")
+                .parameters(StreamPath.class)
+                .body(CreateStreamTokenRequest.class)
+                .returns(201, IssuedToken.class, "The token. It is not stored.")
+                .fails(UNKNOWN_STREAM, UPGRADE_UNFINISHED)
+                .handle(call -> create(call.exchange(), call.parameters().stream(), call.body()));
+    }
+
+    private CompletableFuture<Reply<IssuedToken>> create(
+            Exchange exchange, String stream, CreateStreamTokenRequest request) {
+        EventFilter filter = checked(request.filter().orElse(EventFilter.ALL));
+        Transform transform = request.transform().orElse(Transform.NONE);
+        PatternLevel.require(state, filter);
+        TransformMembers.requireLevel(state, transform);
+        StreamToken token = new StreamToken(
+                stream,
+                filter,
+                transform,
+                tokens.now().plus(request.expiresIn()).truncatedTo(ChronoUnit.MILLIS));
+        ApiKey maker =
+                exchange.key().orElseThrow(() -> new IllegalStateException("expected a key that this node looked at"));
+        String text = tokens.issue(maker, token);
+        if (text.length() > MAX_CHARACTERS) {
+            throw HttpFailure.invalid("expected a shorter 'filter'" + (transform.isNone() ? "" : " or 'transform'")
+                    + ": the token would have " + text.length() + " characters, and an address takes " + MAX_CHARACTERS
+                    + " of them");
+        }
+        return readers.read(() -> {
+                    try (MachineView view = state.openView()) {
+                        return Streams.named(stream, state, view);
+                    }
+                })
+                .thenCompose(exists -> warnings.of(stream, filter, transform))
+                .thenApply(found -> Reply.of(201, new IssuedToken(text, token.expires(), found))
+                        .with("Cache-Control", "no-store"));
+    }
+
+    private static EventFilter checked(EventFilter filter) {
+        try {
+            EventSelector.of(EventFilter.ALL, filter);
+            return filter;
+        } catch (IllegalArgumentException wrong) {
+            throw HttpFailure.invalid(String.valueOf(wrong.getMessage()));
+        }
+    }
+}
