@@ -1,11 +1,9 @@
 package dev.penstock.broker.features.history.api;
 
-import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
 import static dev.penstock.broker.base.ports.ErrorCode.NOT_FOUND;
 import static dev.penstock.broker.base.ports.ErrorCode.UNKNOWN_STREAM;
 import static dev.penstock.broker.features.streams.api.StreamApi.API;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
@@ -68,7 +66,7 @@ public record HistoryApi(EventSearch search, ReaderPool readers) {
     record HistoryPage(
             String table,
 
-            @Doc("Missing if this request has met no row of the table.") @JsonInclude(NON_EMPTY)
+            @Doc("Empty if this request has met no row of the table.")
             List<String> keyColumns,
 
             @Doc("The events of the row, and the truncates of its table and gaps of the stream between them.")

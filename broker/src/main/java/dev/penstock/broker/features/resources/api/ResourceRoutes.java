@@ -23,9 +23,13 @@ import dev.penstock.broker.http.audit.AuditEntry;
 import dev.penstock.broker.http.audit.AuditKind;
 import dev.penstock.broker.http.audit.AuditTrail;
 import dev.penstock.broker.http.audit.AuditedValues;
+import dev.penstock.broker.http.bind.As;
+import dev.penstock.broker.http.bind.Codec;
 import dev.penstock.broker.http.bind.Default;
 import dev.penstock.broker.http.bind.Doc;
+import dev.penstock.broker.http.bind.Like;
 import dev.penstock.broker.http.bind.RecordReader;
+import dev.penstock.broker.http.bind.Schemas;
 import dev.penstock.broker.http.route.Access;
 import dev.penstock.broker.http.route.Api;
 import dev.penstock.broker.http.route.Exchange;
@@ -71,6 +75,7 @@ public final class ResourceRoutes {
     record PlanResourcesRequest(
             @Doc(
                     "The sections of a resource file, with values for its references. A secret that is `true` keeps its stored value.")
+            @Like(Sections.class)
             ObjectNode resources,
 
             @Doc("Deletes the resources that the document does not have.") @Default("false")
@@ -81,6 +86,15 @@ public final class ResourceRoutes {
 
             @Doc("Allows changes by which a group loses its position.") @Default("false")
             boolean allowReplace) {}
+
+    /** Only the outline is declared here, because a plan reports all mistakes within the sections at once. */
+    @As(Sections.class)
+    static final class Sections implements Codec<ObjectNode> {
+        @Override
+        public ObjectNode schema(Schemas schemas) {
+            return Schemas.type("object").set("additionalProperties", Schemas.arrayOf(schemas.of(ObjectNode.class)));
+        }
+    }
 
     private final Supplier<ClusterResources> resources;
     private final AppliedState state;
@@ -114,8 +128,8 @@ public final class ResourceRoutes {
                         .named(
                                 "exportResources",
                                 "Export all resources, without defaults and with `true` for each secret.")
-                        .returns(200, ObjectNode.class, "The sections of a resource file.")
-                        .handle(call -> inTurn(this::export))
+                        .returns(200, Sections.class, "The sections of a resource file.")
+                        .handleRaw(call -> inTurn(this::export).thenApply(Reply::toResponse))
                         .onLeader(Repeat.SAFE)
                         .waiting(exchange -> NEW_CLUSTER_WAIT_MILLIS),
                 API.post("/v1/resources/plan", Access.admin())

@@ -4,6 +4,7 @@ import static dev.penstock.broker.base.ports.ErrorCode.OFFSET_TRIMMED;
 import static dev.penstock.broker.base.ports.ErrorCode.UNKNOWN_STREAM;
 import static dev.penstock.broker.features.streams.api.StreamApi.API;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.penstock.broker.base.ports.DefaultStream;
@@ -95,7 +96,8 @@ record TrialApi(
             @Like(TransformResult.class) List<JsonSlice> results,
             String stream,
             Scan scan,
-            @JsonUnwrapped Warnings warnings) {}
+            List<String> warnings,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> needsFullIdentity) {}
 
     record TransformResult(
             @As(Codecs.Offset.class) long offset,
@@ -192,13 +194,15 @@ record TrialApi(
                     .map(offset -> search.oldestFirst(stream, new StartPosition.AtOffset(offset), wanted, timeOver))
                     .orElseGet(
                             () -> reversed(search.newestFirst(stream, new StartPosition.Latest(), wanted, timeOver)));
+            Warnings warnings = Warnings.of(check.warnings(selection.events(), selection.shown(), stream));
             return Reply.ok(new TestedTransform(
                     page.events().stream()
                             .map(found -> JsonSlice.of(found.json()))
                             .toList(),
                     stream,
                     Scan.of(page.scanned()),
-                    Warnings.of(check.warnings(selection.events(), selection.shown(), stream))));
+                    warnings.warnings(),
+                    warnings.needsFullIdentity()));
         });
     }
 
