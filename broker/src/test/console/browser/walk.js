@@ -127,6 +127,8 @@ async function copyTable(tab, copy) {
     await press(tab.getByRole('dialog'), 'Save');
     await sees(tab, 'penstock sinks update copy --batch-size 10');
     await assertAccessible(tab);
+    await visit(tab, '#/consumers/copy?tab=attempts');
+    await sees(tab, 'Accepted');
 }
 
 /** @param {Tab} tab */

@@ -11,6 +11,7 @@ const role = {user: 'owner', password: SECRET};
 const endpoint = {url: 'https://app.example/hook', timeout: '5s', headers: {'X-Token': SECRET}};
 const filter = {tables: ['public.a'], actions: ['insert', 'read'], where: 'record.n > 1'};
 const consumer = {name: 'billing', stream: 'crm', filter, mode: 'rows', ordering: 'key', max_deliveries: 5, exclusive_backfill: true};
+const ofHook = /** @type {Api.SinkSetting[]} */ ([{name: 'headers', kind: 'json', secret: true}]);
 const groups = /** @type {Api.Group[]} */ ([{name: 'billing', delivery: 'pull'}, {name: 'hook', delivery: 'webhook'}]);
 const transform = {exclude: {'public.a': ['secret']}, format: 'row'};
 /** @type {Api.SinkSetting[]} */
@@ -27,7 +28,7 @@ const EXAMPLES = [
     .../** @type {const} */ (['pause', 'resume', 'accept-gap', 'resync']).map((verb) => actions.controlSource('crm', verb)),
     actions.deleteSource('crm', true), actions.startBackfill('crm', 'public.a', 'billing'),
     .../** @type {const} */ (['pause', 'resume', 'cancel']).map((verb) => actions.controlBackfill(backfill, verb)),
-    actions.createGroup({...consumer, start: 'earliest', visibility_timeout: '1m'}), actions.createWebhook(consumer, endpoint),
+    actions.createGroup({...consumer, start: 'earliest', visibility_timeout: '1m'}), actions.createWebhook(consumer, endpoint, ofHook),
     actions.updateGroup('billing', {filter, retention: 'hold', max_deliveries: 0}), actions.updateGroup('billing', {filter: {}}),
     ...groups.flatMap((group) => [
         actions.controlGroup(group, 'pause'), actions.controlGroup(group, 'resume'), actions.retryNow(group, '7'),
@@ -37,8 +38,8 @@ const EXAMPLES = [
     actions.seek('billing', {time: '2026-11-21T10:00:00.000Z'}),
     actions.redrive('billing'), actions.redrive('billing', ['7']), actions.deleteDeadLetters('billing'),
     actions.deleteDeadLetters('billing', ['7']),
-    actions.receive('billing'), actions.testFilter('crm', filter), actions.testEndpoint(endpoint), actions.testWebhook('hook'),
-    actions.updateWebhook('hook', {...endpoint, headers: {'X-Token': SECRET, 'X-Old': null}}), actions.rotateSecret('hook', '24h'),
+    actions.receive('billing'), actions.testFilter('crm', filter), actions.testEndpoint(endpoint, ofHook), actions.testWebhook('hook'),
+    actions.updateWebhook('hook', {...endpoint, headers: {'X-Token': SECRET, 'X-Old': null}}, ofHook), actions.rotateSecret('hook', '24h'),
     actions.createKey('app', ['consume:a-*', 'view']), actions.rotateKey('app', '12h'), actions.revokeKey('app'),
     actions.transferLeadership('n2'), actions.finalizeUpgrade(), actions.acceptLoss('billing'), actions.retain('crm', null),
     actions.retain('crm', {disk_share: 70, time: '7d', bytes: '20GiB', hold_bytes: '50GiB'}),
@@ -49,7 +50,7 @@ const EXAMPLES = [
     actions.updateSink('copy', {password: null, truncate: false}, definitions), actions.controlGroup(sink, 'pause'),
     actions.deleteGroup(sink), actions.updateSource('crm', {url: database.url, password: SECRET, bigint: 'text'}),
     actions.setFullIdentity('crm', ['public.a'], role), actions.createGroup({name: 'mail', stream: 'crm', delivery: 'pulse'}),
-    actions.updateWebhook('hook', {url: endpoint.url, path: '', method: 'PUT', batch_size: 5, concurrency: 2}),
+    actions.updateWebhook('hook', {url: endpoint.url, path: '', method: 'PUT', batch_size: 5, concurrency: 2}, ofHook),
 ];
 
 it('should show the commands of commands.txt', () => {

@@ -1,5 +1,6 @@
 // Everything that the console does, each request with the command that does the same. No command contains a secret.
 import {path} from '../logic/address.js';
+import {endpointOptions} from '../logic/endpoint.js';
 import {positionWord} from '../logic/position.js';
 import {withoutPassword, words} from '../logic/shell.js';
 import {sinkOptions, withoutSecrets} from '../logic/sinks.js';
@@ -24,18 +25,6 @@ const settingOptions = (settings) => ({
 const consumerOptions = (consumer) => ({
     'stream': consumer.stream, ...settingOptions(consumer), 'start': consumer.start, 'ordering': consumer.ordering,
     'backfill': consumer.backfill, 'exclusive-backfill': consumer.exclusive_backfill, 'pulse': consumer.delivery === 'pulse',
-});
-
-/** @template {Api.Endpoint} T @param {T} endpoint */
-const masked = (endpoint) => ({
-    ...endpoint,
-    headers: endpoint.headers && Object.fromEntries(Object.entries(endpoint.headers).map(([name, value]) => [name, value && 'VALUE'])),
-});
-
-/** @param {Api.Endpoint} endpoint */
-const endpointOptions = ({path: route, method, timeout, batch_size: size, concurrency, headers = {}}) => ({
-    'path': route, 'path=': route === '', method, timeout, 'batch-size': size, concurrency,
-    'header': Object.entries(headers).map(([name, value]) => (value === null ? `${name}:` : `${name}: VALUE`)),
 });
 
 /** @param {Api.Database} database */
@@ -137,12 +126,12 @@ export const createQueue = (base, stream, name, attributes) => ({
         'attributes': Object.entries(attributes).map((pair) => pair.join('=')).join(',')}),
 });
 
-/** @type {(consumer: Api.NewConsumer, endpoint: Api.Endpoint) => Api.Action<{secret?: string}>} */
-export const createWebhook = (consumer, endpoint) => ({
-    ...post(['webhooks'], words('webhooks add', [consumer.name, endpoint.url],
-        {...consumerOptions(consumer), ...endpointOptions(endpoint)}),
+/** @type {(consumer: Api.NewConsumer, endpoint: Api.SinkSettings, definitions: Api.SinkSetting[]) => Api.Action<{secret?: string}>} */
+export const createWebhook = (consumer, endpoint, definitions) => ({
+    ...post(['webhooks'], words('webhooks add', [consumer.name, String(endpoint.url ?? 'URL')],
+        {...consumerOptions(consumer), ...endpointOptions(definitions, {...endpoint, url: null})}),
         {...consumer, ...endpoint}),
-    shown: {...consumer, ...masked(endpoint)},
+    shown: {...consumer, ...withoutSecrets(definitions, endpoint)},
 });
 
 /**
@@ -188,10 +177,8 @@ const nounOf = (group) => (group.delivery === 'webhook' ? 'webhooks' : group.del
 export const controlGroup = (group, verb) => post([nounOf(group), group.name, verb], words(`${nounOf(group)} ${verb}`, [group.name]));
 
 /** @type {(group: Api.Group, offset?: string) => Api.Action<{retried: number}>} */
-export function retryNow(group, offset) {
-    const noun = group.delivery === 'webhook' ? 'webhooks' : 'groups';
-    return post([noun, group.name, 'retry-now'], words(`${noun} retry-now`, [group.name], {offset}), {offset});
-}
+export const retryNow = (group, offset) =>
+    post([nounOf(group), group.name, 'retry-now'], words(`${nounOf(group)} retry-now`, [group.name], {offset}), {offset});
 
 /** @type {(group: Api.Group) => Api.Action<unknown>} */
 export const deleteGroup = (group) => request('DELETE', [nounOf(group), group.name], words(`${nounOf(group)} delete`, [group.name]));
@@ -239,20 +226,20 @@ export const testTransform = (stream, filter, transform) => ({
     rows: true,
 });
 
-/** @type {(endpoint: Api.Endpoint) => Api.Action<Api.TestResult>} */
-export const testEndpoint = (endpoint) => ({
-    ...post(['webhooks', 'test'], words('webhooks test', [], {endpoint: endpoint.url, ...endpointOptions(endpoint)}), endpoint),
-    shown: masked(endpoint),
+/** @type {(endpoint: Api.SinkSettings, definitions: Api.SinkSetting[]) => Api.Action<Api.TestResult>} */
+export const testEndpoint = (endpoint, definitions) => ({
+    ...post(['webhooks', 'test'], words('webhooks test', [], endpointOptions(definitions, endpoint)), endpoint),
+    shown: withoutSecrets(definitions, endpoint),
 });
 
 /** @type {(webhook: string) => Api.Action<Api.TestResult>} */
 export const testWebhook = (webhook) => post(['webhooks', webhook, 'test'], words('webhooks test', [webhook]));
 
-/** @type {(webhook: string, endpoint: Api.Endpoint) => Api.Action<unknown>} */
-export const updateWebhook = (webhook, endpoint) => ({
-    ...request('PATCH', ['webhooks', webhook], words('webhooks update', [webhook], {endpoint: endpoint.url, ...endpointOptions(endpoint)}),
+/** @type {(webhook: string, endpoint: Api.SinkSettings, definitions: Api.SinkSetting[]) => Api.Action<unknown>} */
+export const updateWebhook = (webhook, endpoint, definitions) => ({
+    ...request('PATCH', ['webhooks', webhook], words('webhooks update', [webhook], endpointOptions(definitions, endpoint)),
         endpoint),
-    shown: masked(endpoint),
+    shown: withoutSecrets(definitions, endpoint),
 });
 
 /** @type {(webhook: string, overlap: string) => Api.Action<Api.Webhook>} */

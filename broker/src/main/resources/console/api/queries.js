@@ -81,8 +81,8 @@ export const deadLetter = (group, number, preview) => getRows(['groups', group, 
 /** @type {(name: string) => Api.Query<Api.Webhook>} */
 export const webhook = (name) => get(['webhooks', name]);
 
-/** @type {(webhook: string) => Api.Query<{attempts: Api.Attempt[]}>} */
-export const attempts = (webhook) => get(['webhooks', webhook, 'attempts']);
+/** @type {(group: Api.Group) => Api.Query<{attempts: Api.Attempt[]}>} */
+export const attempts = ({delivery, name}) => get([`${delivery}s`, name, 'attempts']);
 
 /** @type {() => Api.Query<Api.SinkTypes>} */
 export const sinkTypes = () => get(['sink-types']);

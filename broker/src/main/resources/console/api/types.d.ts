@@ -123,10 +123,6 @@ declare namespace Api {
     interface Settings {
         transform?: Transform | null; filter?: Filter; mode?: string; visibility_timeout?: string; max_deliveries?: number; retention?: string;
     }
-    interface Endpoint {
-        url: string; path?: string; method?: string; timeout?: string; batch_size?: number; concurrency?: number;
-        headers?: Record<string, string | null>;
-    }
     interface NewConsumer extends Settings {
         name: string; stream: string; start?: string; ordering?: string; backfill?: boolean; exclusive_backfill?: boolean; delivery?: 'pulse';
     }
@@ -149,7 +145,7 @@ declare namespace Api {
         name: string; url: string; path?: string; method: string; timeout: string; headers: string[]; batch_size: number; concurrency: number;
         state: 'active' | 'paused' | 'disabled'; reason: string | null; failing_since: string | null; secret?: string;
     }
-    type SinkValue = string | number | boolean | string[] | null;
+    type SinkValue = Record<string, string | null> | string | number | boolean | string[] | null;
     type SinkSettings = Record<string, SinkValue>;
     interface SinkSetting {
         name: string; description: string; kind: string; words?: string[]; default?: SinkValue; required: boolean; secret: boolean;

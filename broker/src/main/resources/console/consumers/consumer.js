@@ -16,13 +16,14 @@ import {component, h} from '../ui/h.js';
 import {loaded, PageHead, tabs} from '../ui/layout.js';
 import {rangeSwitch} from '../ui/range.js';
 import {badge, isolated} from '../ui/text.js';
+import {Attempts} from './attempts.js';
 import {DeadLetters} from './dead-letters.js';
 import {Seek, Settings} from './dialogs.js';
 import {Messages} from './messages.js';
 import {sinkCard} from './sink.js';
 import {Charts, groupFigures, settingsCard} from './summary.js';
 import {Trouble, useDestination} from './trouble.js';
-import {Attempts, endpointCard} from './webhook.js';
+import {endpointCard} from './webhook.js';
 
 /** @typedef {import('./trouble.js').Destination} Destination */
 
@@ -72,7 +73,7 @@ function body(route, group, destination) {
         h('div.tab-row',
             tabs('Views of the group', [
                 link('Overview', ''), link('Messages', 'messages'), link('Dead letters', 'dead-letters', group.dead_letters),
-                ...(group.delivery === 'webhook' ? [link('Attempts', 'attempts')] : []),
+                ...(group.delivery === 'webhook' || group.delivery === 'sink' ? [link('Attempts', 'attempts')] : []),
             ]),
             !view && allows(me().scopes, 'monitor') && rangeSwitch(route)),
         view ? view() : [Charts({route, group}), h('div.columns', settingsCard(group, edit),

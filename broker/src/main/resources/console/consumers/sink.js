@@ -15,7 +15,8 @@ import {ConnectionTest} from './connection-test.js';
 /** @typedef {import('../logic/sinks.js').SinkFields} Fields */
 
 /** @param {Api.SinkTypes} all @param {string} type */
-export const definitionsOf = ({types, settings}, type) => [...types.find(({name}) => name === type)?.settings ?? [], ...settings];
+export const definitionsOf = ({types, settings}, type) => [...types.find(({name}) => name === type)?.settings ?? [], ...settings]
+    .filter((setting, index, all) => all.findIndex(({name}) => name === setting.name) === index);
 
 /** @param {Api.SinkSetting} setting @param {string} value @param {(text: string) => void} onInput @param {boolean} isStored */
 function field(setting, value, onInput, isStored) {
@@ -41,13 +42,13 @@ function field(setting, value, onInput, isStored) {
 const same = (word) => [word, word];
 
 /** Where to connect, and as whom. @param {Api.SinkSetting} setting */
-const isBasic = ({name, kind, required, secret}) => required || name === 'user' || (secret && kind !== 'pem');
+const isForLogin = ({name, kind, required, secret}) => required || name === 'user' || (secret && kind !== 'pem');
 
 /**
  * @param {Api.SinkSetting[]} definitions @param {Fields} fields @param {(fields: Fields) => void} onChange
- * @param {Api.SinkSettings} [stored]
+ * @param {Api.SinkSettings} [stored] @param {(setting: Api.SinkSetting) => boolean} [isBasic] the others are folded away
  */
-export function sinkFields(definitions, fields, onChange, stored = {}) {
+export function sinkFields(definitions, fields, onChange, stored = {}, isBasic = isForLogin) {
     const view = (/** @type {Api.SinkSetting} */ setting) => h('div', {key: setting.name}, field(setting,
         fields[setting.name] ?? textOf(setting, stored[setting.name]), (text) => onChange({...fields, [setting.name]: text}),
         stored[setting.name] != null));

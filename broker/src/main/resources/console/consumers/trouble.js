@@ -28,7 +28,7 @@ const failedRequest = ({at, status, failure, body}) => notice('bad',
 
 /** @type {Component<{group: Api.Group, destination: Destination}>} */
 export const Trouble = component(({group, destination}) => {
-    const last = useQuery(group.delivery === 'webhook' && queries.attempts(group.name), EVERY).data?.attempts[0];
+    const last = useQuery(group.delivery === 'webhook' && queries.attempts(group), EVERY).data?.attempts[0];
     const faults = new Set([destination?.reason, destination && 'failure' in destination && destination.failure]);
     return [
         [...faults].map((fault) => fault && notice('bad', prose(sentence(fault)))),

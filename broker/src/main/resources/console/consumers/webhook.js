@@ -1,42 +1,38 @@
-// The endpoint of a webhook: its fields, a test request, its secret and its attempts.
+// The endpoint of a webhook: its fields, a test request and its secret.
 import {useState} from 'preact/hooks';
 import * as actions from '../api/actions.js';
 import {useForm, useQuery} from '../api/hooks.js';
 import * as queries from '../api/queries.js';
-import {href} from '../logic/address.js';
-import {endpointFieldsOf, endpointOf} from '../logic/endpoint.js';
+import {endpointFieldsOf, endpointOf, settingsOf} from '../logic/endpoint.js';
 import {counted, duration, sentence, shortened} from '../logic/format.js';
 import {actionForm, dialogButton} from '../ui/action.js';
 import {button} from '../ui/button.js';
 import {Code} from '../ui/code.js';
 import {closeDialog, openDialog} from '../ui/dialog.js';
-import {Field, fieldRow, fieldset, Select} from '../ui/form.js';
+import {Field, fieldRow, fieldset} from '../ui/form.js';
 import {component, h} from '../ui/h.js';
-import {card, empty, facts, loaded} from '../ui/layout.js';
-import {table} from '../ui/table.js';
-import {isolated, mark, mono, prose, Time} from '../ui/text.js';
+import {card, facts, loaded} from '../ui/layout.js';
+import {isolated, mono, prose} from '../ui/text.js';
 import {ConnectionTest} from './connection-test.js';
+import {definitionsOf, sinkFields} from './sink.js';
 
 /** @typedef {import('../logic/endpoint.js').EndpointFields} Fields */
 
-/** @param {Fields} fields @param {(change: Partial<Fields>) => void} set @param {string[]} [stored] names of headers */
-export function endpointFields({url, path, method, timeout, batchSize, concurrency, headers}, set, stored = []) {
+const BASIC = ['url', 'method', 'timeout', 'batch_size', 'concurrency', 'path'];
+
+/**
+ * @param {Api.SinkSetting[]} definitions @param {Fields} fields @param {(change: Partial<Fields>) => void} set
+ * @param {Api.Webhook} [webhook]
+ */
+export function endpointFields(definitions, {sink, headers}, set, webhook) {
+    const stored = webhook?.headers ?? [];
+    // The form of the transform offers every format.
+    const [basic, more] = sinkFields(definitions.filter(({name}) => name !== 'headers' && name !== 'format'), sink,
+        (changed) => set({sink: changed}), settingsOf(webhook), ({name}) => BASIC.includes(name));
     /** @param {number} index @param {Partial<Fields['headers'][0]>} change */
     const edit = (index, change) => set({headers: headers.map((header, other) => (other === index ? {...header, ...change} : header))});
     return [
-        Field({label: 'URL', value: url, onInput: (text) => set({url: text}), required: true, code: true,
-            placeholder: 'https://example.com/hook'}),
-        fieldRow(
-            Select({label: 'Method', value: method, onChange: (word) => set({method: word}), options: [['POST', 'POST'], ['PUT', 'PUT']]}),
-            Field({label: 'Path', value: path, onInput: (text) => set({path: text}), code: true, placeholder: 'None',
-                hint: ['It follows the URL: ', mono('/orders'), ', or an expression such as ', mono('\'/orders/\' + record.id'), '.']})),
-        fieldRow(
-            Field({label: 'Timeout', value: timeout, onInput: (text) => set({timeout: text}), placeholder: '15s',
-                hint: 'A request that takes longer is repeated.'}),
-            Field({label: 'Batch size', value: batchSize, onInput: (text) => set({batchSize: text}), placeholder: '1', pattern: '\\d{1,9}',
-                hint: 'Up to 100 events in a request. Above 1 they come as an array.'}),
-            Field({label: 'Concurrency', value: concurrency, onInput: (text) => set({concurrency: text}), placeholder: '16',
-                pattern: '\\d{1,9}', hint: 'Up to 256 requests at a time.'})),
+        basic,
         fieldset('Secret headers', h('div.stack',
             headers.map(({name, value}, index) => fieldRow(
                 Field({label: `Name of header ${index + 1}`, value: name, onInput: (text) => edit(index, {name: text}),
@@ -48,6 +44,7 @@ export function endpointFields({url, path, method, timeout, batchSize, concurren
                 button({label: 'Add a header', icon: 'plus', small: true,
                     onClick: () => set({headers: [...headers, {name: '', value: ''}]})}),
                 h('span.hint', 'Values are stored encrypted, and never shown again.')))),
+        more,
     ];
 }
 
@@ -62,8 +59,12 @@ export const testRequest = (action) => ConnectionTest({action, label: 'Send a te
 /** @type {Component<{webhook: Api.Webhook}>} */
 const Edit = component(({webhook}) => {
     const [fields, set] = useForm(endpointFieldsOf(webhook));
-    const action = actions.updateWebhook(webhook.name, endpointOf(fields, webhook));
-    return actionForm({action, label: 'Save', done: () => 'The endpoint is saved.'}, endpointFields(fields, set, webhook.headers));
+    return loaded(useQuery(queries.sinkTypes()), (all) => {
+        const definitions = definitionsOf(all, 'webhook');
+        const changes = endpointOf(definitions, fields, webhook);
+        const action = Object.keys(changes).length > 0 ? actions.updateWebhook(webhook.name, changes, definitions) : undefined;
+        return actionForm({action, label: 'Save', done: () => 'The endpoint is saved.'}, endpointFields(definitions, fields, set, webhook));
+    });
 });
 
 /** @param {string} secret */
@@ -94,20 +95,3 @@ export const endpointCard = (webhook) => card({title: 'Endpoint', actions: [
     ['Secret headers', isolated(webhook.headers?.join(', ') || 'none')],
     ['Pace', `${counted(webhook.batch_size, 'event')} in a request, ${counted(webhook.concurrency, 'request')} at a time`],
 ]), testRequest(actions.testWebhook(webhook.name)));
-
-/** @type {Component<{group: Api.Group}>} */
-export const Attempts = component(({group}) => {
-    const state = useQuery(queries.attempts(group.name), {everyMillis: 3000});
-    return card({flush: true}, loaded(state, ({attempts}) => (attempts.length === 0
-        ? empty('arrow', 'The leader has sent no request yet', 'Its last 200 requests to the endpoint appear here, with their responses.')
-        : table('Attempts', attempts, (attempt) => `${attempt.at} ${attempt.events[0]}`, [
-            {title: 'Sent', cell: (attempt) => Time({at: attempt.at})},
-            {title: 'Outcome', cell: ({failed, status}) =>
-                mark({tone: failed > 0 ? 'bad' : 'good', word: `${failed > 0 ? 'Failed' : 'Accepted'}${status ? `, ${status}` : ''}`})},
-            {title: 'Events', cell: ({events}) =>
-                h('a', {href: href(['events', group.stream, events[0] ?? ''])}, counted(events.length, 'event'))},
-            {title: 'Delivery', kind: 'number', cell: (attempt) => attempt.delivery_count},
-            {title: 'Took', kind: 'number', cell: (attempt) => duration(attempt.took)},
-            {title: 'Response', kind: 'wide', cell: ({failure, body}) => mono(shortened(failure ?? body ?? '', 200))},
-        ]))));
-});

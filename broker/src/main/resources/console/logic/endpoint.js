@@ -1,19 +1,14 @@
-// The endpoint of a webhook, as the fields of a form and as a request.
+// What the settings of a webhook need beyond those of other sinks: secret headers, a plain path, and their options.
 import {quoted} from './conditions.js';
+import {changesOf, sinkOptions} from './sinks.js';
 
-/** @typedef {ReturnType<typeof endpointFieldsOf>} EndpointFields */
+/** @typedef {{sink: import('./sinks.js').SinkFields, headers: {name: string, value: string}[]}} EndpointFields */
 
-const DEFAULTS = {path: '', method: 'POST', timeout: '15s', batch_size: 1, concurrency: 16};
+/** @param {Api.Webhook} [stored] @returns {EndpointFields} */
+export const endpointFieldsOf = (stored) => ({sink: {}, headers: (stored?.headers ?? []).map((name) => ({name, value: ''}))});
 
-/** The text of a path that is the same for all events, whether it is typed plainly or as a literal. @param {string} path */
-const fixedPath = (path) => (path.startsWith('/') ? path : /^(['"])(\/[^'"\\]*)\1$/.exec(path)?.[2]);
-
-/** @param {Api.Webhook} [stored] */
-export const endpointFieldsOf = (stored) => ({
-    url: stored?.url ?? '', path: fixedPath(stored?.path ?? '') ?? stored?.path ?? '', method: stored?.method ?? DEFAULTS.method,
-    timeout: stored?.timeout ?? '', batchSize: String(stored?.batch_size ?? ''), concurrency: String(stored?.concurrency ?? ''),
-    headers: (stored?.headers ?? []).map((name) => ({name, value: ''})),
-});
+/** A webhook has its settings among its other members. @param {Api.Webhook} [stored] @returns {Api.SinkSettings} */
+export const settingsOf = (stored) => (stored ? {...Object.fromEntries(Object.entries(stored)), secret: true} : {});
 
 /**
  * A stored header whose value is left empty keeps it, and one that is deleted from the fields becomes null.
@@ -27,24 +22,23 @@ function headersOf(headers, stored = []) {
 }
 
 /**
- * The URL, and the settings that change. An empty field means the default.
- * @param {EndpointFields} fields @param {Api.Webhook} [stored] @returns {Api.Endpoint}
+ * The settings that change. An emptied field means the default, and a path that begins with a slash is no expression.
+ * @param {Api.SinkSetting[]} definitions @param {EndpointFields} fields @param {Api.Webhook} [stored] @returns {Api.SinkSettings}
  */
-export function endpointOf(fields, stored) {
-    const path = fields.path.trim();
-    const wanted = {
-        path: path.startsWith('/') ? quoted(path) : path, method: fields.method, timeout: fields.timeout.trim() || DEFAULTS.timeout,
-        batch_size: Number(fields.batchSize || DEFAULTS.batch_size), concurrency: Number(fields.concurrency || DEFAULTS.concurrency),
-    };
-    const before = new Map(Object.entries({...DEFAULTS, ...stored}));
-    const changed = Object.entries(wanted).filter(([name, value]) => value !== before.get(name));
-    return {url: fields.url.trim(), ...Object.fromEntries(changed), headers: headersOf(fields.headers, stored?.headers)};
+export function endpointOf(definitions, {sink, headers}, stored) {
+    const path = sink.path?.trim();
+    const changes = changesOf(definitions, path?.startsWith('/') ? {...sink, path: quoted(path)} : sink, settingsOf(stored));
+    const defaults = definitions.filter(({name}) => changes[name] === null).map((setting) => [setting.name, setting.default ?? '']);
+    const changedHeaders = headersOf(headers, stored?.headers);
+    return {...changes, ...Object.fromEntries(defaults), ...(changedHeaders && {headers: changedHeaders})};
 }
 
-/** A test has no row to compute a path from, but a fixed path belongs to its URL. @param {EndpointFields} fields @returns {Api.Endpoint} */
-export function testedEndpointOf(fields) {
-    const [place = '', query] = fields.url.trim().split(/\?(.*)/);
-    const [path, more] = fixedPath(fields.path.trim())?.split(/\?(.*)/) ?? [];
-    const queries = [query, more].filter(Boolean).join('&');
-    return endpointOf({...fields, path: '', url: (path ? place.replace(/\/$/, '') + path : place) + (queries && `?${queries}`)});
-}
+/** The options of `penstock webhooks`. @param {Api.SinkSetting[]} definitions @param {Api.SinkSettings} settings */
+export const endpointOptions = (definitions, {url, headers, proxy, client_certificate: certificate, ...others}) => ({
+    'endpoint': url ? String(url) : undefined,
+    'path=': others.path === '',
+    ...sinkOptions(definitions, others),
+    'header': Object.entries(headers ?? {}).map(([name, value]) => (value === null ? `${name}:` : `${name}: VALUE`)),
+    'proxy': proxy ? '@proxy.txt' : undefined,
+    'client-certificate': certificate ? 'client.pem' : undefined,
+});

@@ -4,16 +4,27 @@
 
 /** @param {string} name */
 export const titleOf = (name) =>
-    name.replaceAll('_', ' ').replace(/\b(?:api|ca|id|sasl|tls)\b|^./g, (part) => part.toUpperCase());
+    name.replaceAll('_', ' ').replace(/\b(?:api|ca|id|sasl|tls|url)\b|^./g, (part) => part.toUpperCase());
 
 /** A stored value as its field shows it. A secret is stored as `true`. @param {Api.SinkSetting} setting @param {Api.SinkValue} [value] */
-export const textOf = ({secret}, value) => (secret || value == null ? '' : Array.isArray(value) ? value.join(', ') : String(value));
+export const textOf = ({secret, kind}, value) =>
+    (secret || value == null ? '' : kind === 'json' ? JSON.stringify(value) : Array.isArray(value) ? value.join(', ') : String(value));
 
-/** Text that is no number is sent as it is, so that the node says what is wrong. @param {Api.SinkSetting} setting @param {string} text */
+/** @param {string} text */
+function parsed(text) {
+    try {
+        return JSON.parse(text);
+    } catch {
+        return text;
+    }
+}
+
+/** Malformed text is sent as it is, so that the node says what is wrong. @param {Api.SinkSetting} setting @param {string} text */
 function valueOf({kind, secret}, text) {
     switch (kind) {
         case 'flag': return text === 'true';
         case 'integer': return /^\s*\d{1,15}\s*$/.test(text) ? Number(text) : text;
+        case 'json': return parsed(text);
         case 'list': return text.split(',').map((item) => item.trim()).filter(Boolean);
         default: return secret || kind === 'pem' ? text : text.trim();
     }
@@ -38,6 +49,9 @@ const withoutPasswords = (text) => text.replace(/(:\/\/[^:/]*):.*@/s, '$1@').rep
  */
 export const withoutSecrets = (definitions, settings) => Object.fromEntries(Object.entries(settings).map(([name, value]) => {
     const isSecret = value !== null && definitions.find((setting) => setting.name === name)?.secret;
+    if (isSecret && typeof value === 'object') {
+        return [name, Object.fromEntries(Object.entries(value).map(([part, text]) => [part, text && 'VALUE']))];
+    }
     return [name, isSecret ? name.toUpperCase() : typeof value === 'string' ? withoutPasswords(value) : value];
 }));
 
@@ -45,6 +59,9 @@ export const withoutSecrets = (definitions, settings) => Object.fromEntries(Obje
 function optionOf(setting, option, value) {
     if (setting?.kind === 'pem') {
         return [`${option}-file`, `${option}.pem`];
+    }
+    if (setting?.kind === 'json') {
+        return setting.secret ? [`${option}-file`, `${option}.json`] : [option, JSON.stringify(value)];
     }
     return typeof value === 'boolean' ? [`${option}=${value}`, true] : [setting?.secret ? `${option}-env` : option, String(value)];
 }

@@ -11,7 +11,7 @@ import {endpointFields, testRequest} from '../consumers/webhook.js';
 import {useTables, WithStream} from '../events/parts.js';
 import {href} from '../logic/address.js';
 import {selectedTables} from '../logic/conditions.js';
-import {endpointFieldsOf, endpointOf, testedEndpointOf} from '../logic/endpoint.js';
+import {endpointFieldsOf, endpointOf} from '../logic/endpoint.js';
 import {topicOf} from '../logic/manual.js';
 import {changesOf, titleOf} from '../logic/sinks.js';
 import {fieldsOf, transformOf} from '../logic/transform.js';
@@ -27,7 +27,7 @@ import {issued, stepper} from './steps.js';
 const DEFAULTS = {
     name: '', filter: /** @type {Api.Filter} */ ({}), mode: 'changes', ordering: 'none', start: 'latest', delivery: 'pull',
     visibility: '', most: '', wantsOldValues: false, ...endpointFieldsOf(),
-    shape: fieldsOf(), type: 'postgres', sink: /** @type {import('../logic/sinks.js').SinkFields} */ ({}),
+    shape: fieldsOf(), type: 'postgres',
 };
 
 /** @typedef {typeof DEFAULTS} Fields @typedef {(change: Partial<Fields>) => void} Setter */
@@ -36,7 +36,7 @@ const DEFAULTS = {
 const orderingOf = (delivery) => (delivery === 'sink' ? 'key' : 'none');
 
 /** A copy is only right if the changes of each row arrive in order. @param {string} delivery */
-const chosen = (delivery) => (delivery === 'sink' ? {delivery, ordering: orderingOf(delivery)} : {delivery});
+const chosen = (delivery) => ({delivery, sink: {}, ...(delivery === 'sink' && {ordering: orderingOf(delivery)})});
 
 /** The client of Prisma Pulse gets every new change as it is, so the other fields do not apply. @param {Fields} fields */
 const applicable = (fields) => (fields.delivery === 'pulse'
@@ -65,7 +65,7 @@ function actionOf(stream, fields, definitions) {
         return actions.createSink(consumer, fields.type, changesOf(definitions, fields.sink), definitions);
     }
     return fields.delivery === 'webhook'
-        ? actions.createWebhook(consumer, endpointOf(fields))
+        ? actions.createWebhook(consumer, endpointOf(definitions, fields), definitions)
         : actions.createGroup({...consumer, visibility_timeout: fields.visibility || undefined,
             delivery: fields.delivery === 'pulse' ? 'pulse' : undefined});
 }
@@ -100,11 +100,16 @@ function destination(stream, fields, set, all) {
     const definitions = definitionsOf(all, type);
     return [
         Select({label: 'Type of the destination', value: type, onChange: (word) => set({type: word, sink: {}}),
-            options: all.types.map(({name}) => [name, titleOf(name)]), hint: all.types.find(({name}) => name === type)?.description}),
+            options: all.types.filter(({name}) => name !== 'webhook').map(({name}) => [name, titleOf(name)]),
+            hint: all.types.find(({name}) => name === type)?.description}),
         sinkFields(definitions, sink, (changed) => set({sink: changed})),
         sinkTest(actions.testDestination(actionOf(stream, fields, definitions))),
     ];
 }
+
+/** @param {Api.SinkSetting[]} definitions @param {Fields} fields @param {Setter} set */
+const endpoint = (definitions, fields, set) =>
+    [endpointFields(definitions, fields, set), testRequest(actions.testEndpoint(endpointOf(definitions, fields), definitions))];
 
 /** @param {string} stream @param {Fields} fields @param {Setter} set @param {Loaded<Api.SinkTypes>} sinkTypes */
 const delivery = (stream, fields, set, sinkTypes) => card({title: 'Where they go', actions: helpLink(topicOf(fields))},
@@ -114,7 +119,7 @@ const delivery = (stream, fields, set, sinkTypes) => card({title: 'Where they go
         ['sink', 'Sink', 'Penstock writes to Kafka, Postgres or a search engine.'],
         ['pulse', 'Prisma Pulse', 'Your Prisma Client streams the changes of one table.'],
     ]}),
-    fields.delivery === 'webhook' && [endpointFields(fields, set), testRequest(actions.testEndpoint(testedEndpointOf(fields)))],
+    fields.delivery === 'webhook' && loaded(sinkTypes, (all) => endpoint(definitionsOf(all, 'webhook'), fields, set)),
     fields.delivery === 'sink' && loaded(sinkTypes, (all) => destination(stream, fields, set, all)),
     fields.delivery !== 'pulse' && fieldRow(
         fields.delivery === 'pull'
@@ -131,8 +136,9 @@ const NewConsumer = component(({stream, choice}) => {
     const lacking = selected.filter((table) => table.replica_identity !== 'full').map(({name}) => name);
     const isPulse = fields.delivery === 'pulse';
     const {busy, error, run} = useRunner();
-    const sinkTypes = useQuery(fields.delivery === 'sink' && queries.sinkTypes());
-    const action = actionOf(stream, fields, sinkTypes.data ? definitionsOf(sinkTypes.data, fields.type) : []);
+    const sinkTypes = useQuery(['sink', 'webhook'].includes(fields.delivery) && queries.sinkTypes());
+    const type = fields.delivery === 'webhook' ? 'webhook' : fields.type;
+    const action = actionOf(stream, fields, sinkTypes.data ? definitionsOf(sinkTypes.data, type) : []);
     async function create() {
         const {secret} = await send(action);
         issued.set({consumer: fields.name, secret});
