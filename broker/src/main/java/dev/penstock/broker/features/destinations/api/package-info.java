@@ -1,4 +1,4 @@
-/** The HTTP routes for destinations, with their requests and responses. */
+/** The routes of sinks and their sections of a resource file. Those of webhooks are adapters to the same handlers. */
 @NullMarked
 package dev.penstock.broker.features.destinations.api;
 

@@ -1,4 +1,4 @@
-/** The types of sinks that users can create. Each is one class that turns its settings into a destination. */
+/** What a type of sink implements, and what it gets from the node. */
 @NullMarked
 package dev.penstock.broker.features.destinations.types;
 

@@ -1,4 +1,4 @@
-/** Webhooks: consumer groups whose messages Penstock itself sends to HTTP endpoints. */
+/** The type of sink that sends signed requests to an HTTP endpoint. */
 @NullMarked
 package dev.penstock.broker.features.destinations.webhook;
 
