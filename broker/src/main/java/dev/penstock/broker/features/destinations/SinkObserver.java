@@ -9,6 +9,6 @@ public interface SinkObserver {
     /** Reports a batch that has ended. */
     void sent(String sink, Attempt attempt);
 
-    /** Names all sinks, and those of them that are disabled. A node that does not lead has none. */
+    /** Names the sinks whose metrics are kept, and those of them that are disabled. */
     void existing(Set<String> sinks, Set<String> disabled);
 }

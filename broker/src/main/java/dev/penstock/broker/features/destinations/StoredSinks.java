@@ -52,6 +52,7 @@ public final class StoredSinks implements SinkCatalog {
     private final Map<String, Opened> opened = new ConcurrentHashMap<>();
     private final Map<String, SinkActivity> activities = new ConcurrentHashMap<>();
     private final Set<Integer> marking = ConcurrentHashMap.newKeySet();
+    private volatile Set<String> webhookNames = Set.of();
 
     /** Webhooks have metrics with names of their own, and so they have their own observer. */
     public StoredSinks(SinkService service, SinkObserver sinkObserver, SinkObserver webhookObserver) {
@@ -72,12 +73,14 @@ public final class StoredSinks implements SinkCatalog {
         activities.entrySet().removeIf(one -> !names.contains(one.getKey()) && !one.getValue().hangs);
         names(sinks, sink -> sink.group().paused())
                 .forEach(name -> activity(name).forgetFailure());
-        sinks.stream()
-                .collect(Collectors.partitioningBy(StoredSink::isWebhook))
-                .forEach((isWebhook, some) -> observer(isWebhook)
-                        .existing(
-                                names(some, sink -> true),
-                                names(some, sink -> !sink.disabled().isEmpty())));
+        // A former leader keeps the counters of its webhooks.
+        webhookNames = leads ? names(sinks, StoredSink::isWebhook) : webhookNames;
+        webhookObserver.existing(
+                webhookNames,
+                names(sinks, sink -> sink.isWebhook() && !sink.disabled().isEmpty()));
+        sinkObserver.existing(
+                names(sinks, sink -> !sink.isWebhook()),
+                names(sinks, sink -> !sink.isWebhook() && !sink.disabled().isEmpty()));
         return sinks.stream()
                 .filter(sink -> isMarked(sink.group()) && !sink.group().paused())
                 .flatMap(sink -> opened(sink).spec.stream())
@@ -96,10 +99,6 @@ public final class StoredSinks implements SinkCatalog {
 
     private static Set<String> names(List<StoredSink> sinks, Predicate<StoredSink> wanted) {
         return sinks.stream().filter(wanted).map(StoredSink::name).collect(Collectors.toSet());
-    }
-
-    private SinkObserver observer(boolean isWebhook) {
-        return isWebhook ? webhookObserver : sinkObserver;
     }
 
     private SinkActivity activity(String name) {
@@ -249,7 +248,7 @@ public final class StoredSinks implements SinkCatalog {
         Opened known = opened.get(group);
         if (known != null) {
             activity(group).add(attempt);
-            observer(known.sink.isWebhook()).sent(group, attempt);
+            (known.sink.isWebhook() ? webhookObserver : sinkObserver).sent(group, attempt);
         }
     }
 }

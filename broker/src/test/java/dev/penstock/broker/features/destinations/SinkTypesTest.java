@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.broker.engine.settings.GroupSettings;
 import dev.penstock.broker.engine.settings.Setting;
+import dev.penstock.broker.engine.settings.SinkSettings;
 import dev.penstock.broker.engine.settings.ValueType;
 import dev.penstock.broker.features.destinations.types.SinkType;
 import dev.penstock.storage.command.CommandCodec;
@@ -38,6 +39,14 @@ class SinkTypesTest {
                     .allMatch(setting -> (setting.isTagged() || type.equals(SinkTypes.WEBHOOK))
                             && setting.level() <= CommandCodec.FEATURE_LEVEL);
         }
+    }
+
+    @Test
+    void shouldStoreNoTwoSettingsInTheSameFieldOfAGroup() {
+        assertThat(Setting.joined(GroupSettings.ALL, SinkSettings.SHARED, SinkTypes.WEBHOOK.settings()))
+                .filteredOn(Setting::isTagged)
+                .map(Setting::tag)
+                .doesNotHaveDuplicates();
     }
 
     /** The command {@code sinks update} has one option for them. */
