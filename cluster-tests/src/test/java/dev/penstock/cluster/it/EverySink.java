@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.penstock.client.GroupSpec;
 import dev.penstock.client.PenstockClient;
-import dev.penstock.client.Webhooks;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
@@ -17,12 +16,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A webhook and sinks of each type that the node lists, with their destinations on loopback, which the node must allow. Postgres
+ * Sinks of each type that the node lists, with their destinations on loopback, which the node must allow. Postgres
  * and Kafka are real, so a test that uses this has the tag {@code sinks}. The others are an {@link AcceptingServer}.
  */
 final class EverySink implements AutoCloseable {
 
-    private static final String WEBHOOK = "every-webhook";
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final PenstockClient client;
@@ -55,18 +53,6 @@ final class EverySink implements AutoCloseable {
                 client.sinks().create(GroupSpec.named("every-" + sink.name()).on(stream), sink.type(), settings);
             }
         }
-        groups.add(WEBHOOK);
-        client.webhooks()
-                .create(
-                        GroupSpec.named(WEBHOOK).on(stream),
-                        new Webhooks.Settings(
-                                server.url() + "/hook",
-                                null,
-                                "cloudevents",
-                                Duration.ofMinutes(1),
-                                10,
-                                null,
-                                Map.of()));
     }
 
     private List<SinkDestination.Sink> sinksOf(String type) throws Exception {
@@ -79,6 +65,9 @@ final class EverySink implements AutoCloseable {
             }
             case "elasticsearch", "opensearch", "meilisearch", "typesense" ->
                 List.of(new SinkDestination.Sink(type, type, Map.of("endpoint", server.url(), "api_key", "any-key")));
+            case "webhook" ->
+                List.of(new SinkDestination.Sink(
+                        type, type, Map.of("url", server.url() + "/hook", "format", "cloudevents", "batch_size", 10)));
             default -> throw new AssertionError("EverySink needs a destination for the type of sink " + type);
         };
     }
@@ -88,7 +77,7 @@ final class EverySink implements AutoCloseable {
         return destination;
     }
 
-    /** Returns the names of the sinks and the webhook, which are those of their groups. */
+    /** Returns the names of the sinks , which are those of their groups. */
     List<String> groups() {
         return List.copyOf(groups);
     }
@@ -96,7 +85,7 @@ final class EverySink implements AutoCloseable {
     /** Waits until each event below the offset is delivered or a dead letter. It fails at once if a sink is disabled. */
     void awaitSettled(long endOffset, Duration timeout) {
         for (String group : groups) {
-            String path = (group.equals(WEBHOOK) ? "/v1/webhooks/" : "/v1/sinks/") + group;
+            String path = "/v1/sinks/" + group;
             await(group)
                     .atMost(timeout)
                     .pollInterval(Duration.ofMillis(500))
