@@ -31,7 +31,8 @@ async function followAndPage(tab, demo) {
 async function explainARow(tab, demo) {
     await api(demo, 'POST', 'groups', {name: 'large-orders', filter: {tables: ['public.orders'], where: 'record.amount > 100'}});
     await sql(demo.postgres, 'insert into orders (id, status, amount) values (42, \'new\', 19.90)',
-        'update orders set status = \'paid\' where id = 42');
+        `do $$ begin perform pg_logical_emit_message(true, 'penstock:context', '{"user":"ann"}');
+            update orders set status = 'paid' where id = 42; end $$`);
     await visit(tab, '#/events?tables=public.orders');
     await sees(tab, 'paid');
     await press(tab, 'Row history');
@@ -40,6 +41,7 @@ async function explainARow(tab, demo) {
     await type(tab, 'Key', '42');
     await press(tab, 'Find the row');
     await sees(tab, '2 versions');
+    await sees(tab, 'Context: {"user":"ann"}');
     await sees(tab.locator('del'), 'new');
     await sees(tab.locator('ins'), 'paid');
     await sees(tab.getByRole('listitem').filter({hasText: 'large-orders'}), 'record.amount > 100');
@@ -47,6 +49,18 @@ async function explainARow(tab, demo) {
     await type(tab, 'Key', '43');
     await press(tab, 'Find the row');
     await sees(tab, 'The stream has no event of this row');
+}
+
+/** @type {Scene} */
+async function showAMigration(tab, demo) {
+    await sql(demo.postgres, 'alter table orders add gift boolean', 'insert into orders (id) values (78)');
+    await visit(tab, '#/tables');
+    await type(tab, 'Search the tables', 'ORD');
+    await press(tab, 'public.orders');
+    await sees(tab, 'The column gift was added with the type boolean.');
+    await sees(tab.getByRole('table', {name: 'Columns'}), 'gift');
+    await assertAccessible(tab);
+    await sql(demo.postgres, 'alter table orders drop gift', 'delete from orders where id = 78');
 }
 
 /** @type {Scene} */
@@ -80,6 +94,7 @@ async function cutALargeEvent(tab, demo) {
 export function eventsSuite(world) {
     it('should follow new events, page in both directions and filter', () => play(world, followAndPage));
     it('should say why a consumer did not get a row', () => play(world, explainARow));
+    it('should show the columns of a table and its migrations', () => play(world, showAMigration));
     it('should show markup, links, controls of direction and 64-bit ids as they are', () => play(world, keepText));
     it('should cut an event of 16 MiB, and download all of it', () => play(world, cutALargeEvent));
 }

@@ -12,6 +12,9 @@ it('should give back the transform whose fields nobody has changed', () => {
     assert.deepEqual(transformOf(fieldsOf(TRANSFORM)), TRANSFORM);
     assert.deepEqual(transformOf(fieldsOf({body: 'record.id'})), {body: 'record.id'});
     assert.equal(transformOf(fieldsOf(null)), undefined);
+    for (const context of [false, ['traceparent']]) {
+        assert.deepEqual(transformOf(fieldsOf({context})), {context});
+    }
 });
 
 it('should apply a rule without a table to all tables, and leave out one without a column', () => {
