@@ -1,15 +1,18 @@
 package dev.penstock.storage.model;
 
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** Collects the distinct contexts of a batch that is being built. One thread, one use. */
 final class BatchContexts {
 
     private final ContextColumn.Builder column = new ContextColumn.Builder();
-    private final Map<ByteBuffer, Integer> numbers = new LinkedHashMap<>();
+    private final Map<ByteBuffer, Integer> numbers = new TreeMap<>();
+    private final List<byte[]> inOrder = new ArrayList<>();
 
     /** The changes of a transaction share one array, which is therefore looked up only once. */
     private byte[] last = ChangeEvent.ABSENT;
@@ -21,10 +24,15 @@ final class BatchContexts {
             return;
         }
         if (context != last) {
-            lastNumber = numbers.computeIfAbsent(ByteBuffer.wrap(context), added -> column.define(context.length));
+            lastNumber = numbers.computeIfAbsent(ByteBuffer.wrap(context), added -> define(context));
             last = context;
         }
         column.assign(event, lastNumber);
+    }
+
+    private int define(byte[] context) {
+        inOrder.add(context);
+        return column.define(context.length);
     }
 
     int bytes() {
@@ -39,7 +47,7 @@ final class BatchContexts {
     byte[] after(byte[] bodies, int length) {
         byte[] all = Arrays.copyOf(bodies, length + bytes());
         ByteBuffer rest = ByteBuffer.wrap(all, length, bytes());
-        numbers.keySet().forEach(context -> rest.put(context.duplicate()));
+        inOrder.forEach(rest::put);
         return all;
     }
 }
