@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import dev.penstock.broker.base.ports.ErrorCode;
 import dev.penstock.broker.base.ports.Refused;
 import dev.penstock.broker.base.secrets.MasterKey;
@@ -14,7 +15,9 @@ import dev.penstock.storage.model.SourceSetup;
 import dev.penstock.storage.model.TaggedFields;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 class SettingCodecTest {
@@ -110,5 +113,16 @@ class SettingCodecTest {
             assertThat(AddedSourceSettings.BIGINT.in(fields)).contains(text.endsWith("safe") ? "safe" : "number");
             assertThat(AddedSourceSettings.releasedText(fields)).isEqualTo(text);
         }
+    }
+
+    @Test
+    void shouldRefuseAnExpressionOfTheContextUntilAllNodesCanReadIt() {
+        SettingCodec upgrading = new SettingCodec(level -> level <= 5, Optional.empty());
+        Setting<String> topic = Setting.tagged(90, 5, "topic", ValueType.text("EXPRESSION"), "Name of the topic.");
+        Function<String, TaggedFields> set = expression -> upgrading.change(
+                new SettingValues(Map.of(topic, TextNode.valueOf(expression))), "group a", TaggedFields.NONE);
+
+        assertThat(topic.in(set.apply("record.context"))).contains("record.context");
+        assertThatThrownBy(() -> set.apply("metadata.context.tenant")).hasMessageContaining("level 6");
     }
 }

@@ -1,6 +1,5 @@
 package dev.penstock.broker.features.tables;
 
-import dev.penstock.client.TableVersions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -176,53 +175,65 @@ class TablesIT {
                 .containsExactly(2, 2, 3);
     }
 
-@Test
-void shouldShowTheMigrationsOfATableUnderItsOldNameToo() throws Exception {
-publish("people", "id int primary key, mail text, score numeric(5,2)");
-cluster.sql("insert into people values (1)");
-events("people", 1);
-cluster.sql("""
+    @Test
+    void shouldShowTheMigrationsOfATableUnderItsOldNameToo() throws Exception {
+        publish("people", "id int primary key, mail text, score numeric(5,2)");
+        cluster.sql("insert into people values (1)");
+        events("people", 1);
+        cluster.sql("""
         alter table people rename mail to email;
         alter table people alter score type numeric(9,2), add plan text default 'a default';
         alter table people rename to "our/people";
         insert into "our/people" values (2)""");
-events("our/people", 1);
+        events("our/people", 1);
 
-TableVersions.History history = client.tables("main").history("people");
+        TableVersions.History history = client.tables("main").history("people");
 
-assertThat(history.table().columns()).map(column -> column.name() + " " + column.type()).containsExactly("id integer", "email text", "score numeric(9,2)", "plan text");
-assertThat(history.toString()).contains("column_renamed").doesNotContain("a default");
-assertThat(output("tables", "our/people")).contains("The column mail was renamed to email.", "from numeric(5,2) to numeric(9,2).", "Its columns are id, mail, score.");
-assertThat(output("tables")).contains("public.our/people", "id, email, score, plan").doesNotContain("public.people");
-assertThat(run("tables", "nobody").exitCode()).isEqualTo(3);
-}
+        assertThat(history.table().columns())
+                .map(column -> column.name() + " " + column.type())
+                .containsExactly("id integer", "email text", "score numeric(9,2)", "plan text");
+        assertThat(history.toString()).contains("column_renamed").doesNotContain("a default");
+        assertThat(output("tables", "our/people"))
+                .contains(
+                        "The column mail was renamed to email.",
+                        "from numeric(5,2) to numeric(9,2).",
+                        "Its columns are id, mail, score.");
+        assertThat(output("tables"))
+                .contains("public.our/people", "id, email, score, plan")
+                .doesNotContain("public.people");
+        assertThat(run("tables", "nobody").exitCode()).isEqualTo(3);
+    }
 
-@Test
-void shouldShowADoubt() throws Exception {
-publish("logins", "id int primary key, pw text");
-cluster.sql("insert into logins values (1)");
-events("logins", 1);
+    @Test
+    void shouldShowADoubt() throws Exception {
+        publish("logins", "id int primary key, pw text");
+        cluster.sql("insert into logins values (1)");
+        events("logins", 1);
 
-// When the source reads the second row, the catalog cannot say any more which of two dropped columns was called hash.
-cluster.sql("""
+        // When the source reads the second row, the catalog cannot say any more which of two dropped columns was called
+        // hash.
+        cluster.sql("""
         alter table logins rename pw to hash; insert into logins values (2);
         alter table logins drop hash, add other text; alter table logins drop other; insert into logins values (3)""");
-events("logins", 3);
+        events("logins", 3);
 
-assertThat(client.tables("main").history("logins").toString()).contains("\"may_be\":[\"pw\"]");
-assertThat(output("tables", "logins")).contains("whether hash is a new column or another name for pw");
-}
+        assertThat(client.tables("main").history("logins").toString()).contains("\"may_be\":[\"pw\"]");
+        assertThat(output("tables", "logins")).contains("whether hash is a new column or another name for pw");
+    }
 
-@Test
-void shouldReadAllPagesOfALongHistory() throws Exception {
-publish("growing", "id int primary key");
-cluster.sql("""
+    @Test
+    void shouldReadAllPagesOfALongHistory() throws Exception {
+        publish("growing", "id int primary key");
+        cluster.sql("""
         do $$ begin for i in 1..120 loop
             execute format('alter table growing add c%s int; insert into growing values (%s)', i, i);
         end loop; end $$""");
-events("growing", 120);
+        events("growing", 120);
 
-assertThat(client.tables("main").history("growing").versions().stream().map(version -> version.columns().size()).distinct().limit(120))
-.isEqualTo(IntStream.range(0, 120).mapToObj(i -> 121 - i).toList());
-}
+        assertThat(client.tables("main").history("growing").versions().stream()
+                        .map(version -> version.columns().size())
+                        .distinct()
+                        .limit(120))
+                .isEqualTo(IntStream.range(0, 120).mapToObj(i -> 121 - i).toList());
+    }
 }
