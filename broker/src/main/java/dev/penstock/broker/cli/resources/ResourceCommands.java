@@ -1,12 +1,10 @@
 package dev.penstock.broker.cli.resources;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.penstock.broker.cli.common.ClientCommand;
 import dev.penstock.broker.cli.common.CommandFailed;
 import dev.penstock.broker.cli.common.ExitCode;
 import dev.penstock.broker.features.resources.ResourceSchema;
-import dev.penstock.broker.node.api.ApiRoutes;
 import dev.penstock.client.PenstockClient;
 import dev.penstock.client.PenstockException;
 import java.io.IOException;
@@ -134,11 +132,7 @@ public final class ResourceCommands {
             Objects.requireNonNull(spec)
                     .commandLine()
                     .getOut()
-                    .println(new ResourceSchema(ResourceFile.DEFINITIONS)
-                            .json(new YAMLMapper()
-                                    .readTree(ApiRoutes.class.getResourceAsStream("openapi.yaml"))
-                                    .at("/components/schemas"))
-                            .toPrettyString());
+                    .println(new ResourceSchema(ResourceFile.DEFINITIONS).json().toPrettyString());
             return ExitCode.OK;
         }
     }

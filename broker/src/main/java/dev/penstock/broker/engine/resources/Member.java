@@ -61,12 +61,7 @@ public final class Member {
     public static ValueType<String> text(UnaryOperator<String> canonical) {
         ValueType<String> any = ValueType.text("TEXT", (text, name) -> {});
         return new ValueType<>(
-                any.reader().andThen(canonical),
-                any.writer(),
-                any.requestSchema(),
-                any.responseSchema(),
-                any.argument(),
-                any.label());
+                any.reader().andThen(canonical), any.writer(), any.schema(), any.argument(), any.label());
     }
 
     /** Returns the type of a list whose order means nothing. */

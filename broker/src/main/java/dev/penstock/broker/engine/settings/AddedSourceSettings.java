@@ -82,6 +82,6 @@ public final class AddedSourceSettings {
                         throw new IllegalArgumentException("expected " + inWords + " in '" + name + "'");
                     }
                 })
-                .withSchemas(listed.requestSchema(), listed.responseSchema());
+                .withSchema(listed.schema());
     }
 }

@@ -43,8 +43,7 @@ public final class GroupSettings {
 
     private static final Setting<String> DEAD_LETTER_GROUP = Setting.released(
                     "dead_letter_group",
-                    ValueType.text("GROUP", (text, name) -> checkGroup(text))
-                            .withSchemas("type: string", "$ref: '#/components/schemas/GroupName'"),
+                    ValueType.text("GROUP", (text, name) -> checkGroup(text)),
                     "Group of the same stream and ordering that receives the dead letters as messages.")
             .byDefault("", "dead letters are kept");
 
@@ -64,7 +63,7 @@ public final class GroupSettings {
                     GroupConfig.TRANSFORM_TAG,
                     Transform.FEATURE_LEVEL,
                     "transform",
-                    ValueType.json("$ref: '#/components/schemas/Transform'", TransformJson::read, TransformJson::write),
+                    ValueType.json(Transform.class, TransformJson::read, TransformJson::write),
                     "Columns to include, exclude, mask or rename, and the format or body of each message.")
             .byDefault(Transform.NONE, "events as they are");
 

@@ -1,7 +1,6 @@
 package dev.penstock.broker.engine.settings;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.NullNode;
 import dev.penstock.broker.base.ports.ErrorCode;
 import dev.penstock.broker.base.ports.Refused;
 import java.util.Collections;
@@ -14,15 +13,6 @@ import java.util.function.Predicate;
 /** The valid values that a request gives to settings. The value null stands for the default. Immutable. */
 public final class SettingValues {
 
-    /** The members of a JSON object. */
-    public interface Members {
-        /** Returns whether the member is there, also as null. */
-        boolean has(String name);
-
-        /** Returns the member unless it is missing or null. */
-        Optional<JsonNode> any(String name);
-    }
-
     public static final SettingValues NONE = new SettingValues(Map.of());
 
     private final Map<Setting<?>, JsonNode> given;
@@ -32,36 +22,20 @@ public final class SettingValues {
         this.given = Collections.unmodifiableMap(given);
     }
 
-    /** Throws {@link Refused} at the first invalid value. */
-    public static SettingValues read(List<Setting<?>> settings, Members members) {
+    /** Ignores the members that are no settings. Throws {@link Refused} at the first invalid value. */
+    public static SettingValues read(List<Setting<?>> settings, JsonNode object) {
         Map<Setting<?>, JsonNode> given = new LinkedHashMap<>();
         for (Setting<?> setting : settings) {
-            if (members.has(setting.name())) {
+            if (object.has(setting.name())) {
+                JsonNode value = object.get(setting.name());
                 try {
-                    given.put(
-                            setting,
-                            members.any(setting.name()).map(setting::canonical).orElse(NullNode.getInstance()));
+                    given.put(setting, value.isNull() ? value : setting.canonical(value));
                 } catch (IllegalArgumentException e) {
                     throw new Refused(ErrorCode.INVALID_REQUEST, String.valueOf(e.getMessage()));
                 }
             }
         }
         return new SettingValues(given);
-    }
-
-    /** Reads the members of an object, and ignores those that are no settings. */
-    public static SettingValues read(List<Setting<?>> settings, JsonNode object) {
-        return read(settings, new Members() {
-            @Override
-            public boolean has(String name) {
-                return object.has(name);
-            }
-
-            @Override
-            public Optional<JsonNode> any(String name) {
-                return Optional.ofNullable(object.get(name)).filter(value -> !value.isNull());
-            }
-        });
     }
 
     /** Returns the value unless it is missing or null. */

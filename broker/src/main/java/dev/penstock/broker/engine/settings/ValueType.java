@@ -10,6 +10,7 @@ import dev.penstock.broker.base.text.DurationText;
 import dev.penstock.broker.base.text.Excerpt;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -22,16 +23,26 @@ import java.util.function.Function;
  *
  * @param reader takes a value and the name of its setting, and throws {@link IllegalArgumentException} with a message
  *     for the user. It also reads stored values, so it must accept for ever what the writer has once written
- * @param requestSchema members of a JSON Schema, in the flow style of YAML and without braces
  * @param label name of the value in the help of the command line, such as {@code DURATION}
  */
 public record ValueType<T>(
         BiFunction<JsonNode, String, T> reader,
         Function<T, JsonNode> writer,
-        String requestSchema,
-        String responseSchema,
+        Schema schema,
         Argument argument,
         String label) {
+
+    /** Where the JSON Schema of the values comes from. */
+    public sealed interface Schema {}
+
+    /** The values are those of a Java type in the API, such as a record. */
+    public record OfType(Class<?> type) implements Schema {}
+
+    /** The values are those of one member of a record in the API. */
+    public record OfMember(Class<?> record, String name) implements Schema {}
+
+    /** The keywords of a schema, in the flow style of YAML and without braces. */
+    public record Keywords(String yaml) implements Schema {}
 
     /** How the command line reads a value. The label of a {@code WORD} lists the words with bars between them. */
     public enum Argument {
@@ -58,8 +69,7 @@ public record ValueType<T>(
                     return value.booleanValue();
                 },
                 BooleanNode::valueOf,
-                "type: boolean",
-                "type: boolean",
+                new OfType(boolean.class),
                 Argument.FLAG,
                 "true|false");
     }
@@ -76,8 +86,7 @@ public record ValueType<T>(
                     return value.intValue();
                 },
                 IntNode::valueOf,
-                schema,
-                schema,
+                new Keywords(schema),
                 Argument.INTEGER,
                 "N");
     }
@@ -100,15 +109,14 @@ public record ValueType<T>(
                     return millis;
                 },
                 millis -> TextNode.valueOf(DurationText.ofMillis(millis)),
-                "$ref: '#/components/schemas/DurationInput'",
-                "$ref: '#/components/schemas/Duration'",
+                new OfType(Duration.class),
                 Argument.DURATION,
                 "DURATION");
     }
 
     public static ValueType<String> words(String... words) {
         List<String> known = List.of(words);
-        String schema = "enum: [" + String.join(", ", known) + "]";
+        String schema = "type: string, enum: [" + String.join(", ", known) + "]";
         return new ValueType<>(
                 (value, name) -> {
                     require(value.isTextual(), "a string", name);
@@ -116,8 +124,7 @@ public record ValueType<T>(
                     return value.textValue();
                 },
                 TextNode::valueOf,
-                schema,
-                schema,
+                new Keywords(schema),
                 Argument.WORD,
                 String.join("|", known));
     }
@@ -131,8 +138,7 @@ public record ValueType<T>(
                     return value.textValue();
                 },
                 TextNode::valueOf,
-                "type: string",
-                "type: string",
+                new OfType(String.class),
                 Argument.TEXT,
                 label);
     }
@@ -163,8 +169,7 @@ public record ValueType<T>(
                     texts.forEach(array::add);
                     return array;
                 },
-                schema,
-                schema,
+                new Keywords(schema),
                 Argument.LIST,
                 label);
     }
@@ -177,7 +182,7 @@ public record ValueType<T>(
                         pem.contains("-----BEGIN ") && pem.length() <= MAX_PEM_CHARACTERS,
                         "PEM text of at most " + MAX_PEM_CHARACTERS + " characters",
                         name));
-        return new ValueType<>(text.reader, text.writer, text.requestSchema, text.responseSchema, Argument.PEM, "FILE");
+        return new ValueType<>(text.reader, text.writer, text.schema, Argument.PEM, "FILE");
     }
 
     /** A URL that can be shown, because it has no user and no query. Its errors do not quote it. */
@@ -187,8 +192,7 @@ public record ValueType<T>(
         return new ValueType<>(
                 (value, name) -> parseUrl(text.reader.apply(value, name), known, name),
                 url -> TextNode.valueOf(url.toString()),
-                text.requestSchema,
-                text.responseSchema,
+                text.schema,
                 Argument.TEXT,
                 text.label);
     }
@@ -196,11 +200,17 @@ public record ValueType<T>(
     /** A nested value, which the command line takes as JSON. */
     public static <T> ValueType<T> json(
             String schema, BiFunction<JsonNode, String, T> reader, Function<T, JsonNode> writer) {
-        return new ValueType<>(reader, writer, schema, schema, Argument.JSON, "JSON");
+        return new ValueType<>(reader, writer, new Keywords(schema), Argument.JSON, "JSON");
     }
 
-    public ValueType<T> withSchemas(String ofRequests, String ofResponses) {
-        return new ValueType<>(reader, writer, ofRequests, ofResponses, argument, label);
+    /** A nested value that a record describes. */
+    public static <T> ValueType<T> json(
+            Class<?> type, BiFunction<JsonNode, String, T> reader, Function<T, JsonNode> writer) {
+        return new ValueType<>(reader, writer, new OfType(type), Argument.JSON, "JSON");
+    }
+
+    public ValueType<T> withSchema(Schema other) {
+        return new ValueType<>(reader, writer, other, argument, label);
     }
 
     /** Throws the usual message of a reader unless the value is valid. */

@@ -27,13 +27,6 @@ public final class ResourceReader {
     /** Twice the default of {@code limits.groups}. The leader has the whole plan in its heap. */
     private static final int MAX_RESOURCES = 20_000;
 
-    /** The keys within those members whose parts can be checked one by one. */
-    private static final Map<String, List<String>> PARTS = Map.of(
-            "filter",
-            List.of("tables", "actions", "where"),
-            "retention",
-            List.of("time", "bytes", "hold_bytes", "disk_share"));
-
     private final Definitions definitions;
     private final String defaultStream;
     private final List<Problem> problems = new ArrayList<>();
@@ -164,13 +157,13 @@ public final class ResourceReader {
     private void report(Setting<?> setting, JsonNode value, String key, String message) {
         int before = problems.size();
         if (setting.type().argument() == ValueType.Argument.JSON && value.isObject()) {
-            List<String> known = PARTS.get(setting.name());
-            if (known != null) {
+            List<String> known = ResourceSchema.partsOf(setting);
+            if (!known.isEmpty()) {
                 reportUnknown(value, known, key + ".");
             }
             value.forEachEntry((name, part) -> {
                 // hold_bytes is valid only beside another limit.
-                if ((known == null || known.contains(name)) && !name.equals("hold_bytes")) {
+                if ((known.isEmpty() || known.contains(name)) && !name.equals("hold_bytes")) {
                     Refusals.of(() -> canonical(setting, Member.object().set(name, part)))
                             .ifPresent(why -> problems.add(new Problem(key + "." + Excerpt.of(name), why)));
                 }

@@ -1,65 +1,66 @@
 package dev.penstock.broker.features.resources;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.penstock.broker.engine.resources.Kind;
 import dev.penstock.broker.engine.resources.Member;
 import dev.penstock.broker.engine.settings.Setting;
-import java.io.IOException;
+import dev.penstock.broker.http.bind.Doc;
+import dev.penstock.broker.http.bind.Schemas;
+import dev.penstock.broker.http.bind.SettingMembers;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
-/** Makes the JSON Schema of a resource file from the definitions of its members. One use, one thread. */
+/** Makes the JSON Schema of a resource file from the declarations that the API has too. One use, one thread. */
 public final class ResourceSchema {
 
-    private static final String COMPONENTS = "#/components/schemas/";
-    private static final String REFERENCE = "{ $ref: '#/definitions/Reference' }";
-
-    /** Draft 7 is the newest that all editors know. */
-    private static final String ROOT = """
-            $schema: 'http://json-schema.org/draft-07/schema#'
-            title: Resources of a Penstock cluster
-            type: object
-            additionalProperties: false
-            properties: {}
-            definitions:
-              Reference:
-                type: object
-                additionalProperties: false
-                oneOf: [{ required: [env] }, { required: [file] }]
-                properties:
-                  env: { type: string, description: The environment variable with the value. }
-                  file: { type: string, description: 'The file with the value, relative to this file.' }
-                  optional: { type: boolean, description: 'If the variable or the file is missing, the stored secret is kept.' }
-            """;
-
-    private final ObjectMapper yaml = new YAMLMapper();
+    private final Schemas schemas = new Schemas(Schemas.Use.REQUEST, "#/definitions/");
     private final Definitions definitions;
+
+    record Reference(
+            @Doc("The environment variable with the value.") Optional<String> env,
+
+            @Doc("The file with the value, relative to this file.")
+            Optional<String> file,
+
+            @Doc("If the variable or the file is missing, the stored secret is kept.")
+            Optional<Boolean> optional) {}
 
     public ResourceSchema(Definitions definitions) {
         this.definitions = definitions;
     }
 
-    /** @param components the schemas of the OpenAPI document */
-    public ObjectNode json(JsonNode components) throws IOException {
-        ObjectNode root = parse(ROOT);
+    /** Returns a schema of draft 7, which is the newest that all editors know. */
+    public ObjectNode json() {
+        ObjectNode root = Member.object()
+                .put("$schema", "http://json-schema.org/draft-07/schema#")
+                .put("title", "Resources of a Penstock cluster")
+                .put("type", "object")
+                .put("additionalProperties", false);
         for (Kind kind : Kind.values()) {
-            root.withObjectProperty("properties")
-                    .set(
-                            kind.section(),
-                            parse("type: [array, 'null']")
-                                    .set(
-                                            "items",
-                                            definitions.of(kind).types().isEmpty()
-                                                    ? resource(kind, Member.object())
-                                                    : oneOfTypes(kind)));
+            ObjectNode item =
+                    definitions.of(kind).types().isEmpty() ? resource(kind, Member.object()) : oneOfTypes(kind);
+            root.withObjectProperty("properties").set(kind.section(), Schemas.nullable(Schemas.arrayOf(item)));
         }
-        copyComponents(root.path("properties"), components, root.withObjectProperty("definitions"));
+        root.putObject("definitions").setAll(schemas.definitions());
         return root;
     }
 
-    private ObjectNode oneOfTypes(Kind kind) throws IOException {
+    /** Returns the keys within a member whose value is a record, and else none. */
+    static List<String> partsOf(Setting<?> setting) {
+        Schemas own = new Schemas(Schemas.Use.REQUEST, "");
+        ObjectNode record = own.definitions()
+                .get(SettingMembers.schemaOf(setting, own).path("$ref").asText());
+        return record == null
+                ? List.of()
+                : record.path("properties")
+                        .propertyStream()
+                        .map(Map.Entry::getKey)
+                        .toList();
+    }
+
+    private ObjectNode oneOfTypes(Kind kind) {
         ObjectNode any = Member.object();
         for (Map.Entry<String, String> type : definitions.of(kind).types().entrySet()) {
             ObjectNode ofType = resource(kind, Member.object().put("type", type.getKey()));
@@ -72,10 +73,10 @@ public final class ResourceSchema {
         return any;
     }
 
-    private ObjectNode resource(Kind kind, JsonNode type) throws IOException {
-        ObjectNode schema = parse("{ type: object, additionalProperties: false }");
+    private ObjectNode resource(Kind kind, JsonNode type) {
+        ObjectNode schema = Schemas.type("object").put("additionalProperties", false);
         for (Setting<?> setting : definitions.of(kind, type)) {
-            ObjectNode member = parse(member(setting)).put("description", setting.description());
+            ObjectNode member = member(setting).put("description", setting.description());
             setting.defaultJson().ifPresent(value -> member.set("default", value));
             schema.withObjectProperty("properties").set(setting.name(), member);
             if (setting.isRequired()) {
@@ -85,33 +86,25 @@ public final class ResourceSchema {
         return schema;
     }
 
-    private static String member(Setting<?> setting) {
-        String value = "{ " + setting.type().requestSchema() + " }";
+    private ObjectNode member(Setting<?> setting) {
+        ObjectNode withVariable = Schemas.type("string").put("pattern", "[$][{]");
         return switch (ValueSource.of(setting)) {
-            case LITERAL -> value;
-            case REFERENCE -> "anyOf: [{ type: string, pattern: '[$][{]' }, " + REFERENCE + "]";
-            case EITHER -> "anyOf: [" + value + ", " + REFERENCE + "]";
+            case LITERAL -> SettingMembers.schemaOf(setting, schemas);
+            case REFERENCE -> orReference(withVariable);
+            case EITHER -> orReference(SettingMembers.schemaOf(setting, schemas), withVariable);
             case EITHER_FOR_EACH ->
-                "{ type: object, additionalProperties: { anyOf: [{ type: [string, number, boolean] }, " + REFERENCE
-                        + "] } }";
+                Schemas.type("object")
+                        .set("additionalProperties", orReference(Schemas.parse("type: [string, number, boolean]")));
         };
     }
 
-    /** Copies the schemas of the OpenAPI document to which the settings refer. */
-    private static void copyComponents(JsonNode schema, JsonNode components, ObjectNode copies) {
-        String target = schema.path("$ref").asText();
-        if (target.startsWith(COMPONENTS)) {
-            String name = target.substring(COMPONENTS.length());
-            ((ObjectNode) schema).put("$ref", "#/definitions/" + name);
-            if (!copies.has(name)) {
-                copies.set(name, components.required(name));
-                copyComponents(copies.path(name), components, copies);
-            }
-        }
-        schema.forEach(inner -> copyComponents(inner, components, copies));
-    }
-
-    private ObjectNode parse(String text) throws IOException {
-        return (ObjectNode) yaml.readTree(text);
+    private ObjectNode orReference(ObjectNode... values) {
+        ObjectNode schema = Schemas.anyOf(List.of(values));
+        schema.withArrayProperty("anyOf")
+                .add(schemas.named(
+                        "Reference",
+                        () -> schemas.object(Reference.class)
+                                .setAll(Schemas.parse("oneOf: [{ required: [env] }, { required: [file] }]"))));
+        return schema;
     }
 }

@@ -7,6 +7,7 @@ import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -26,6 +27,32 @@ record RecordMember(String name, RecordComponent component, ValueForm form, Opti
         }
     };
 
+    /** Every receive and acknowledgement creates two records, so their constructors are looked up once. */
+    private static final ClassValue<Constructor<?>> CONSTRUCTORS = new ClassValue<>() {
+        @Override
+        protected Constructor<?> computeValue(Class<?> type) {
+            Stream<RecordComponent> components = type.isRecord() ? Stream.of(type.getRecordComponents()) : Stream.of();
+            try {
+                Constructor<?> constructor = type.getDeclaredConstructor(
+                        components.map(RecordComponent::getType).toArray(Class<?>[]::new));
+                constructor.setAccessible(true);
+                return constructor;
+            } catch (NoSuchMethodException e) {
+                throw new IllegalStateException("expected a constructor without parameters in " + type, e);
+            }
+        }
+    };
+
+    /** Returns the members with those of the unwrapped records in their places. */
+    static List<RecordMember> flattened(Class<?> type) {
+        List<RecordMember> all = new ArrayList<>();
+        for (RecordMember member : allOf(type)) {
+            all.addAll(
+                    member.codec.isEmpty() && member.isUnwrapped() ? flattened(member.form.type()) : List.of(member));
+        }
+        return all;
+    }
+
     static List<RecordMember> allOf(Class<?> type) {
         return MEMBERS.get(type);
     }
@@ -42,17 +69,13 @@ record RecordMember(String name, RecordComponent component, ValueForm form, Opti
 
     @SuppressWarnings("unchecked") // An annotation cannot tie the type of its codec to that of its component.
     static Optional<Codec<Object>> codecOf(AnnotatedElement element) {
-        return Optional.ofNullable(element.getAnnotation(As.class))
-                .map(as -> (Codec<Object>) create(as.value(), List.of()));
+        return Optional.ofNullable(element.getAnnotation(As.class)).map(as -> (Codec<Object>) create(as.value()));
     }
 
-    /** Calls the constructor that takes these members. What it throws is thrown as it is. */
-    static <T> T create(Class<T> type, List<RecordMember> members, @Nullable Object... values) {
+    /** Calls the canonical constructor of a record, or else the one without parameters. What it throws is thrown as it is. */
+    static <T> T create(Class<T> type, @Nullable Object... values) {
         try {
-            Constructor<T> constructor = type.getDeclaredConstructor(
-                    members.stream().map(member -> member.component.getType()).toArray(Class<?>[]::new));
-            constructor.setAccessible(true);
-            return constructor.newInstance(values);
+            return type.cast(CONSTRUCTORS.get(type).newInstance(values));
         } catch (ReflectiveOperationException e) {
             throw e.getCause() instanceof RuntimeException refusal
                     ? refusal

@@ -12,7 +12,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -48,11 +47,13 @@ public final class RecordReader {
 
     /** Reads the query, and those parameters of the path that the record names. A list has commas between its items. */
     public static <T> T parameters(Class<T> type, Request request, Map<String, String> path) {
-        List<RecordMember> members = flattened(type).toList();
-        request.onlyQuery(members.stream()
-                .map(RecordMember::name)
-                .filter(name -> !path.containsKey(name))
-                .toArray(String[]::new));
+        List<RecordMember> members = RecordMember.flattened(type);
+        if (request.hasQueryBeside()) {
+            request.onlyQuery(members.stream()
+                    .map(RecordMember::name)
+                    .filter(name -> !path.containsKey(name))
+                    .toArray(String[]::new));
+        }
         ObjectNode object = JsonNodeFactory.instance.objectNode();
         for (RecordMember member : members) {
             Optional<String> text = Optional.ofNullable(path.get(member.name())).or(() -> request.query(member.name()));
@@ -65,14 +66,7 @@ public final class RecordReader {
         return create(type, object, "");
     }
 
-    private static Stream<RecordMember> flattened(Class<?> type) {
-        return RecordMember.allOf(type).stream()
-                .flatMap(member -> member.isUnwrapped() && member.codec().isEmpty()
-                        ? flattened(member.form().type())
-                        : Stream.of(member));
-    }
-
-    private static JsonNode fromText(RecordMember member, ValueForm form, String text) {
+    static JsonNode fromText(RecordMember member, ValueForm form, String text) {
         JsonNodeFactory nodes = JsonNodeFactory.instance;
         if (form.isList()) {
             Stream<String> items = text.isEmpty() ? Stream.of() : Stream.of(text.split(",", -1));
@@ -145,14 +139,14 @@ public final class RecordReader {
     }
 
     private static void refuseUnknown(Class<?> type, JsonNode object, String name, List<String> further) {
-        Set<String> known = new TreeSet<>(further);
-        flattened(type)
-                .forEach(member -> known.addAll(
-                        member.isUnwrapped() ? member.codec().orElseThrow().names(object) : List.of(member.name())));
+        List<String> known = new ArrayList<>(further);
+        for (RecordMember member : RecordMember.flattened(type)) {
+            known.addAll(member.isUnwrapped() ? member.codec().orElseThrow().names(object) : List.of(member.name()));
+        }
         object.fieldNames().forEachRemaining(given -> {
             if (!known.contains(given)) {
                 throw HttpFailure.invalid("unknown member '" + path(name, HttpFailure.shown(given)) + "'; known here: "
-                        + (known.isEmpty() ? "none" : String.join(", ", known)));
+                        + (known.isEmpty() ? "none" : String.join(", ", new TreeSet<>(known))));
             }
         });
     }
@@ -166,7 +160,7 @@ public final class RecordReader {
                     ? unwrapped(member, object, name)
                     : component(member, object.path(member.name()), path(name, member.name()));
         }
-        return RecordMember.create(type, members, values);
+        return RecordMember.create(type, values);
     }
 
     private static Object unwrapped(RecordMember member, JsonNode object, String name) {
@@ -175,7 +169,7 @@ public final class RecordReader {
                 : create(member.form().type(), object, name);
     }
 
-    private static @Nullable Object component(RecordMember member, JsonNode given, String name) {
+    static @Nullable Object component(RecordMember member, JsonNode given, String name) {
         ValueForm form = member.form();
         Optional<Object> value = Optional.of(given)
                 .filter(json -> !json.isMissingNode() && !json.isNull())

@@ -148,8 +148,7 @@ public final class Schemas {
         Redact redact = type.getAnnotation(Redact.class);
         if (use == Use.VIEW && redact != null) {
             Stream.of(redact.value())
-                    .forEach(
-                            editor -> schema.withArrayProperty(REDACT).addPOJO(RecordMember.create(editor, List.of())));
+                    .forEach(editor -> schema.withArrayProperty(REDACT).addPOJO(RecordMember.create(editor)));
         }
         if (isRequest()) {
             schema.put("additionalProperties", false);

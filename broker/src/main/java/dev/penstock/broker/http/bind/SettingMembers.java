@@ -3,16 +3,18 @@ package dev.penstock.broker.http.bind;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.penstock.broker.engine.settings.GroupSettings;
+import dev.penstock.broker.engine.resources.Member;
 import dev.penstock.broker.engine.settings.Setting;
 import dev.penstock.broker.engine.settings.SettingValues;
+import dev.penstock.broker.engine.settings.ValueType;
 import dev.penstock.broker.engine.settings.ValueType.Argument;
+import dev.penstock.broker.expressions.transforms.Transform;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /** Lets a list of settings stand among the members of a record: subclass a codec, and use it with {@code @JsonUnwrapped}. */
 public final class SettingMembers {
@@ -22,16 +24,45 @@ public final class SettingMembers {
 
     private SettingMembers() {}
 
-    /** Returns the schema of a setting's values, without a description. */
+    /** Returns the schema of a setting's values. */
     public static ObjectNode schemaOf(Setting<?> setting, Schemas schemas) {
-        if (setting.equals(GroupSettings.TRANSFORM)) {
-            return new TransformCodec().schema(schemas);
+        ValueType.Schema schema = setting.type().schema();
+        if (schema instanceof ValueType.OfType of) {
+            // A transform lies below this package, so it cannot name its codec.
+            return of.type() == Transform.class ? new TransformCodec().schema(schemas) : schemas.of(of.type());
+        } else if (schema instanceof ValueType.OfMember of) {
+            return schemas.object(of.record()).withObjectProperty("properties").withObjectProperty(of.name());
         }
-        return switch (setting.type().argument()) {
-            case DURATION -> schemas.of(Duration.class);
-            case WORD -> Schemas.parse("type: string, " + setting.type().requestSchema());
-            default -> Schemas.parse(setting.type().requestSchema());
-        };
+        return Schemas.parse(((ValueType.Keywords) schema).yaml());
+    }
+
+    /** Returns a member of a request as a member of a resource file, with the same checks, description, default and schema. */
+    public static Setting<JsonNode> of(Class<?> record, String name) {
+        return of(record, name, UnaryOperator.identity());
+    }
+
+    /** @param canonical returns a valid value in the form in which it is compared */
+    public static Setting<JsonNode> of(Class<?> record, String name, UnaryOperator<JsonNode> canonical) {
+        RecordMember member = RecordMember.flattened(record).stream()
+                .filter(one -> one.name().equals(name))
+                .findFirst()
+                .orElseThrow();
+        ValueForm form = member.form();
+        boolean isText = form.type() == String.class || form.type().isEnum();
+        ValueType<JsonNode> type = new ValueType<>(
+                (value, path) -> {
+                    RecordReader.component(member, value, path);
+                    return canonical.apply(value);
+                },
+                value -> value,
+                new ValueType.OfMember(record, name),
+                form.isFlag() ? Argument.FLAG : isText ? Argument.TEXT : Argument.JSON,
+                "");
+        Setting<JsonNode> setting = Member.of(
+                name, type, member.annotation(Doc.class).map(Doc::value).orElse(""));
+        return member.annotation(Default.class)
+                .map(text -> setting.byDefault(RecordReader.fromText(member, form, text.value())))
+                .orElse(setting);
     }
 
     /** The settings of a request. */

@@ -9,7 +9,6 @@ import dev.penstock.broker.base.ports.ErrorCode;
 import dev.penstock.broker.base.ports.Refused;
 import dev.penstock.broker.base.secrets.MasterKey;
 import dev.penstock.broker.http.Json;
-import dev.penstock.broker.http.JsonMembers;
 import dev.penstock.storage.model.AddedSource;
 import dev.penstock.storage.model.SourceSetup;
 import dev.penstock.storage.model.TaggedFields;
@@ -35,8 +34,7 @@ class SettingCodecTest {
     private final SettingCodec codec = new SettingCodec(level -> true, KEY);
 
     private static TaggedFields apply(SettingCodec codec, String body, TaggedFields stored) {
-        JsonMembers members =
-                new JsonMembers(Json.object(body.replace('\'', '"').getBytes(StandardCharsets.UTF_8)), "");
+        JsonNode members = Json.object(body.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
         return stored.changedBy(
                 codec.change(SettingValues.read(List.of(WEIGHT, SHAPE, PASSWORD, LOUD), members), "group a", stored));
     }
@@ -52,7 +50,7 @@ class SettingCodecTest {
     void shouldRefuseAFormatThatNodesOfTheLastReleaseCannotRead() {
         SettingCodec upgrading = new SettingCodec(level -> level <= 5, KEY);
         byte[] body = "{\"transform\":{\"format\":\"sequin\"}}".getBytes(StandardCharsets.UTF_8);
-        SettingValues values = SettingValues.read(GroupSettings.FURTHER, new JsonMembers(Json.object(body), ""));
+        SettingValues values = SettingValues.read(GroupSettings.FURTHER, Json.object(body));
 
         assertRefused(
                 () -> upgrading.change(values, "group a", TaggedFields.NONE), ErrorCode.UPGRADE_UNFINISHED, "level 6");

@@ -53,7 +53,7 @@ public record DeadLetterApi(DeadLetterService deadLetters, ReaderPool readers, W
     private static final Api API = new Api("dead letters", "Messages that have failed too often.");
     private static final String ALL = "/v1/groups/{group}/dead-letters";
     private static final String ONE = ALL + "/{dead_letter}";
-    private static final String FROM = "The number to start at, such as `next` of the previous response.";
+    static final String FROM = "The number to start at, such as `next` of the previous response.";
 
     record ListQuery(
             @As(GroupNames.OfGroup.class) String group,

@@ -202,8 +202,7 @@ public final class EndpointSettings {
                     return rewrite.apply(value.textValue());
                 },
                 type.writer(),
-                type.requestSchema(),
-                type.responseSchema(),
+                type.schema(),
                 type.argument(),
                 type.label());
     }

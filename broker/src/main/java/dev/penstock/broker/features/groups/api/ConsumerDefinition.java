@@ -2,16 +2,14 @@ package dev.penstock.broker.features.groups.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.engine.resources.Member;
 import dev.penstock.broker.engine.resources.ResourceDefinition;
 import dev.penstock.broker.engine.settings.Setting;
-import dev.penstock.broker.engine.settings.ValueType;
 import dev.penstock.broker.features.streams.api.FilterMembers;
 import dev.penstock.broker.features.streams.api.KeyColumnsMember;
-import dev.penstock.broker.features.streams.api.StartPositions;
 import dev.penstock.broker.http.bind.RecordReader;
+import dev.penstock.broker.http.bind.SettingMembers;
 import dev.penstock.broker.http.route.GroupNames;
 import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupName;
@@ -30,40 +28,17 @@ public record ConsumerDefinition(List<Setting<?>> members) implements ResourceDe
                             Member.text(GroupNames::checkedGroup),
                             "Groups, queues, webhooks and sinks share their names.")
                     .required(),
-            Member.of(
-                    "stream",
-                    Member.text(name -> GroupNames.checked(name, "stream")),
-                    "By default, the stream of the default source."),
-            Member.of(
-                    "ordering",
-                    ValueType.words("none", "key"),
-                    "key: the messages of a row or a message group are delivered in order."));
+            SettingMembers.of(NewConsumer.class, "stream"),
+            SettingMembers.of(NewConsumer.class, "ordering"));
 
     public static final List<Setting<?>> SELECTION = List.of(
-            Member.of(
-                            "key_columns",
-                            Member.json(
-                                    "type: object, additionalProperties: { type: array, items: { type: string } }",
-                                    (value, name) -> keyColumns(RecordReader.readPart(
-                                                    KeyColumnsMember.class,
-                                                    Member.object().set(name, value))
-                                            .stored(Set.of()))),
-                            "The columns that replace the key of a table's rows in the order.")
+            SettingMembers.of(NewConsumer.class, "key_columns", ConsumerDefinition::readKeyColumns)
                     .byDefault(Member.object()),
-            Member.of(
-                            "filter",
-                            Member.json("$ref: '#/components/schemas/Filter'", ConsumerDefinition::readFilter),
-                            "The events that it gets.")
+            SettingMembers.of(NewConsumer.class, "filter", ConsumerDefinition::readFilter)
                     .byDefault(Member.object()),
-            Member.of(
-                            "start",
-                            Member.json("$ref: '#/components/schemas/Start'", ConsumerDefinition::readStart),
-                            "Where it begins when it is created.")
-                    .byDefault(TextNode.valueOf("latest")),
-            Member.of("backfill", ValueType.flag(), "Whether its creation copies the existing rows into the stream.")
-                    .byDefault(false),
-            Member.of("exclusive_backfill", ValueType.flag(), "Like backfill, but no other group gets the rows.")
-                    .byDefault(false));
+            SettingMembers.of(NewConsumer.class, "start"),
+            SettingMembers.of(NewConsumer.class, "backfill"),
+            SettingMembers.of(NewConsumer.class, "exclusive_backfill"));
 
     @Override
     public List<Setting<?>> members(JsonNode resource) {
@@ -94,14 +69,14 @@ public record ConsumerDefinition(List<Setting<?>> members) implements ResourceDe
         return filter.where().isEmpty() ? json : json.put("where", filter.where());
     }
 
-    private static JsonNode readFilter(JsonNode value, String name) {
-        EventFilter filter = new FilterMembers().read(value, name);
+    private static JsonNode readFilter(JsonNode value) {
+        EventFilter filter = new FilterMembers().read(value, "filter");
         GroupFilter.compile(filter);
         return filter(filter);
     }
 
-    private static JsonNode readStart(JsonNode value, String name) {
-        StartPositions.parse(value, name);
-        return value;
+    private static JsonNode readKeyColumns(JsonNode value) {
+        JsonNode request = Member.object().set("key_columns", value);
+        return keyColumns(RecordReader.readPart(KeyColumnsMember.class, request).stored(Set.of()));
     }
 }

@@ -24,13 +24,16 @@ public record NewConsumer(
         @Doc("By default, the stream of the default source.") @As(GroupNames.OfStream.class)
         Optional<String> stream,
 
-        @Default("latest") @As(StartPositions.class) StartPosition start,
+        @Doc("Where it begins when it is created.") @Default("latest") @As(StartPositions.class)
+        StartPosition start,
 
         @Doc("With `key`, a change of a row is delivered after the earlier ones were acknowledged.")
         Optional<Ordering> ordering,
 
         @JsonUnwrapped KeyColumnsMember keyColumns,
-        @As(FilterMembers.class) Optional<EventFilter> filter,
+
+        @Doc("The events that it gets.") @As(FilterMembers.class)
+        Optional<EventFilter> filter,
 
         @Doc(
                 "Copies the existing rows of its tables into the stream, as events with the action `read` for every group that selects them.")

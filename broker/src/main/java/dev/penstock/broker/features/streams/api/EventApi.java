@@ -62,7 +62,7 @@ record EventApi(
     private static final long MAX_BYTES = 4L << 20;
     private static final byte[] OPEN = "{\"events\":[".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] COMMA = {','};
-    private static final String EVENT = "The id of the event, as ULID or UUID, or its offset.";
+    static final String EVENT = "The id of the event, as ULID or UUID, or its offset.";
 
     record EventsQuery(
             @As(GroupNames.OfStream.class) String stream,

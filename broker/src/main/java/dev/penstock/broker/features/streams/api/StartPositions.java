@@ -65,11 +65,6 @@ public final class StartPositions implements Codec<StartPosition> {
     }
 
     @Override
-    public StartPosition read(JsonNode json, String name) {
-        return parse(json, name);
-    }
-
-    @Override
     public void write(StartPosition start, JsonGenerator out) throws IOException {
         Object json = start instanceof StartPosition.Earliest ? "earliest" : "latest";
         if (start instanceof StartPosition.AtOffset at) {
@@ -82,7 +77,8 @@ public final class StartPositions implements Codec<StartPosition> {
         RecordWriter.write(out, json);
     }
 
-    public static StartPosition parse(JsonNode node, String name) {
+    @Override
+    public StartPosition read(JsonNode node, String name) {
         if (node.isObject()) {
             List<StartPosition> given =
                     RecordReader.read(Position.class, node, name).given();

@@ -34,12 +34,7 @@ public record StreamResources(AppliedState state, StreamRetention retention, Sou
                     .required(),
             Member.of(
                             "retention",
-                            Member.json("""
-                    type: object, additionalProperties: false, properties: {
-                      time: { $ref: '#/components/schemas/DurationInput' },
-                      bytes: { $ref: '#/components/schemas/SizeInput' },
-                      hold_bytes: { $ref: '#/components/schemas/SizeInput' },
-                      disk_share: { type: integer } }""", StreamResources::readRetention),
+                            ValueType.json(RetentionLimits.class, StreamResources::readRetention, value -> value),
                             "The limits of the stream. {} keeps everything.")
                     .required());
 
