@@ -52,6 +52,10 @@ public record SinkEvent(
         };
     }
 
+    public SinkEvent withVersion(Optional<TableVersion> other) {
+        return new SinkEvent(offset, id, action, schema, table, commitMicros, key, json, body, other);
+    }
+
     /** Returns the names of the key's columns, in the key's order. */
     public List<String> keyColumns() {
         return List.copyOf(JsonSlice.of(key).members().keySet());

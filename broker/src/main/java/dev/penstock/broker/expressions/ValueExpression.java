@@ -6,6 +6,7 @@ import dev.penstock.broker.expressions.Parser.Part;
 import dev.penstock.storage.json.JsonSlice;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -102,6 +103,34 @@ public final class ValueExpression {
     /** Returns the columns that the expression names, except those that it tests with {@code has}. */
     public Set<String> columns() {
         return Collections.unmodifiableSet(columns.keySet());
+    }
+
+    /** Returns the column at each path of the result at which the expression puts one unchanged. The whole row stands for all of these. */
+    public Map<List<String>, String> copiedColumns(List<String> all) {
+        Map<List<String>, String> copied = new LinkedHashMap<>();
+        addCopied(whole.expression(), List.of(), all, copied);
+        return copied;
+    }
+
+    private static void addCopied(
+            Expression part, List<String> path, List<String> all, Map<List<String>, String> copied) {
+        Function<String, List<String>> below =
+                name -> Stream.concat(path.stream(), Stream.of(name)).toList();
+        if (part instanceof Computed.ObjectOf object) {
+            for (int i = 0; i < object.names().size(); i++) {
+                addCopied(
+                        object.operands().get(i).expression(),
+                        below.apply(object.names().get(i)),
+                        all,
+                        copied);
+            }
+        } else if (part instanceof Expression.Member member && member.fragment() == Fragment.RECORD) {
+            if (member.isWhole()) {
+                all.forEach(column -> copied.put(below.apply(column), column));
+            } else if (member.path().size() == 1) {
+                member.column().ifPresent(column -> copied.put(path, column));
+            }
+        }
     }
 
     /** Returns the members that the value depends on for events of this shape. */

@@ -1,5 +1,7 @@
 package dev.penstock.broker.features.destinations.search;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamWriteConstraints;
@@ -9,6 +11,7 @@ import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.sinks.InvalidEventException;
 import dev.penstock.storage.json.JsonDocument;
 import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.json.JsonSyntax;
@@ -149,5 +152,14 @@ final class Documents {
         }
         JsonNode value = parseShort(own);
         return value.isValueNode() && value.asText().equals(id) ? named : named.with(DISPLACED_ID, own);
+    }
+
+    /** Returns a value as Jackson writes it. Stored documents have that spelling of fractions and of json keys in their ids. */
+    static String normalized(JsonSlice value) {
+        JsonNode tree = parse(value.copy());
+        if (tree.isMissingNode()) {
+            throw new InvalidEventException("the key is too large or too deeply nested for an id");
+        }
+        return tree.isValueNode() ? tree.asText() : new String(bytes(tree), UTF_8);
     }
 }

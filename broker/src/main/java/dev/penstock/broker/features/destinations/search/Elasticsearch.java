@@ -1,5 +1,8 @@
 package dev.penstock.broker.features.destinations.search;
 
+import static dev.penstock.broker.features.destinations.search.ElasticsearchErrors.success;
+import static dev.penstock.broker.features.destinations.search.ElasticsearchErrors.successful;
+import static dev.penstock.broker.features.destinations.search.ElasticsearchErrors.type;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -11,7 +14,6 @@ import dev.penstock.storage.json.JsonSlice;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -25,29 +27,14 @@ final class Elasticsearch implements SearchServer {
 
     static final Statuses STATUSES = ElasticsearchErrors.STATUSES;
 
-    /**
-     * The server remembers the version of a deleted document for {@code gc_deletes}, and refuses late requests for that long.
-     * With {@code ignore_malformed} a value such as the timestamp infinity does not keep the rest of its row from being found.
-     */
-    private static final Map<String, Object> NEW_INDEX =
-            Map.of("index.gc_deletes", "10m", "index.mapping.ignore_malformed", true);
-
-    /** The member of an index's {@code _meta} that says whose offsets its versions are. */
-    private static final String STREAM = "penstock_stream";
-
-    private static final Outcome OTHER_STREAM = Outcome.misconfigured(
-            "the index was filled from another stream or cluster, whose offsets would make the server"
-                    + " ignore these events; delete the index, or change the setting index");
-
-    private static final int MAX_KNOWN_INDEXES = 10_000;
     private static final int PAGE_DOCUMENTS = 1_000;
 
     private final Api api;
-    private final Set<String> knownIndexes = new HashSet<>();
-    private String stream = "";
+    private final ElasticsearchIndexes indexes;
 
     Elasticsearch(Api api) {
         this.api = api;
+        this.indexes = new ElasticsearchIndexes(api);
     }
 
     static Map<String, String> headers(SearchSettings.Credentials credentials) {
@@ -76,8 +63,18 @@ final class Elasticsearch implements SearchServer {
     }
 
     @Override
-    public void setStream(String stream) {
-        this.stream = stream;
+    public void begin(String stream, Set<String> names) {
+        indexes.begin(stream, names);
+    }
+
+    @Override
+    public void declare(String index, List<Field> fields) {
+        indexes.declare(index, fields);
+    }
+
+    @Override
+    public List<Field> misfits(String index, List<Field> fields) {
+        return indexes.misfits(index, fields);
     }
 
     @Override
@@ -125,39 +122,12 @@ final class Elasticsearch implements SearchServer {
 
     @Override
     public List<Outcome> write(List<Change> changes) {
-        changes.forEach(change -> prepare(change.address().index()));
+        changes.forEach(change -> indexes.declare(change.address().index(), List.of()));
         if (changes.get(0) instanceof Change.Truncate truncate) {
             truncate(truncate);
             return List.of(Outcome.ACCEPTED);
         }
         return bulk(changes);
-    }
-
-    private void prepare(String index) {
-        if (knownIndexes.contains(index)) {
-            return;
-        }
-        String path = "/" + Api.encode(index);
-        Response mapping = api.call("GET", path + "/_mapping?filter_path=**._meta." + STREAM);
-        if (mapping.status() == 404) {
-            create(path);
-        } else if (mapping.status() != 403
-                && !success(mapping).findValuesAsText(STREAM).stream().allMatch(stream::equals)) {
-            throw new RequestFailed(OTHER_STREAM);
-        }
-        if (knownIndexes.size() == MAX_KNOWN_INDEXES) {
-            knownIndexes.clear();
-        }
-        knownIndexes.add(index);
-    }
-
-    /** If the server does not let the sink create the index, the first write does that, or says why it cannot. */
-    private void create(String path) {
-        Object mappings = Map.of("_meta", Map.of(STREAM, stream));
-        Response response = api.call("PUT", path, Map.of("settings", NEW_INDEX, "mappings", mappings));
-        if (response.status() != 400 && response.status() != 403) {
-            success(response);
-        }
     }
 
     private List<Outcome> bulk(List<Change> changes) {
@@ -237,21 +207,5 @@ final class Elasticsearch implements SearchServer {
 
     private static ObjectNode target(Address address) {
         return Documents.empty().put("_index", address.index()).put("_id", address.id());
-    }
-
-    private static String type(Response response) {
-        return Documents.parse(response.body()).path("error").path("type").asText();
-    }
-
-    private static JsonNode success(Response response) {
-        return Documents.parse(successful(response).body());
-    }
-
-    private static Response successful(Response response) {
-        if (!response.isSuccess()) {
-            throw new RequestFailed(
-                    ElasticsearchErrors.ofRequest(response.status(), type(response), response.retryAfterMillis()));
-        }
-        return response;
     }
 }

@@ -1,6 +1,7 @@
 package dev.penstock.broker.features.destinations.search;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.penstock.broker.features.destinations.search.SearchHttp.Response;
 import dev.penstock.sinks.Outcome;
 import java.util.Optional;
 import java.util.Set;
@@ -90,5 +91,24 @@ final class ElasticsearchErrors {
 
     private static Outcome cannotNow(String type) {
         return Outcome.unavailable("the search server cannot use the index at present" + Statuses.inBrackets(type));
+    }
+
+    static String type(Response response) {
+        return Documents.parse(response.body()).path("error").path("type").asText();
+    }
+
+    static JsonNode success(Response response) {
+        return Documents.parse(successful(response).body());
+    }
+
+    static Response successful(Response response) {
+        if (!response.isSuccess()) {
+            throw new RequestFailed(ofRequest(response.status(), type(response), response.retryAfterMillis()));
+        }
+        return response;
+    }
+
+    static boolean willPass(Response response) {
+        return STATES.contains(type(response));
     }
 }

@@ -1,8 +1,5 @@
 package dev.penstock.broker.features.destinations.search;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.penstock.sinks.EventParts;
 import dev.penstock.sinks.InvalidEventException;
 import dev.penstock.sinks.SinkEvent;
@@ -50,12 +47,12 @@ record EventChanges(SearchSettings.Mapping mapping, Names names) {
         return former.equals(address) ? List.of(write) : List.of(write, new Change.Delete(event.offset(), former));
     }
 
-    private Address address(SinkEvent event) {
+    Address address(SinkEvent event) {
         List<String> key = mapping.id().map(id -> List.of(id.apply(event))).orElseGet(() -> keyValues(event));
         return new Address(index(event), names.idOf(key));
     }
 
-    private String index(SinkEvent event) {
+    String index(SinkEvent event) {
         if (mapping.index().isEmpty()) {
             return names.indexOf(event.schema(), event.table());
         }
@@ -69,9 +66,9 @@ record EventChanges(SearchSettings.Mapping mapping, Names names) {
     /** A number and its text give the same id, because a source can write a bigint in either form. */
     private static List<String> keyValues(SinkEvent event) {
         List<String> values = new ArrayList<>();
-        for (JsonNode value : Documents.parse(event.key())) {
-            values.add(value.isValueNode() ? value.asText() : new String(Documents.bytes(value), UTF_8));
-        }
+        JsonSlice.of(event.key())
+                .forEachMember((name, value) ->
+                        values.add(value.isString() || value.isDigits() ? value.text() : Documents.normalized(value)));
         if (values.isEmpty()) {
             throw new InvalidEventException("the row has no key, or the transform hides it; give the table a primary"
                     + " key, or give the sink the setting id");
@@ -118,9 +115,7 @@ record EventChanges(SearchSettings.Mapping mapping, Names names) {
         if (value.isObject()) {
             value.forEachPair((name, member) -> findMarks(
                     member, Stream.concat(path.stream(), Stream.of(name.name())).toList(), found));
-        } else if (MARK.equals(Documents.parseShort(JsonDocument.of(value)).textValue())
-                && !path.isEmpty()
-                && found.size() < MAX_MARKS) {
+        } else if (MARK.equals(value.name()) && !path.isEmpty() && found.size() < MAX_MARKS) {
             found.add(path);
         } else {
             throw new InvalidEventException("the body needs a large value that the update did not change, and that the"

@@ -5,6 +5,7 @@ import dev.penstock.storage.json.JsonDocument;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /** Speaks the protocol of one kind of server, for one thread. Each method with IO may throw {@link RequestFailed}. */
 interface SearchServer {
@@ -18,8 +19,16 @@ interface SearchServer {
     /** Returns whether the server refuses a change that is older than the document. */
     boolean hasVersions();
 
-    /** Names the stream of the following changes, for a server that stores their offsets. */
-    default void setStream(String stream) {}
+    /** Begins a batch of this stream that writes to these indexes, any of which a user may have deleted since the last batch. */
+    default void begin(String stream, Set<String> indexes) {}
+
+    /** Gives these fields their types, unless they have one already or the index is the user's own. */
+    default void declare(String index, List<Field> fields) {}
+
+    /** Returns those of the fields that the index has with a type that does not suit their column. */
+    default List<Field> misfits(String index, List<Field> fields) {
+        return List.of();
+    }
 
     /** Returns whether the server can keep the missing values by itself, and still replaces all others. */
     boolean merges(Change.Write write);

@@ -2,8 +2,11 @@ package dev.penstock.broker.features.destinations.search;
 
 import dev.penstock.sinks.SinkEvent;
 import java.net.URI;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * The settings of a sink that writes to a search server.
@@ -33,13 +36,29 @@ public record SearchSettings(URI endpoint, Credentials credentials, Mapping mapp
      * @param id gives the id of the document; without it the row's key does
      * @param body the expression that has built {@link SinkEvent#body}; without it the row is the document
      * @param truncate whether a truncate empties the index
+     * @param layout gives for the names of a table's columns the one at each path of the document
      */
     public record Mapping(
             Optional<Function<SinkEvent, String>> index,
             Optional<Function<SinkEvent, String>> id,
             Optional<Function<SinkEvent, byte[]>> body,
-            boolean truncate) {
+            boolean truncate,
+            Function<List<String>, Map<List<String>, String>> layout) {
 
         public static final Mapping DEFAULT = new Mapping(Optional.empty(), Optional.empty(), Optional.empty(), false);
+
+        /** Makes a mapping whose documents have each column under its own name. */
+        public Mapping(
+                Optional<Function<SinkEvent, String>> index,
+                Optional<Function<SinkEvent, String>> id,
+                Optional<Function<SinkEvent, byte[]>> body,
+                boolean truncate) {
+            this(
+                    index,
+                    id,
+                    body,
+                    truncate,
+                    columns -> columns.stream().collect(Collectors.toMap(List::of, name -> name)));
+        }
     }
 }

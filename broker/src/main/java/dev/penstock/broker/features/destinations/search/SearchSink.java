@@ -1,16 +1,20 @@
 package dev.penstock.broker.features.destinations.search;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.penstock.broker.features.destinations.types.AssumedVersions;
 import dev.penstock.sinks.InvalidEventException;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.Sink;
 import dev.penstock.sinks.SinkBatch;
 import dev.penstock.sinks.SinkEvent;
 import dev.penstock.storage.model.Action;
+import dev.penstock.storage.model.TableVersion;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
@@ -55,7 +59,7 @@ final class SearchSink implements Sink {
     @Override
     public CompletableFuture<List<Outcome>> send(SinkBatch batch) {
         api.startTimeout();
-        server.setStream(batch.origin().stream());
+
         Map<Long, Outcome> refused = new HashMap<>();
         List<List<Change>> byEvent =
                 batch.events().stream().map(event -> changes(event, refused)).toList();
@@ -64,19 +68,46 @@ final class SearchSink implements Sink {
         Outcome unconfirmed = DEFERRED;
         try {
             recall(batch.generation(), all);
+            server.begin(
+                    batch.origin().stream(),
+                    all.stream().map(change -> change.address().index()).collect(Collectors.toSet()));
+            declareFields(AssumedVersions.eventsOf(batch), byEvent);
             writer.write(server.hasVersions() ? all : all.subList(0, Rounds.repeatable(all)));
+            batch.events().stream()
+                    .filter(event -> event.action() == Action.SCHEMA)
+                    .forEach(new Migrations(server, mapper, batch.tables())::follow);
         } catch (RequestFailed failed) {
-            unconfirmed = failed.outcome;
+            // The writer has dealt with the faults of documents, so no event is to blame here.
+            unconfirmed =
+                    Statuses.blamesDocuments(failed.outcome) ? api.statuses().unreadable() : failed.outcome;
         }
         List<Outcome> outcomes = new ArrayList<>();
         for (int i = 0; i < byEvent.size(); i++) {
-            Outcome outcome = byEvent.get(i).stream().allMatch(writer::isConfirmed) ? Outcome.ACCEPTED : unconfirmed;
+            boolean isDone = batch.events().get(i).action() == Action.SCHEMA
+                    ? unconfirmed.equals(DEFERRED)
+                    : byEvent.get(i).stream().allMatch(writer::isConfirmed);
+            Outcome outcome = isDone ? Outcome.ACCEPTED : unconfirmed;
             outcomes.add(refused.getOrDefault(batch.events().get(i).offset(), outcome));
         }
         if (unconfirmed.equals(DEFERRED)) {
             confirmed.clear();
         }
         return CompletableFuture.completedFuture(outcomes);
+    }
+
+    private void declareFields(List<SinkEvent> events, List<List<Change>> byEvent) {
+        Set<Map.Entry<String, Integer>> declared = new HashSet<>();
+        for (int i = 0; i < events.size(); i++) {
+            Optional<TableVersion> version = events.get(i).version();
+            for (Change change : byEvent.get(i)) {
+                String index = change.address().index();
+                if (change instanceof Change.Write
+                        && version.isPresent()
+                        && declared.add(Map.entry(index, version.get().number()))) {
+                    server.declare(index, Field.of(version.get(), mapper.mapping()));
+                }
+            }
+        }
     }
 
     /** Keeps what the server has confirmed of this batch in earlier attempts. After a seek it is all wanted again. */
@@ -106,9 +137,12 @@ final class SearchSink implements Sink {
 
     /** If the replica identity is another index than the primary key, the key of a delete could be the id of another row. */
     private void checkKey(SinkEvent event) {
-        JsonNode key = Documents.parse(event.key());
-        List<String> columns = key.propertyStream().map(Map.Entry::getKey).toList();
+        List<String> columns = event.keyColumns();
         List<String> table = List.of(event.schema(), event.table());
+        event.version()
+                .map(TableVersion::key)
+                .filter(key -> !key.isEmpty())
+                .ifPresent(key -> keyColumns.put(table, key));
         if (event.action() != Action.DELETE) {
             keyColumns.put(table, columns);
         } else if (!columns.equals(keyColumns.getOrDefault(table, columns))) {

@@ -10,6 +10,7 @@ import dev.penstock.broker.engine.settings.ValueType;
 import dev.penstock.broker.expressions.ValueExpression;
 import dev.penstock.broker.expressions.formats.Format;
 import dev.penstock.broker.expressions.formats.MessageContext;
+import dev.penstock.broker.expressions.formats.MessageShape;
 import dev.penstock.broker.expressions.transforms.Transform;
 import dev.penstock.broker.expressions.transforms.TransformFailed;
 import dev.penstock.broker.features.destinations.search.SearchSettings.Credentials;
@@ -22,6 +23,7 @@ import dev.penstock.broker.features.destinations.types.SinkType;
 import dev.penstock.sinks.InvalidEventException;
 import dev.penstock.sinks.SinkEvent;
 import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.TaggedFields;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
@@ -89,6 +91,11 @@ public record SearchType(String name, String product, SearchEngine engine) imple
         return engine == SearchEngine.ELASTICSEARCH;
     }
 
+    @Override
+    public boolean followsMigrations(TaggedFields settings) {
+        return true;
+    }
+
     private Setting<String> apiKey() {
         return engine == SearchEngine.TYPESENSE ? REQUIRED_API_KEY : API_KEY;
     }
@@ -125,7 +132,10 @@ public record SearchType(String name, String product, SearchEngine engine) imple
                 config.find(INDEX).map(index -> EventTexts.of(INDEX, index)),
                 config.find(ID).map(id -> EventTexts.of(ID, id)),
                 body(GroupSettings.transformOf(group)),
-                config.get(TRUNCATE));
+                config.get(TRUNCATE),
+                GroupSettings.transformOf(group).shape() instanceof MessageShape.Body body
+                        ? body.expression()::copiedColumns
+                        : Mapping.DEFAULT.layout());
         SearchSettings settings = new SearchSettings(endpoint, credentials(config), mapping, config.timeoutMillis());
         return new Destination(
                 origin + endpoint.getRawPath(),

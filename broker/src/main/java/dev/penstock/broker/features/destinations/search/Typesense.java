@@ -1,5 +1,8 @@
 package dev.penstock.broker.features.destinations.search;
 
+import static dev.penstock.broker.features.destinations.search.TypesenseErrors.failure;
+import static dev.penstock.broker.features.destinations.search.TypesenseErrors.success;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.penstock.broker.features.destinations.search.SearchHttp.Response;
 import dev.penstock.sinks.Outcome;
@@ -10,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -17,16 +21,17 @@ import java.util.stream.IntStream;
 /** Writes to Typesense, whose word for an index is collection. An import has the status 200, and a result for each line. */
 final class Typesense implements SearchServer {
 
-    static final Statuses STATUSES =
-            new Statuses("Typesense", "the setting api_key, and its actions", "the server's limit for a request");
+    static final Statuses STATUSES = TypesenseErrors.STATUSES;
 
     /** Typesense limits some query strings to 4,000 characters, and proxies limit all. */
     private static final int MAX_FILTER_CHARACTERS = 3_900;
 
     private final Api api;
+    private final TypesenseCollections collections;
 
     Typesense(Api api) {
         this.api = api;
+        this.collections = new TypesenseCollections(api);
     }
 
     static Map<String, String> headers(SearchSettings.Credentials credentials) {
@@ -46,12 +51,32 @@ final class Typesense implements SearchServer {
         return false;
     }
 
-    /** {@code emplace} also merges nested objects, so it would keep the keys that are removed from a jsonb value. */
+    @Override
+    public void begin(String stream, Set<String> indexes) {
+        collections.trim();
+    }
+
+    @Override
+    public void declare(String index, List<Field> fields) {
+        collections.declare(index, fields);
+    }
+
+    @Override
+    public List<Field> misfits(String index, List<Field> fields) {
+        return collections.misfits(index, fields);
+    }
+
+    /**
+     * {@code emplace} also merges nested objects, so it would keep the keys that are removed from a jsonb value. It would also keep the
+     * former value of a field whose new value is dropped.
+     */
     @Override
     public boolean merges(Change.Write write) {
         AtomicBoolean hasObject = new AtomicBoolean();
         write.document().forEachMember((name, value) -> hasObject.compareAndSet(false, value.isObject()));
-        return write.isShallow() && !hasObject.get();
+        return write.isShallow()
+                && !hasObject.get()
+                && !collections.isTyped(write.address().index());
     }
 
     @Override
@@ -110,18 +135,17 @@ final class Typesense implements SearchServer {
         return Collections.nCopies(changes.size(), Outcome.ACCEPTED);
     }
 
-    /** Values are coerced, because numeric and large bigint columns arrive as text. */
     private List<Outcome> store(List<Change> changes, String index, String action) {
         byte[] lines = JsonList.lines(changes.stream()
                 .map(Change.Write.class::cast)
                 .map(write ->
                         Documents.withId(write.document(), "id", write.address().id()))
                 .toList());
-        String path = documents(index) + "/import?action=" + action + "&dirty_values=coerce_or_reject";
-        Response response = api.upload("POST", path, "text/plain", lines);
+
+        Response response = upload(index, action, lines);
         if (response.status() == 404) {
-            create(index);
-            response = api.upload("POST", path, "text/plain", lines);
+            collections.create(index);
+            response = upload(index, action, lines);
         }
         List<JsonSlice> results = Documents.lines(success(response).body(), changes.size());
         if (results.size() != changes.size()) {
@@ -132,15 +156,11 @@ final class Typesense implements SearchServer {
                 .toList();
     }
 
-    private void create(String index) {
-        Object anyField = Map.of("name", ".*", "type", "auto");
-        Response response = api.call(
-                "POST",
-                "/collections",
-                Map.of("name", index, "enable_nested_fields", true, "fields", List.of(anyField)));
-        if (response.status() != 409) {
-            success(response);
-        }
+    /** Values are coerced, because numeric and large bigint columns arrive as text. What does not fit its column's own type, such as NaN, is dropped. */
+    private Response upload(String index, String action, byte[] lines) {
+        String dirty = collections.isTyped(index) ? "coerce_or_drop" : "coerce_or_reject";
+        return api.upload(
+                "POST", documents(index) + "/import?action=" + action + "&dirty_values=" + dirty, "text/plain", lines);
     }
 
     /** Judges one line of the response to an import. */
@@ -168,18 +188,5 @@ final class Typesense implements SearchServer {
 
     private static String documents(String index) {
         return "/collections/" + Api.encode(index) + "/documents";
-    }
-
-    private static Response success(Response response) {
-        if (!response.isSuccess()) {
-            throw new RequestFailed(failure(response.status(), response.retryAfterMillis()));
-        }
-        return response;
-    }
-
-    private static Outcome failure(int status, long retryAfterMillis) {
-        return status == 422
-                ? Outcome.unavailable("Typesense responded with status 422, as it does when its memory or disk is full")
-                : STATUSES.of(status, "", retryAfterMillis);
     }
 }

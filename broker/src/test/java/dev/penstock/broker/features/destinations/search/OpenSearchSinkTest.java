@@ -3,6 +3,7 @@ package dev.penstock.broker.features.destinations.search;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.penstock.broker.expressions.ValueExpression;
 import dev.penstock.broker.features.destinations.search.SearchSettings.Credentials;
 import dev.penstock.broker.features.destinations.search.SearchSettings.Mapping;
 import dev.penstock.sinks.Outcome;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -226,5 +228,64 @@ class OpenSearchSinkTest extends SearchSinkContract {
         assertThat(outcomes.get(0).reason()).contains("total_fields.limit");
         assertThat(outcomes.get(1).reason()).contains("32,766 bytes");
         assertThat(outcomes.get(2).reason()).contains("depth.limit");
+    }
+
+    private String typeOf(String index, String field) throws InterruptedException {
+        return call("GET", "/" + index + "/_mapping/field/" + field, "")
+                .findPath("type")
+                .asText();
+    }
+
+    @Test
+    void shouldFindWhatSqlFindsAlsoAfterTheIndexWasDeleted() throws Exception {
+        String columns = "id int4, rating float8, price numeric, title text";
+        Sink sink = newSink();
+        for (int round = 0; round < 2; round++) {
+            send(sink, List.of(rows.typed(columns, "{'id':1,'rating':4,'price':'9.5','title':'2024-05-01'}")));
+            send(sink, List.of(rows.typed(columns, "{'id':2,'rating':4.7,'price':'100','title':'red shoes'}")));
+
+            for (String query : List.of("rating:%3E4.5", "price:%3E20", "shoes")) {
+                assertThat(found("docs", query)).as(query).containsOnlyKeys("2");
+            }
+            call("DELETE", "/docs", "");
+        }
+    }
+
+    @Test
+    void shouldLeaveTheUsersIndexesAndTemplatesTheirTypes() throws Exception {
+        call("PUT", "/docs", "{'mappings':{'properties':{'price':{'type':'keyword'}}}}");
+        call(
+                "PUT",
+                "/_index_template/own",
+                "{'index_patterns':['templated'],'template':{'mappings':{'properties':{'price':{'type':'float'}}}}}");
+        SinkEvent row = rows.typed(
+                "id int4, price numeric, tax numeric, doc jsonb", "{'id':1,'price':'1','tax':'1','doc':{'a':'red'}}");
+
+        write(row);
+        write(indexBy(event -> "templated"), row);
+
+        assertThat(typeOf("docs", "price")).isEqualTo("keyword");
+        assertThat(found("docs", "doc.a:red")).hasSize(1);
+        assertThat(typeOf("templated", "price")).isEqualTo("float");
+        assertThat(typeOf("templated", "tax")).isEqualTo("double");
+    }
+
+    @Test
+    void shouldTypeTheColumnsThatABodyPlaces() throws Exception {
+        ValueExpression body = ValueExpression.compile(
+                "{'offer': {'cost': record.price, 'doc': record.doc}, 'price': 'from ' + record.price}");
+        SinkEvent row = rows.typed("id int4, price numeric, doc jsonb", "{'id':1,'price':'1','doc':7}");
+
+        write(
+                new Mapping(
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.of(event -> body.json(event.json())),
+                        false,
+                        body::copiedColumns),
+                Rows.withBody(row, body.json(row.json())).withVersion(row.version()));
+
+        assertThat(typeOf("docs", "offer.cost")).isEqualTo("double");
+        assertThat(typeOf("docs", "price")).isEqualTo("text");
     }
 }

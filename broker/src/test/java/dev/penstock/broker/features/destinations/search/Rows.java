@@ -7,7 +7,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.sinks.SinkEvent;
 import dev.penstock.sinks.TestEvents;
 import dev.penstock.storage.model.Action;
+import dev.penstock.storage.model.ColumnType;
+import dev.penstock.storage.model.TableColumn;
+import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.model.TableVersion;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Writes events of the table docs, whose key is id. JSON is given with single quotes. */
 final class Rows {
@@ -70,5 +76,25 @@ final class Rows {
     static SinkEvent withBody(SinkEvent e, byte[] body) {
         return new SinkEvent(
                 e.offset(), e.id(), e.action(), e.schema(), e.table(), e.commitMicros(), e.key(), e.json(), body);
+    }
+
+    /** Returns an insert whose table has these columns, such as "id int4, note text". */
+    SinkEvent typed(String columns, String record) {
+        return insert(record).withVersion(Optional.of(version("docs", columns)));
+    }
+
+    /** The position of a column is its identity, and the first column is the key. */
+    static TableVersion version(String table, String columns) {
+        List<TableColumn> all = new ArrayList<>();
+        for (String column : columns.split(", ", -1)) {
+            String[] parts = column.split(" ", -1);
+            all.add(new TableColumn(all.size() + 1L, parts[0], ColumnType.builtIn(0, parts[1], parts[1], -1)));
+        }
+        return new TableVersion(
+                all.size(),
+                1,
+                new TableName("public", table),
+                all,
+                List.of(all.get(0).name()));
     }
 }

@@ -316,4 +316,24 @@ abstract class SearchSinkContract extends SinkContract {
         assertThat(response.status()).as("%s %s", response.failure(), json).isIn(200, 201, 202, 404);
         return json;
     }
+
+    @Test
+    void shouldTakeAnyJsonAndOddValuesOfTypedColumns() throws Exception {
+        String columns = "id int4, ratio float8, at timestamptz";
+        write(rows.typed(columns, "{'id':0,'ratio':1,'at':'2026-11-21T10:00:00+00:00'}"));
+        List<String> shapes =
+                List.of("{'a':1}", "{'a':{'b':'x'},'':1,'a..b':2}", "'text'", "7", "[1,{'a':[]},[null,'x']]", " null");
+
+        write(IntStream.range(0, shapes.size())
+                .mapToObj(i -> rows.typed(
+                        columns + ", doc jsonb",
+                        "{'id':" + (i + 1) + ",'ratio':'" + (i % 2 == 0 ? "NaN" : "-Infinity")
+                                + "','at':'infinity','doc':" + shapes.get(i) + "}"))
+                .toArray(SinkEvent[]::new));
+
+        Map<String, JsonNode> stored = documents("docs");
+        for (int i = 0; i < shapes.size(); i++) {
+            assertThat(stored.get(Integer.toString(i + 1)).get("doc")).isEqualTo(Rows.json(shapes.get(i)));
+        }
+    }
 }

@@ -27,7 +27,7 @@ public final class TypesenseStandIn implements SearchHttp {
     static final int MAX_REQUEST_BYTES = 1 << 20;
 
     /** The first value of a field fixes its type. */
-    private record Collection(Map<String, ObjectNode> documents, Map<String, JsonNodeType> types) {}
+    private record Collection(Map<String, ObjectNode> documents, Map<String, JsonNodeType> types, ObjectNode schema) {}
 
     private final Map<String, Collection> collections = new HashMap<>();
 
@@ -47,7 +47,7 @@ public final class TypesenseStandIn implements SearchHttp {
                 Arrays.stream(request.url().getPath().split("/")).skip(1).toList();
         Response response = path.equals(List.of("collections"))
                 ? collections(request)
-                : path.size() > 2 && path.get(0).equals("collections") && collections.containsKey(path.get(1))
+                : path.size() > 1 && path.get(0).equals("collections") && collections.containsKey(path.get(1))
                         ? inCollection(request, collections.get(path.get(1)), path.subList(2, path.size()))
                         : error(404, "Not found.");
         int max = request.maxResponseBytes();
@@ -64,13 +64,19 @@ public final class TypesenseStandIn implements SearchHttp {
         if (!schema.path("fields").isArray()) {
             return error(400, "Parameter `fields` is required.");
         }
-        Collection created = new Collection(new LinkedHashMap<>(), new HashMap<>());
+        Collection created = new Collection(new LinkedHashMap<>(), new HashMap<>(), (ObjectNode) schema);
         return collections.putIfAbsent(schema.path("name").asText(), created) == null
                 ? respond(201, schema)
                 : error(409, "A collection with this name already exists.");
     }
 
     private static Response inCollection(Request request, Collection collection, List<String> path) {
+        if (path.isEmpty()) {
+            if (request.method().equals("PATCH")) {
+                Documents.parse(request.body()).path("fields").forEach(collection.schema.withArray("fields")::add);
+            }
+            return respond(200, collection.schema);
+        }
         Map<String, String> query = new HashMap<>();
         for (String pair : request.url().getRawQuery().split("&", -1)) {
             String[] parts = pair.split("=", 2);
@@ -111,6 +117,14 @@ public final class TypesenseStandIn implements SearchHttp {
             return failure(line, "Document's `id` field should be a string.");
         }
         for (Map.Entry<String, JsonNode> field : line.properties()) {
+            if (collection
+                    .schema
+                    .path("fields")
+                    .valueStream()
+                    .anyMatch(one -> one.path("name").asText().equals(field.getKey())
+                            && !one.path("index").asBoolean(true))) {
+                continue;
+            }
             JsonNodeType type = field.getValue().getNodeType();
             JsonNodeType known =
                     type == JsonNodeType.NULL ? type : collection.types.computeIfAbsent(field.getKey(), name -> type);
