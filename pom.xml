@@ -80,6 +80,10 @@
     <opensearch.version>2.19.6</opensearch.version>
     <opensearch.log4j.version>2.25.4</opensearch.log4j.version>
     <opensearch.netty.version>4.1.135.Final</opensearch.netty.version>
+    <!-- The profile sinks alone: the programs that read the format debezium in tests. -->
+    <debezium-jdbc.version>3.6.0.Final</debezium-jdbc.version>
+    <flink.version>2.3.0</flink.version>
+    <hibernate.version>7.2.19.Final</hibernate.version>
     <picocli.version>4.7.7</picocli.version>
     <postgresql.version>42.7.14</postgresql.version>
     <ratis.version>3.3.0</ratis.version>
@@ -1015,6 +1019,7 @@
     <profile>
       <id>sinks</id>
       <modules>
+        <module>sinks/servers/consumers</module>
         <module>sinks/servers/kafka</module>
         <module>sinks/servers/opensearch</module>
       </modules>

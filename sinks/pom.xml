@@ -65,6 +65,19 @@
       <dependencies>
         <dependency>
           <groupId>dev.penstock</groupId>
+          <artifactId>penstock-test-consumers</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>dev.penstock</groupId>
           <artifactId>penstock-server-kafka</artifactId>
           <version>${project.version}</version>
           <type>pom</type>

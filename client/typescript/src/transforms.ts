@@ -12,7 +12,7 @@ export interface Transform {
     mask?: Columns;
     /** The new name of each column, by table. */
     rename?: Readonly<Record<string, Readonly<Record<string, string>>>>;
-    format?: 'native' | 'row' | 'cloudevents' | 'debezium' | 'sequin';
+    format?: 'native' | 'row' | 'cloudevents' | 'debezium' | 'debezium-schema' | 'debezium-legacy' | 'sequin';
     /** An expression that builds the whole message. */
     body?: string;
     /** Show the context of transactions, hide it, or show only these members. A token hides it by default. */

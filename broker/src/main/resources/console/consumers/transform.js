@@ -44,6 +44,7 @@ export const TransformFields = component(({stream, fields, onChange}) => {
             (hidden) => onChange({...fields, context: hidden ? false : undefined})),
         Select({label: 'Message', value: format, onChange: (word) => onChange({...fields, format: word}), options: [
             ['native', 'The whole event'], ['row', 'The bare row'], ['cloudevents', 'A CloudEvent'], ['debezium', 'As Debezium writes it'],
+            ['debezium-schema', 'Debezium with the schema of Kafka Connect'], ['debezium-legacy', 'Debezium as in Penstock 0.2'],
             ['sequin', 'As Sequin writes it'], ['body', 'Built by an expression'],
         ], hint: helpLink('formats', 'Help on formats')}),
         format === 'body' && TextArea({label: 'Expression of the message', value: body, required: true,

@@ -13,7 +13,7 @@ const credentials = (token) => [token.slice(0, token.indexOf('.')), token.slice(
 /** @type {Record<string, string[]>} the members that say what has changed. A row and a body have no fixed ones. */
 const MEMBERS = {
     native: ['action', 'record', 'changes'], sequin: ['action', 'record', 'changes'], cloudevents: ['type', 'data'],
-    debezium: ['op', 'before', 'after'],
+    debezium: ['op', 'before', 'after'], 'debezium-legacy': ['op', 'before', 'after'], 'debezium-schema': ['payload'],
 };
 
 /** What a program prints of its variable `event`. @param {Api.Group} group @param {(name: string) => string} member */

@@ -50,7 +50,7 @@ public record Transform(@JsonValue ObjectNode json) {
     /**
      * Replaces the format or the body.
      *
-     * @param format native, row, cloudevents, debezium or sequin
+     * @param format native, row, cloudevents, debezium, debezium-schema, debezium-legacy or sequin
      */
     public Transform format(String format) {
         return changed(copy -> copy.put("format", format).remove("body"));

@@ -85,9 +85,9 @@ class DebeziumFormatClusterIT {
             "source.sequence",
             "source.offset");
 
-    /** By the index of the change: a delete without the full identity, and an update that changes no value. */
+    /** By the index of the change: a delete without the full identity. */
     private static final Map<Integer, List<String>> DIFFERENT_IN_CHANGE =
-            Map.of(2, List.of("before.large", "before.status"), 5, List.of("before"));
+            Map.of(2, List.of("before.large", "before.status"));
 
     private final TestPostgres postgres;
     private final ClusterRig rig;

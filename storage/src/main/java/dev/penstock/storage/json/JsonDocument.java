@@ -15,6 +15,9 @@ public final class JsonDocument {
     /** Stands for a member that does not exist. */
     public static final JsonDocument ABSENT = of(JsonSlice.ABSENT);
 
+    public static final JsonDocument NULL = of(JsonSlice.NULL);
+    public static final JsonDocument EMPTY = of("{}");
+
     private final JsonSlice base;
     private final Map<String, JsonDocument> edits;
 
@@ -33,6 +36,12 @@ public final class JsonDocument {
 
     public static JsonDocument of(String json) {
         return of(JsonSlice.of(json).trimmed());
+    }
+
+    public static JsonDocument object(Map<String, JsonSlice> members) {
+        Map<String, JsonDocument> edits = new LinkedHashMap<>();
+        members.forEach((name, value) -> edits.put(name, of(value)));
+        return new JsonDocument(EMPTY.base, edits);
     }
 
     /** Returns the JSON string with this content. */

@@ -89,6 +89,9 @@ public final class JsonOutput {
 
     /** Half of a surrogate pair, which a column of the type json can hold, has no UTF-8 form and is escaped. */
     public static JsonSlice quoted(String text) {
+        if (text.length() < TextBuilder.PART_LENGTH && isPlainAscii(text)) {
+            return JsonSlice.of('"' + text + '"');
+        }
         return quoted(text, bytes -> {});
     }
 
@@ -120,5 +123,16 @@ public final class JsonOutput {
         }
         string.append(JsonSlice.of(json.toString()));
         return string.finish();
+    }
+
+    /** Nearly every name is plain, and needs no builder. */
+    private static boolean isPlainAscii(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            if (c < ' ' || c > '~' || c == '"' || c == '\\') {
+                return false;
+            }
+        }
+        return true;
     }
 }

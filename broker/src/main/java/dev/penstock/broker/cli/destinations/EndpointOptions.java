@@ -27,9 +27,9 @@ final class EndpointOptions {
 
     @Option(
             names = "--format",
-            paramLabel = "native|cloudevents|row|debezium|sequin",
+            paramLabel = "native|cloudevents|row|debezium|debezium-schema|debezium-legacy|sequin",
             description =
-                    "Format of the body. Default: native, the events as in the HTTP API. row, debezium and sequin are a part of the group's transform, which penstock groups update changes.")
+                    "Format of the body. Default: native, the events as in the HTTP API. The formats after cloudevents are a part of the group's transform, which penstock groups update changes.")
     private @Nullable String format;
 
     @Option(
@@ -63,7 +63,8 @@ final class EndpointOptions {
 
     /** Returns the format if only a transform has it. */
     Optional<String> formatOfTransform() {
-        return Optional.ofNullable(format).filter(List.of("row", "debezium", "sequin")::contains);
+        return Optional.ofNullable(format)
+                .filter(List.of("row", "debezium", "debezium-schema", "debezium-legacy", "sequin")::contains);
     }
 
     /** Returns all but the generated options. */

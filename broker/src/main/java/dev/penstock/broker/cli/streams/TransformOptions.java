@@ -61,7 +61,7 @@ public class TransformOptions {
 
         @Option(
                 names = "--format",
-                paramLabel = "native|row|cloudevents|debezium|sequin",
+                paramLabel = "native|row|cloudevents|debezium|debezium-schema|debezium-legacy|sequin",
                 description = "Form of each message.")
         void setFormat(@Nullable String given) {
             withFormat(Optional.ofNullable(given));

@@ -1,41 +1,75 @@
 package dev.penstock.broker.expressions.formats;
 
+import dev.penstock.broker.expressions.formats.connect.DebeziumTypes;
 import dev.penstock.storage.json.JsonOutput;
 import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.Lsn;
+import dev.penstock.storage.model.TableColumn;
+import dev.penstock.storage.model.TableVersion;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The format {@code debezium}: the value of a record of Debezium's connector for Postgres, without a schema. Stateless. */
 final class DebeziumEnvelope {
 
-    private static final JsonSlice UNAVAILABLE = JsonOutput.quoted("__debezium_unavailable_value");
-
-    /** Debezium has no gaps, so a gap is a logical message with this prefix. */
-    private static final String GAP_PREFIX = "penstock:gap";
+    /** Debezium has no gaps and no changes of tables, so they are logical messages, with this and their action as the prefix. */
+    private static final String OWN_PREFIX = "penstock:";
 
     private DebeziumEnvelope() {}
 
-    static byte[] of(NativeEvent event) {
+    static byte[] of(NativeEvent event, Optional<TableVersion> version) {
+        // Flink reads an instant only if it ends in Z. It reads the other times as the native event has them.
+        List<TableColumn> instants = version.map(TableVersion::columns).orElse(List.of()).stream()
+                .filter(column -> column.type().name().equals("timestamptz"))
+                .toList();
+        Action action = event.action();
+        JsonSlice row = event.member("record");
+        if (action != Action.TRUNCATE
+                && !isMessage(action)
+                && (!instants.isEmpty() || event.member("unchanged").contains("\""))) {
+            row = written(DebeziumRows.row(event), instants);
+        }
+        if (action == Action.DELETE) {
+            return around(event, row, JsonSlice.NULL);
+        }
+        Optional<Map<String, JsonSlice>> old =
+                action == Action.UPDATE ? DebeziumRows.oldRow(event, version) : Optional.empty();
+        return around(event, old.map(columns -> written(columns, instants)).orElse(JsonSlice.NULL), row);
+    }
+
+    private static JsonSlice written(Map<String, JsonSlice> row, List<TableColumn> converted) {
+        for (TableColumn column : converted) {
+            row.computeIfPresent(
+                    column.name(),
+                    (name, value) ->
+                            DebeziumTypes.of(column.type()).convert(value).orElse(value));
+        }
+        return JsonOutput.object(row);
+    }
+
+    static boolean isMessage(Action action) {
+        return op(action).equals("m");
+    }
+
+    static byte[] around(NativeEvent event, JsonSlice before, JsonSlice after) {
         Action action = event.action();
         Instant committed = event.committed();
         JsonOutput envelope = JsonOutput.object();
-        boolean isMessage = action == Action.MESSAGE || action == Action.GAP || action == Action.SCHEMA;
-        if (isMessage) {
+        if (isMessage(action)) {
             envelope.put("message", message(event, action));
         } else {
-            envelope.put("before", before(event, action));
-            envelope.put("after", action == Action.DELETE ? JsonSlice.NULL : after(event));
+            envelope.put("before", before).put("after", after);
         }
         envelope.put("transaction", JsonSlice.NULL)
                 .put("source", source(event, action, committed))
                 .put("op", op(action));
         // Debezium has the time of processing here. The commit time makes each delivery the same.
-        return (isMessage ? envelope.put("ts_ms", committed.toEpochMilli()) : withTimes(envelope, committed))
+        return (isMessage(action) ? envelope.put("ts_ms", committed.toEpochMilli()) : withTimes(envelope, committed))
                 .finish()
                 .bytes();
     }
@@ -51,42 +85,11 @@ final class DebeziumEnvelope {
         };
     }
 
-    private static JsonSlice after(NativeEvent event) {
-        List<String> unchanged = event.member("unchanged").texts();
-        JsonSlice record = event.member("record");
-        return unchanged.isEmpty() ? record : row(record.members(), unchanged);
-    }
-
-    /**
-     * An event does not say which replica identity its table had. Only an old value outside the key shows that all old
-     * values were sent, so that the other columns are known to be as before.
-     */
-    private static JsonSlice before(NativeEvent event, Action action) {
-        if (action != Action.UPDATE) {
-            return action == Action.DELETE ? event.member("record") : JsonSlice.NULL;
-        }
-        Map<String, JsonSlice> changes = event.member("changes").members();
-        event.metadata("changes_omitted").texts().forEach(column -> changes.put(column, UNAVAILABLE));
-        if (changes.isEmpty()) {
-            return JsonSlice.NULL;
-        }
-        Map<String, JsonSlice> key = event.metadata("key").members();
-        boolean onlyKey = key.keySet().containsAll(changes.keySet());
-        Map<String, JsonSlice> row = onlyKey ? key : event.member("record").members();
-        row.putAll(changes);
-        return row(row, onlyKey ? List.of() : event.member("unchanged").texts());
-    }
-
-    private static JsonSlice row(Map<String, JsonSlice> columns, List<String> unavailable) {
-        unavailable.forEach(column -> columns.putIfAbsent(column, UNAVAILABLE));
-        return JsonOutput.object(columns);
-    }
-
     /** The content is bytes in Debezium, which JSON has as base64. */
     private static JsonSlice message(NativeEvent event, Action action) {
         JsonSlice record = event.member("record");
-        if (action == Action.GAP) {
-            return message(JsonOutput.quoted(GAP_PREFIX), base64(record.copy()));
+        if (action != Action.MESSAGE) {
+            return message(JsonOutput.quoted(OWN_PREFIX + action.word()), base64(record.copy()));
         }
         String content = record.member("content").text();
         boolean isEncoded = !record.member("encoding").isNull();

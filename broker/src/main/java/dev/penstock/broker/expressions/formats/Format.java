@@ -11,15 +11,26 @@ public enum Format implements MessageShape {
     ROW,
     CLOUDEVENTS,
     DEBEZIUM,
+    DEBEZIUM_SCHEMA,
+    /** Uses no versions of tables, as the format debezium of the release 0.2.0. */
+    DEBEZIUM_LEGACY,
     SEQUIN;
 
     public String word() {
-        return name().toLowerCase(Locale.ROOT);
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     /** Returns whether those who read this format expect the old values of all columns. */
     public boolean promisesOldValues() {
-        return this == DEBEZIUM || this == SEQUIN;
+        return this == DEBEZIUM || this == DEBEZIUM_SCHEMA || this == DEBEZIUM_LEGACY || this == SEQUIN;
+    }
+
+    /** Returns the feature level from which all nodes know this format. */
+    public int featureLevel() {
+        return switch (this) {
+            case NATIVE, ROW, CLOUDEVENTS, DEBEZIUM -> 5;
+            case DEBEZIUM_SCHEMA, DEBEZIUM_LEGACY, SEQUIN -> 6;
+        };
     }
 
     public static Optional<Format> named(String word) {
@@ -36,7 +47,9 @@ public enum Format implements MessageShape {
             case NATIVE -> event;
             case ROW -> BareRow.of(event);
             case CLOUDEVENTS -> CloudEvent.of(new NativeEvent(event)).around(event);
-            case DEBEZIUM -> DebeziumEnvelope.of(new NativeEvent(event));
+            case DEBEZIUM -> DebeziumEnvelope.of(new NativeEvent(event), context.version());
+            case DEBEZIUM_SCHEMA -> DebeziumWithSchema.of(new NativeEvent(event), context.version());
+            case DEBEZIUM_LEGACY -> DebeziumEnvelope.of(new NativeEvent(event), Optional.empty());
             case SEQUIN -> SequinEnvelope.of(event, context, stream -> Optional.empty(), ours -> {});
         };
     }

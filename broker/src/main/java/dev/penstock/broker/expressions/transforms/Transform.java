@@ -20,8 +20,6 @@ public record Transform(ColumnRules columns, MessageShape shape, boolean allowsU
     /** A node of an earlier level would ignore a transform, and so show what it hides. */
     public static final int FEATURE_LEVEL = 5;
 
-    private static final int SEQUIN_FEATURE_LEVEL = 6;
-
     public Transform(ColumnRules columns, MessageShape shape, boolean allowsUnknown) {
         this(columns, shape, allowsUnknown, ContextRule.UNSTATED);
     }
@@ -32,7 +30,7 @@ public record Transform(ColumnRules columns, MessageShape shape, boolean allowsU
                 || (shape instanceof MessageShape.Body body && body.expression().readsContext())) {
             return TransactionContext.FEATURE_LEVEL;
         }
-        return shape == Format.SEQUIN ? SEQUIN_FEATURE_LEVEL : FEATURE_LEVEL;
+        return shape instanceof Format format ? format.featureLevel() : FEATURE_LEVEL;
     }
 
     public boolean isNone() {

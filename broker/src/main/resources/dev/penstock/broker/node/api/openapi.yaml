@@ -5350,7 +5350,7 @@ components:
           maxProperties: 1000
           description: The new name of each column, by table or pattern.
           additionalProperties: { type: object, additionalProperties: { type: string, minLength: 1, maxLength: 63 } }
-        format: { enum: [native, row, cloudevents, debezium, sequin] }
+        format: { enum: [native, row, cloudevents, debezium, debezium-schema, debezium-legacy, sequin] }
         body: { type: string, description: An expression that builds the whole message. It excludes `format`. }
         context:
           description: Shows the context of transactions, hides it, or shows only these members. A token hides it by default.

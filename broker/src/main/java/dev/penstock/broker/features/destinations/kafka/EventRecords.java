@@ -2,12 +2,15 @@ package dev.penstock.broker.features.destinations.kafka;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.penstock.broker.expressions.formats.DebeziumWithSchema;
 import dev.penstock.broker.features.destinations.kafka.RecordRules.Envelope;
 import dev.penstock.sinks.EventParts;
 import dev.penstock.sinks.InvalidEventException;
 import dev.penstock.sinks.SinkEvent;
 import dev.penstock.sinks.TraceHeaders;
 import dev.penstock.storage.json.JsonDocument;
+import dev.penstock.storage.json.JsonOutput;
+import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.model.Action;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -42,7 +45,8 @@ final class EventRecords {
             case DELETE -> ofDelete(event);
             case TRUNCATE ->
                 rules.truncates() ? List.of(record(event, new Target(topic(event), null), event.body())) : List.of();
-            case GAP, SCHEMA -> List.of();
+            case SCHEMA -> List.of(record(event, new Target(topic(event), null), event.body()));
+            case GAP -> List.of();
         };
     }
 
@@ -61,19 +65,10 @@ final class EventRecords {
         Target old = former.get();
         List<ProducerRecord<byte[], byte[]>> records = new ArrayList<>();
         ProducerRecord<byte[], byte[]> main;
-        if (rules.envelope() == Envelope.DEBEZIUM) {
-            JsonDocument update = JsonDocument.of(event.body());
-            byte[] delete = update.with("after", JsonDocument.of("null"))
-                    .with("op", JsonDocument.string("d"))
-                    .bytes();
-            records.add(record(event, old, delete));
+        if (rules.envelope() == Envelope.DEBEZIUM || hasSchema()) {
+            records.add(record(event, old, halfOf(event, "d", "after")));
             records.get(0).headers().add("penstock-part", utf8("delete")).add("__debezium.newkey", target.key);
-            main = record(
-                    event,
-                    target,
-                    update.with("before", JsonDocument.of("null"))
-                            .with("op", JsonDocument.string("c"))
-                            .bytes());
+            main = record(event, target, halfOf(event, "c", "before"));
             main.headers().add("__debezium.oldkey", old.key);
         } else {
             main = record(event, target, event.body());
@@ -83,6 +78,19 @@ final class EventRecords {
         }
         records.add(main);
         return records;
+    }
+
+    /** Makes a delete or a create of Debezium's envelope of an update. */
+    private byte[] halfOf(SinkEvent update, String op, String rowToRemove) {
+        JsonDocument body = JsonDocument.of(update.body());
+        JsonDocument envelope = (hasSchema() ? body.member("payload") : body)
+                .with(rowToRemove, JsonDocument.NULL)
+                .with("op", JsonDocument.string(op));
+        return (hasSchema() ? body.with("payload", envelope) : envelope).bytes();
+    }
+
+    private boolean hasSchema() {
+        return rules.envelope() == Envelope.DEBEZIUM_SCHEMA;
     }
 
     /** Returns where the row went before this update, if the event has old values. */
@@ -127,12 +135,22 @@ final class EventRecords {
             return utf8(rules.key().get().apply(event));
         }
         if (event.action() == Action.MESSAGE) {
-            byte[] prefix = JsonDocument.of(new EventParts(event).get("record"))
-                    .member("prefix")
-                    .bytes();
-            return prefix.length == 0 ? null : utf8("{\"prefix\":" + new String(prefix, UTF_8) + "}");
+            JsonSlice prefix = new EventParts(event).get("record").member("prefix");
+            if (prefix.isNull()) {
+                return null;
+            }
+            byte[] key = JsonOutput.object().put("prefix", prefix).finish().bytes();
+            return hasSchema() ? DebeziumWithSchema.messageKey(key) : key;
         }
-        return event.key().length == 0 ? null : event.key();
+        if (event.key().length == 0) {
+            return null;
+        }
+        return hasSchema()
+                ? DebeziumWithSchema.rowKey(
+                        event.key(),
+                        event.version(),
+                        String.join(".", rules.topicPrefix(), event.schema(), event.table()))
+                : event.key();
     }
 
     private ProducerRecord<byte[], byte[]> tombstone(SinkEvent event, Target target) {

@@ -162,10 +162,11 @@ final class KafkaConnection implements AutoCloseable {
                 throw new InvalidEventException(refusal.get());
             }
         }
-        return event.action() == Action.TRUNCATE && !own.isEmpty() ? inEachPartition(own.get(0)) : own;
+        boolean isBarrier = event.action() == Action.TRUNCATE || event.action() == Action.SCHEMA;
+        return isBarrier && !own.isEmpty() ? inEachPartition(own.get(0)) : own;
     }
 
-    /** Kafka keeps order only within a partition, and a truncate must follow every earlier row. */
+    /** Kafka keeps order only within a partition, and a truncate or a change of a table must follow every earlier row. */
     private List<ProducerRecord<byte[], byte[]>> inEachPartition(ProducerRecord<byte[], byte[]> record) {
         return producer.partitionsFor(record.topic()).stream()
                 .map(PartitionInfo::partition)

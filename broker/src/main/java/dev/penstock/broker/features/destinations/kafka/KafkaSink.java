@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.destinations.kafka;
 
+import dev.penstock.broker.features.destinations.types.AssumedVersions;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.Sink;
 import dev.penstock.sinks.SinkBatch;
@@ -76,7 +77,10 @@ public final class KafkaSink implements Sink {
 
     @Override
     public CompletableFuture<List<Outcome>> send(SinkBatch batch) {
-        Job job = new Job(batch.events(), new CompletableFuture<>());
+        // The schema is a part of the key, and so chooses the partition, which must be the same for all events of a
+        // row.
+        boolean hasSchema = settings.records().envelope() == RecordRules.Envelope.DEBEZIUM_SCHEMA;
+        Job job = new Job(hasSchema ? AssumedVersions.eventsOf(batch) : batch.events(), new CompletableFuture<>());
         waiting.add(job);
         if (closed) {
             failWaiting();

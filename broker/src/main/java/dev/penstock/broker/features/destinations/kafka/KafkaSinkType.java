@@ -208,10 +208,12 @@ public final class KafkaSinkType implements SinkType {
     }
 
     private static Envelope envelopeOf(MessageShape shape) {
-        if (shape == Format.DEBEZIUM) {
-            return Envelope.DEBEZIUM;
-        }
-        return shape == Format.CLOUDEVENTS ? Envelope.CLOUDEVENTS : Envelope.OTHER;
+        return switch (shape instanceof Format format ? format : Format.NATIVE) {
+            case DEBEZIUM, DEBEZIUM_LEGACY -> Envelope.DEBEZIUM;
+            case DEBEZIUM_SCHEMA -> Envelope.DEBEZIUM_SCHEMA;
+            case CLOUDEVENTS -> Envelope.CLOUDEVENTS;
+            case NATIVE, ROW, SEQUIN -> Envelope.OTHER;
+        };
     }
 
     private static Optional<Function<SinkEvent, String>> expression(SinkConfig config, Setting<String> setting) {

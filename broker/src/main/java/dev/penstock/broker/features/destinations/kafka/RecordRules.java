@@ -28,6 +28,7 @@ public record RecordRules(
     /** The formats of the body whose consumers expect something special of a record. */
     public enum Envelope {
         DEBEZIUM,
+        DEBEZIUM_SCHEMA,
         CLOUDEVENTS,
         OTHER
     }

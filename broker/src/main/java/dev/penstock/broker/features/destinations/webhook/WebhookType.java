@@ -85,7 +85,8 @@ public final class WebhookType implements SinkType {
             request.set("url", request.remove("endpoint"));
         }
         String format = request.path("format").asText();
-        if (List.of("row", "debezium", "sequin").contains(format)) {
+        if (List.of("row", "debezium", "debezium-schema", "debezium-legacy", "sequin")
+                .contains(format)) {
             throw new IllegalArgumentException("expected \"native\" or \"cloudevents\" for 'format'; " + format
                     + " is a format of" + " the group's transform: \"transform\":{\"format\":\"" + format + "\"}");
         }
