@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
@@ -41,6 +42,17 @@ public final class SourceTableReader implements AutoCloseable {
 
     /** @param byColumn texts in UTF-8, which are all null if they have more bytes together than were asked for */
     public record Values(long bytes, Map<String, byte @Nullable []> byColumn) {}
+
+    /** @param columns by {@code attnum} */
+    public record Names(TableName table, Map<Integer, String> columns) {}
+
+    private static final String NAMES = """
+        select n.nspname, c.relname, a.attnum, a.attname
+        from pg_catalog.pg_class c
+        join pg_catalog.pg_namespace n on n.oid = c.relnamespace
+        join pg_catalog.pg_attribute a on a.attrelid = c.oid and a.attnum > 0 and not a.attisdropped
+        where c.oid = cast(? as oid)
+        """;
 
     /** Before Postgres 15 a publication has no lists of columns, and sends all but the generated ones. */
     private static final String COLUMNS = """
@@ -101,6 +113,60 @@ public final class SourceTableReader implements AutoCloseable {
             return columns.isEmpty() ? Optional.empty() : Optional.of(new Table(columns, List.copyOf(key.values())));
         } catch (SQLException e) {
             throw SqlFaults.of(e, settings, "looking up the columns of a table");
+        }
+    }
+
+    /** Returns the names that a table and its columns have now, or nothing if it is gone. */
+    public Optional<Names> names(int oid) throws SourceFault {
+        try (PreparedStatement statement = connection.prepareStatement(NAMES)) {
+            statement.setLong(1, Integer.toUnsignedLong(oid));
+            TableName table = null;
+            Map<Integer, String> columns = new TreeMap<>();
+            try (ResultSet row = statement.executeQuery()) {
+                while (row.next()) {
+                    table = new TableName(row.getString(1), row.getString(2));
+                    columns.put(row.getInt(3), row.getString(4));
+                }
+            }
+            return Optional.ofNullable(table).map(name -> new Names(name, columns));
+        } catch (SQLException e) {
+            throw SqlFaults.of(e, settings, "looking up the names of a table");
+        }
+    }
+
+    /**
+     * Returns how many of these keys the table has, or nothing if it cannot be read like this.
+     *
+     * @param types the type of each column of the key as the catalog writes it, in the order of the values
+     */
+    public OptionalLong count(TableName table, Map<String, String> types, List<List<String>> keys) throws SourceFault {
+        StringJoiner arrays = new StringJoiner(", ");
+        StringJoiner aliases = new StringJoiner(", ");
+        StringJoiner equal = new StringJoiner(" and ");
+        types.forEach((column, type) -> {
+            String name = TableName.quoted(column);
+            arrays.add("pg_catalog.unnest(cast(? as text[]))");
+            aliases.add(name);
+            equal.add("t." + name + " = cast(k." + name + " as " + type + ")");
+        });
+        String sql = "select pg_catalog.count(*) from rows from (" + arrays + ") k(" + aliases
+                + ") where exists (select from " + table.sql() + " t where " + equal + ")";
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            for (int i = 0; i < types.size(); i++) {
+                int index = i;
+                statement.setObject(
+                        i + 1, keys.stream().map(key -> key.get(index)).toArray(String[]::new));
+            }
+            try (ResultSet row = statement.executeQuery()) {
+                row.next();
+                return OptionalLong.of(row.getLong(1));
+            }
+        } catch (SQLException e) {
+            String state = String.valueOf(e.getSQLState());
+            if (state.startsWith("42") || state.startsWith("22")) {
+                return OptionalLong.empty();
+            }
+            throw SqlFaults.of(e, settings, "looking up keys");
         }
     }
 

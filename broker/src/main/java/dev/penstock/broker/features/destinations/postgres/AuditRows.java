@@ -64,7 +64,7 @@ final class AuditRows {
             row.put(name, value == null || value.isNull() ? null : new Value(value::writeJson));
         }
         TargetTable table = tables.with(target, row.keySet(), () -> TABLE);
-        return new Change(Change.Kind.APPEND, table, target, Map.of(), row, List.of());
+        return new Change(Change.Kind.APPEND, new Route(target, table), Map.of(), row, List.of());
     }
 
     /** Returns the offsets of those events whose changes the table has. Without an index on committed_at it reads all rows. */

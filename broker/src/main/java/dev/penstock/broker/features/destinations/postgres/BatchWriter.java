@@ -18,7 +18,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Writes batches over one session. A batch is one transaction. If Postgres refuses it because of a row, its halves are
+ * Writes batches over one session. A batch is one transaction, unless it migrates a table.
+ * If Postgres refuses it because of a row, its halves are
  * written one after the other, and so on, until the first event that fails alone is found. That also repairs a conflict of
  * constraints that only the order of the {@link Plan} has caused.
  */
@@ -40,8 +41,9 @@ final class BatchWriter {
     private final Position position;
     private final Repeats repeats;
     private final BulkInserts bulk;
-    private Tables tables;
-    private CopyChanges copies;
+    private final Tables tables;
+    private final Routes routes;
+    private final CopyChanges copies;
 
     BatchWriter(Session session, PostgresSettings settings, Source source, long term) {
         this.session = session;
@@ -52,7 +54,8 @@ final class BatchWriter {
         this.repeats = new Repeats(session, settings, source, position);
         this.bulk = new BulkInserts(session);
         this.tables = new Tables(session, settings, feedback);
-        this.copies = new CopyChanges(settings, source, tables);
+        this.routes = new Routes(session, settings, source, tables, position);
+        this.copies = new CopyChanges(settings, source, tables, routes);
     }
 
     /** Checks the destination and creates the tables of the position, in a transaction that the caller ends. */
@@ -60,20 +63,21 @@ final class BatchWriter {
         session.begin();
         feedback.refuseCopyOntoItself(settings);
         position.prepare();
+        routes.prepare();
         feedback.refusePublished(position.tables());
     }
 
     /** Returns the outcomes up to the first that is no acceptance. */
     List<Outcome> write(SinkBatch batch, Deadline deadline) {
-        Run first = new Run(batch, deadline, false);
+        routes.beginBatch();
+        Run first = new Run(batch, deadline, false, 0);
         Outcome outcome = first.write();
         if (!SqlFailures.isOfEvent(outcome) && outcome.fault() != Fault.CONFIGURATION && !outcome.equals(ALTERED)) {
             return first.outcomes(outcome);
         }
         // A table may have been altered since it was read.
-        tables = new Tables(session, settings, feedback);
-        copies = new CopyChanges(settings, source, tables);
-        Run second = new Run(batch, deadline, true);
+        tables.forgetAll();
+        Run second = new Run(batch, deadline, true, first.written);
         return second.outcomes(second.noted(second.write()));
     }
 
@@ -84,7 +88,8 @@ final class BatchWriter {
         private final boolean splits;
         private int written;
 
-        Run(SinkBatch batch, Deadline deadline, boolean splits) {
+        Run(SinkBatch batch, Deadline deadline, boolean splits, int written) {
+            this.written = written;
             this.batch = batch;
             this.deadline = deadline;
             this.splits = splits;
@@ -100,10 +105,14 @@ final class BatchWriter {
 
         /** Returns the outcome of the first event that is not written, if there is one. */
         Outcome write() {
-            List<Item> items = new ArrayList<>();
-            Outcome ofNext = read(items);
-            Outcome ofItems = items.isEmpty() ? Outcome.ACCEPTED : write(items);
-            return ofItems.isAccepted() ? ofNext : ofItems;
+            Outcome outcome = Outcome.ACCEPTED;
+            while (outcome.isAccepted() && written < batch.events().size()) {
+                List<Item> items = new ArrayList<>();
+                Outcome ofNext = read(items);
+                Outcome ofItems = items.isEmpty() ? Outcome.ACCEPTED : write(items);
+                outcome = ofItems.isAccepted() ? ofNext : ofItems;
+            }
+            return outcome;
         }
 
         /** Stores a refusal, because a restored cluster would take the dead letter for an event that is written. */
@@ -122,13 +131,22 @@ final class BatchWriter {
             }
         }
 
+        /** Reads the events that are not written yet, up to one that may alter the table of an earlier one. */
         private Outcome read(List<Item> items) {
             try {
                 long excessBytes = 0;
-                for (SinkEvent event : batch.events()) {
+                for (SinkEvent event :
+                        batch.events().subList(written, batch.events().size())) {
                     deadline.check();
+                    if (routes.mayAlter(
+                            event,
+                            () -> items.stream()
+                                    .flatMap(item -> item.change.stream())
+                                    .map(Change::route))) {
+                        break;
+                    }
                     Optional<Change> change = settings.mode() == PostgresSettings.Mode.COPY
-                            ? copies.of(event)
+                            ? copies.of(event, batch)
                             : Optional.of(AuditRows.of(event, settings.target(event), tables));
                     long bytes = change.map(Change::bytes).orElse(0L);
                     Change.checkSize(bytes);
@@ -165,6 +183,12 @@ final class BatchWriter {
             try {
                 commit(items);
                 return Outcome.ACCEPTED;
+            } catch (Rounding.TooNarrow e) {
+                // A rejection splits the batch, so that the events before this one are written.
+                String reason = String.valueOf(e.getMessage());
+                return items.size() == 1 && splits ? Outcome.unavailable(reason) : Outcome.rejected(reason);
+            } catch (InvalidEventException e) {
+                return Outcome.invalid(String.valueOf(e.getMessage()));
             } catch (NotWritten e) {
                 return e.outcome();
             } catch (SQLException e) {
@@ -203,7 +227,8 @@ final class BatchWriter {
             changes.forEach(change -> targets.put(change.table().name(), change.table()));
             feedback.refusePublished(Stream.concat(position.tables().stream(), targets.keySet().stream())
                     .toList());
-            new ChangeWriter(session, source, bulk, deadline, batch.memory()).write(changes);
+            new ChangeWriter(session, new PresentRows(source, batch.tables()), bulk, deadline, batch.memory())
+                    .write(changes);
             // A cast to a column's former type can lose digits without an error. By now the tables are locked.
             if (!new TableCatalog(session).areCurrent(targets.values())) {
                 throw new NotWritten(ALTERED);

@@ -1,7 +1,6 @@
 package dev.penstock.broker.features.destinations.postgres;
 
 import dev.penstock.sinks.InvalidEventException;
-import dev.penstock.storage.model.TableName;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,15 +11,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * What an event does to a table of the destination. Values are Postgres' text.
  *
- * @param source the table of the event
  * @param match the columns and old values by which the row is found
  * @param row the new values
  * @param unchanged the columns whose large values the event lacks
  */
 record Change(
         Kind kind,
-        TargetTable table,
-        TableName source,
+        Route route,
         Map<String, @Nullable Value> match,
         Map<String, @Nullable Value> row,
         List<String> unchanged) {
@@ -59,6 +56,10 @@ record Change(
         return bytes;
     }
 
+    TargetTable table() {
+        return route.table();
+    }
+
     /** Returns the size of its parameters. */
     long bytes() {
         return bytesOf(row) + bytesOf(match);
@@ -81,7 +82,7 @@ record Change(
     }
 
     Change as(Kind other) {
-        return new Change(other, table, source, match, row, unchanged);
+        return new Change(other, route, match, row, unchanged);
     }
 
     /** Returns the change that writes the new row under its new key, with these values for columns that it lacks. */
@@ -91,6 +92,6 @@ record Change(
         more.putAll(row);
         List<String> lacking =
                 unchanged.stream().filter(column -> !values.containsKey(column)).toList();
-        return new Change(lacking.isEmpty() ? Kind.UPSERT : Kind.PATCH, table, source, newKey(), more, lacking);
+        return new Change(lacking.isEmpty() ? Kind.UPSERT : Kind.PATCH, route, newKey(), more, lacking);
     }
 }

@@ -17,12 +17,12 @@ import org.jspecify.annotations.Nullable;
 final class ChangeWriter {
 
     private final Session session;
-    private final Source source;
+    private final PresentRows source;
     private final BulkInserts bulk;
     private final Deadline deadline;
     private final BatchMemory memory;
 
-    ChangeWriter(Session session, Source source, BulkInserts bulk, Deadline deadline, BatchMemory memory) {
+    ChangeWriter(Session session, PresentRows source, BulkInserts bulk, Deadline deadline, BatchMemory memory) {
         this.bulk = bulk;
         this.session = session;
         this.source = source;
@@ -33,6 +33,7 @@ final class ChangeWriter {
     void write(List<Change> changes) throws SQLException, NotWritten {
         for (List<Change> set : Plan.of(changes)) {
             deadline.check();
+            new Rounding(session).check(set);
             Kind kind = set.get(0).kind();
             boolean isNew = kind == Kind.INSERT || kind == Kind.APPEND;
             if (!isNew || !bulk.tryToInsert(set)) {
@@ -74,7 +75,7 @@ final class ChangeWriter {
     /** Changes keys where an update cannot: the old row is missing, the new one exists, or the key is fixed. */
     private void replace(List<Change> moves) throws SQLException, NotWritten {
         write(moves.stream()
-                .map(move -> new Change(Kind.DELETE, move.table(), move.source(), move.match(), Map.of(), List.of()))
+                .map(move -> new Change(Kind.DELETE, move.route(), move.match(), Map.of(), List.of()))
                 .toList());
         write(moves.stream().map(move -> move.completedBy(Map.of())).toList());
     }
@@ -88,10 +89,8 @@ final class ChangeWriter {
         long bytes = 0;
         for (Change patch : patches) {
             deadline.check();
-            Map<String, @Nullable String> key = new LinkedHashMap<>();
-            patch.newKey().forEach((column, value) -> key.put(column, value == null ? null : value.text()));
-            Optional<Map<String, byte @Nullable []>> found =
-                    source.values(patch.source(), key, patch.unchanged(), memory);
+
+            Optional<Map<String, byte @Nullable []>> found = source.values(patch, memory);
             if (found.isPresent()) {
                 Map<String, @Nullable Value> values = new LinkedHashMap<>();
                 found.get().forEach((column, value) -> values.put(column, value == null ? null : Value.of(value)));

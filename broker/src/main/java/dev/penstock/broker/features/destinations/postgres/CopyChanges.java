@@ -2,16 +2,15 @@ package dev.penstock.broker.features.destinations.postgres;
 
 import dev.penstock.broker.features.destinations.postgres.Change.Kind;
 import dev.penstock.broker.features.destinations.postgres.PostgresSettings.Option;
-import dev.penstock.sinks.EventParts;
 import dev.penstock.sinks.InvalidEventException;
+import dev.penstock.sinks.SinkBatch;
+import dev.penstock.sinks.SinkColumn;
 import dev.penstock.sinks.SinkEvent;
-import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.TableName;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -28,112 +27,142 @@ final class CopyChanges {
 
     private static final Logger LOG = LoggerFactory.getLogger(CopyChanges.class);
 
-    /** The members of an event that has a row. */
-    private record Parts(
-            Map<String, JsonSlice> record,
-            Map<String, JsonSlice> changes,
-            List<String> unchanged,
-            List<String> unparsed,
-            List<String> omitted) {
+    /** The columns of an event by their names at the destination, apart from those that are unchanged. */
+    private record Row(TargetTable table, Map<String, SinkColumn> columns, List<String> unchanged) {
 
-        static Parts of(SinkEvent event) {
-            EventParts parts = new EventParts(event);
-            JsonSlice whole = parts.get("metadata");
-            // Only its lists of columns are needed, which few events have.
-            Map<String, JsonSlice> metadata = whole.contains("[") ? whole.members() : Map.of();
-            return new Parts(
-                    parts.get("record").members(),
-                    parts.get("changes").members(),
-                    parts.get("unchanged").texts(),
-                    names(metadata, "unparsed"),
-                    names(metadata, "changes_omitted"));
-        }
-
-        private static List<String> names(Map<String, JsonSlice> object, String member) {
-            return object.getOrDefault(member, JsonSlice.ABSENT).texts();
-        }
-
-        Set<String> columns() {
-            if (unchanged.isEmpty()) {
-                return record.keySet();
+        static Row of(List<SinkColumn> all, Route route) {
+            Row row = new Row(route.table(), new LinkedHashMap<>(), new ArrayList<>());
+            for (SinkColumn column : all) {
+                String name = route.name(column.name());
+                if (name != null && !column.unchanged()) {
+                    row.columns.put(name, column);
+                } else if (name != null && !row.table.column(name).generated()) {
+                    row.unchanged.add(name);
+                }
             }
-            Set<String> all = new LinkedHashSet<>(record.keySet());
-            all.addAll(unchanged);
-            return all;
+            return row;
         }
 
         /** Returns the values of these columns, those from before the change if {@code old} is set. */
-        Map<String, @Nullable Value> values(TargetTable table, Collection<String> columns, boolean old) {
+        Map<String, @Nullable Value> values(Collection<String> names, boolean old) {
             Map<String, @Nullable Value> values = new LinkedHashMap<>();
-            for (String name : columns) {
-                JsonSlice value = old && changes.containsKey(name) ? changes.get(name) : record.get(name);
-                ValueForm form = unparsed.contains(name)
-                        ? ValueForm.Scalar.PLAIN
-                        : table.column(name).form();
-                values.put(name, value == null ? null : form.of(value));
+            for (String name : names) {
+                SinkColumn column = columns.get(name);
+                values.put(name, column == null ? null : value(name, column, old));
             }
             return values;
+        }
+
+        private @Nullable Value value(String name, SinkColumn column, boolean old) {
+            if (old && column.oldValueOmitted()) {
+                throw new InvalidEventException("the row cannot be found, because the event lacks the old values of "
+                        + TableName.quoted(name) + ", with which it would be larger than 16 MiB");
+            }
+            ValueForm form = column.unparsed()
+                    ? ValueForm.Scalar.PLAIN
+                    : table.column(name).form();
+            return form.of(old ? column.oldValue().orElse(column.value()) : column.value());
+        }
+
+        boolean hasOldValues() {
+            return columns.values().stream()
+                    .anyMatch(column -> column.oldValue().isPresent());
         }
     }
 
     private final PostgresSettings settings;
     private final Source source;
     private final Tables tables;
+    private final Routes routes;
     /** The tables of the source that are known to have no key. */
     private final Set<TableName> keyless = new HashSet<>();
 
-    CopyChanges(PostgresSettings settings, Source source, Tables tables) {
+    CopyChanges(PostgresSettings settings, Source source, Tables tables, Routes routes) {
+        this.routes = routes;
         this.settings = settings;
         this.source = source;
         this.tables = tables;
     }
 
-    Optional<Change> of(SinkEvent event) throws SQLException, NotWritten {
+    Optional<Change> of(SinkEvent event, SinkBatch batch) throws SQLException, NotWritten {
         TableName from = new TableName(event.schema(), event.table());
         return switch (event.action()) {
-            case INSERT, READ, UPDATE, DELETE -> Optional.of(ofRow(event, from));
-            case TRUNCATE -> ofTruncate(event, from);
-            case MESSAGE, GAP, SCHEMA -> Optional.empty();
+            case INSERT, READ, UPDATE, DELETE -> ofRow(event, from, batch);
+            case TRUNCATE -> ofTruncate(event, from, batch);
+            case MESSAGE, GAP -> Optional.empty();
+            case SCHEMA -> {
+                routes.migrate(event, batch);
+                yield Optional.empty();
+            }
         };
     }
 
-    private Optional<Change> ofTruncate(SinkEvent event, TableName from) throws SQLException, NotWritten {
+    private Optional<Change> ofTruncate(SinkEvent event, TableName from, SinkBatch batch)
+            throws SQLException, NotWritten {
         if (!settings.has(Option.APPLY_TRUNCATES)) {
             LOG.warn("Sink {} keeps the rows of {}, which was truncated at the source", settings.name(), from.text());
             return Optional.empty();
         }
-        return tables.existing(settings.target(event))
-                .map(table -> new Change(Kind.TRUNCATE, table, from, Map.of(), Map.of(), List.of()));
+        Optional<Route> route = Optional.empty();
+        if (event.version().isPresent()) {
+            route = Optional.of(routes.of(event, batch)).filter(found -> !found.outdated());
+        } else if (!routes.skipsUnversioned(event, batch)) {
+            route = tables.existing(settings.target(event)).map(table -> new Route(from, table));
+        }
+        return route.map(found -> new Change(Kind.TRUNCATE, found, Map.of(), Map.of(), List.of()));
     }
 
-    private Change ofRow(SinkEvent event, TableName from) throws SQLException, NotWritten {
-        Parts parts = Parts.of(event);
-        Set<String> eventKey = JsonSlice.of(event.key()).members().keySet();
-        if (eventKey.isEmpty() && !keyless.contains(from)) {
+    private Optional<Change> ofRow(SinkEvent event, TableName from, SinkBatch batch) throws SQLException, NotWritten {
+        if (event.version().isEmpty() && routes.skipsUnversioned(event, batch)) {
+            return Optional.empty();
+        }
+        List<SinkColumn> columns = event.columns();
+        List<String> eventKey = event.keyColumns();
+        Route route =
+                event.version().isPresent() ? routes.of(event, batch) : unversioned(event, from, columns, eventKey);
+        Set<String> key = new LinkedHashSet<>();
+        eventKey.forEach(column -> Optional.ofNullable(route.name(column)).ifPresent(key::add));
+        // A backfill makes up for outdated events, but it deletes nothing.
+        if (route.outdated() && (event.action() != Action.DELETE || key.isEmpty() || key.size() < eventKey.size())) {
+            return Optional.empty();
+        }
+        Row row = Row.of(columns, route);
+        return Optional.of(
+                key.isEmpty() ? withoutKey(event.action(), row, route) : withKey(event.action(), row, route, key));
+    }
+
+    /** Without a version, the types of a new table or column are those that the source has now. */
+    private Route unversioned(SinkEvent event, TableName from, List<SinkColumn> columns, List<String> key)
+            throws SQLException, NotWritten {
+        if (key.isEmpty() && !keyless.contains(from)) {
             refuseHiddenKey(from, source.table(from));
             keyless.add(from);
         }
-        TargetTable table = tables.with(settings.target(event), parts.columns(), () -> model(from));
-        Map<String, @Nullable Value> row = parts.values(table, parts.record.keySet(), false);
-        List<String> unchanged = new ArrayList<>(parts.unchanged);
-        unchanged.removeIf(name -> table.column(name).generated());
-        if (eventKey.isEmpty()) {
-            return withoutKey(event.action(), parts, new Change(Kind.APPEND, table, from, Map.of(), row, unchanged));
-        }
+        Set<String> names = new LinkedHashSet<>();
+        columns.forEach(column -> names.add(column.name()));
+        return new Route(from, tables.with(settings.target(event), names, () -> model(from)));
+    }
+
+    private static Change withKey(Action action, Row row, Route route, Set<String> key) throws NotWritten {
+        TargetTable table = route.table();
         // If the replica identity is an index, an event does not show the old value of the primary key.
-        boolean byIndex = usesIdentityIndex(table, row.keySet());
-        Collection<String> key = byIndex ? table.identityIndex() : eventKey;
-        Map<String, @Nullable Value> match = parts.values(table, key, true);
-        if (event.action() == Action.DELETE) {
-            return new Change(Kind.DELETE, table, from, match, Map.of(), List.of());
+        boolean byIndex = usesIdentityIndex(table, row.columns.keySet());
+        Map<String, @Nullable Value> match = row.values(byIndex ? table.identityIndex() : key, true);
+        if (action == Action.DELETE) {
+            return new Change(Kind.DELETE, route, match, Map.of(), List.of());
         }
         if (!byIndex) {
-            requireIndex(table, eventKey);
+            requireIndex(table, key);
         }
-        refuseOmitted(parts, key);
-        Kind whole = event.action() == Action.UPDATE ? Kind.UPSERT : Kind.INSERT;
-        Change change = new Change(unchanged.isEmpty() ? whole : Kind.PATCH, table, from, match, row, unchanged);
-        boolean moved = !parts.changes.isEmpty()
+        Kind whole = action == Action.UPDATE ? Kind.UPSERT : Kind.INSERT;
+        Change change = new Change(
+                row.unchanged.isEmpty() ? whole : Kind.PATCH,
+                route,
+                match,
+                row.values(row.columns.keySet(), false),
+                row.unchanged);
+        boolean moved = action == Action.UPDATE
+                && row.hasOldValues()
                 && !Change.identity(table, match).equals(Change.identity(table, change.newKey()));
         return moved ? change.as(Kind.MOVE) : change;
     }
@@ -145,28 +174,20 @@ final class CopyChanges {
     static void requireIndex(TargetTable table, Set<String> key) throws NotWritten {
         if (!table.uniqueKeys().contains(key)) {
             throw NotWritten.misconfigured("the table " + table.name().text() + " of the destination has no unique"
-                    + " index on (" + Statements.names(key) + "); add one that is not deferrable or partial");
+                    + " index on (" + Statements.names(key) + "); add one that is not deferrable or partial, as with "
+                    + Ddl.alter(table.name(), "ADD UNIQUE (" + Statements.names(key) + ")")
+                            .shown());
         }
     }
 
     /** Such a table has REPLICA IDENTITY FULL, or Postgres would not have allowed the update or the delete. */
-    private static Change withoutKey(Action action, Parts parts, Change insert) {
-        if (action != Action.UPDATE && action != Action.DELETE) {
-            return insert;
-        }
-        refuseOmitted(parts, parts.record.keySet());
-        TargetTable table = insert.table();
-        Map<String, @Nullable Value> old = parts.values(table, parts.record.keySet(), true);
-        return action == Action.UPDATE
-                ? new Change(Kind.UPDATE_ONE, table, insert.source(), old, insert.row(), List.of())
-                : new Change(Kind.DELETE_ONE, table, insert.source(), old, Map.of(), List.of());
-    }
-
-    private static void refuseOmitted(Parts parts, Collection<String> needed) {
-        if (!parts.omitted.isEmpty() && !Collections.disjoint(needed, parts.omitted)) {
-            throw new InvalidEventException("the row cannot be found, because the event lacks the old values of "
-                    + Statements.names(parts.omitted) + ", with which it would be larger than 16 MiB");
-        }
+    private static Change withoutKey(Action action, Row row, Route route) {
+        Set<String> all = row.columns.keySet();
+        return switch (action) {
+            case UPDATE -> new Change(Kind.UPDATE_ONE, route, row.values(all, true), row.values(all, false), List.of());
+            case DELETE -> new Change(Kind.DELETE_ONE, route, row.values(all, true), Map.of(), List.of());
+            default -> new Change(Kind.APPEND, route, Map.of(), row.values(all, false), row.unchanged);
+        };
     }
 
     private Source.Table model(TableName from) throws NotWritten {
@@ -179,8 +200,12 @@ final class CopyChanges {
 
     static void refuseHiddenKey(TableName from, Optional<Source.Table> table) throws NotWritten {
         if (table.filter(Source.Table::hidesKey).isPresent()) {
-            throw NotWritten.misconfigured("a copy of " + from.text() + " needs its key, but the transform excludes or"
-                    + " masks a column of that key; change the transform");
+            throw hiddenKey(from);
         }
+    }
+
+    static NotWritten hiddenKey(TableName from) {
+        return NotWritten.misconfigured("a copy of " + from.text()
+                + " needs its key, but the transform excludes or masks a column of that key; change the transform");
     }
 }

@@ -27,6 +27,8 @@ import java.util.UUID;
  */
 final class Position {
 
+    static final String SINKS_TABLE = "penstock_sinks";
+
     private static final String SINKS = """
             sink text, stream text, term bigint not null, generation bigint not null, settled_below bigint not null,
             groups text[] not null, written_at timestamptz not null, primary key (sink, stream)""";
@@ -67,7 +69,7 @@ final class Position {
         this.session = session;
         this.sink = settings.name();
         this.term = term;
-        this.sinks = new TableName(settings.ownSchema(), "penstock_sinks");
+        this.sinks = new TableName(settings.ownSchema(), SINKS_TABLE);
         this.batches = new TableName(settings.ownSchema(), "penstock_sink_batches");
     }
 
@@ -89,14 +91,17 @@ final class Position {
 
     /** Locks the position, and returns those of the offsets that are written already. */
     Set<Long> lock(SinkBatch batch, long[] offsets) throws SQLException, NotWritten {
+        lock(batch);
+        return stored(batch, batch.origin().group(), offsets);
+    }
+
+    void lock(SinkBatch batch) throws SQLException, NotWritten {
         SinkBatch.Origin origin = batch.origin();
         announce(origin.stream());
         int locked = session.update(
                 "insert into " + sinks.sql() + LOCK,
                 sink,
-                origin.restore()
-                        .map(restore -> stream(batch, restore.history()))
-                        .orElse(origin.stream()),
+                stream(batch),
                 term,
                 batch.generation(),
                 batch.lowWatermark(),
@@ -105,7 +110,14 @@ final class Position {
             throw new NotWritten(Outcome.unavailable(
                     "a later leader has written to the destination, or the sink has" + " written there after a seek"));
         }
-        return stored(batch, origin.group(), offsets);
+    }
+
+    /** Returns the name under which this cluster stores its rows. */
+    static String stream(SinkBatch batch) {
+        return batch.origin()
+                .restore()
+                .map(restore -> stream(batch, restore.history()))
+                .orElse(batch.origin().stream());
     }
 
     private static String stream(SinkBatch batch, UUID history) {

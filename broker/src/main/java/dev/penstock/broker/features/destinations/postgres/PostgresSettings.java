@@ -1,6 +1,11 @@
 package dev.penstock.broker.features.destinations.postgres;
 
+import dev.penstock.sinks.EventParts;
+import dev.penstock.sinks.InvalidEventException;
 import dev.penstock.sinks.SinkEvent;
+import dev.penstock.storage.json.JsonOutput;
+import dev.penstock.storage.json.JsonSlice;
+import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.TableName;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -35,9 +40,11 @@ public record PostgresSettings(
     }
 
     public enum Option {
-        /** Creates the schemas, tables and columns that are missing. */
+        /** Creates the schemas, tables and columns that are missing, and makes its copies follow migrations. */
         CREATE_TABLES,
         APPLY_TRUNCATES,
+        /** Drops the columns and tables that the source has dropped. */
+        APPLY_DROPS,
         /** Writes as a logical subscription does, without triggers and without checks of foreign keys. */
         SKIP_TRIGGERS
     }
@@ -64,5 +71,28 @@ public record PostgresSettings(
         boolean copy = mode == Mode.COPY;
         String named = table.map(function -> function.apply(event)).orElse(copy ? event.table() : AUDIT_TABLE);
         return new TableName(copy ? schema.orElse(event.schema()) : ownSchema(), named);
+    }
+
+    /**
+     * Returns the copy of a table with this name, or nothing if the target depends on more than the name.
+     *
+     * @param any an event of the same stream
+     */
+    Optional<TableName> home(TableName source, SinkEvent any) {
+        JsonSlice known = new EventParts(any).get("metadata");
+        JsonSlice metadata = JsonOutput.object()
+                .put("stream", known.member("stream"))
+                .put("database", known.member("database"))
+                .put("schema", source.schema())
+                .put("table", source.table())
+                .finish();
+        byte[] json = JsonOutput.object().put("metadata", metadata).finish().copy();
+        try {
+            return Optional.of(target(new SinkEvent(
+                            0, "", Action.SCHEMA, source.schema(), source.table(), 0, new byte[0], json, json)))
+                    .filter(target -> isName(target.table()));
+        } catch (InvalidEventException needsMore) {
+            return Optional.empty();
+        }
     }
 }

@@ -13,6 +13,7 @@ import dev.penstock.storage.model.TableName;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -87,6 +88,28 @@ public final class PostgresSinkSource implements Source {
             }
         } catch (SourceTableReader.Unreadable e) {
             throw unreadable(table, String.valueOf(e.getMessage()));
+        } catch (SourceFault fault) {
+            throw unavailable(fault);
+        }
+    }
+
+    @Override
+    public Optional<SourceTableReader.Names> names(int oid) throws NotWritten {
+        try {
+            return connect()
+                    .orElseThrow(() -> new NotWritten(
+                            Outcome.invalid("the sink must read rows of the source, which has been removed")))
+                    .names(oid);
+        } catch (SourceFault fault) {
+            throw unavailable(fault);
+        }
+    }
+
+    @Override
+    public OptionalLong count(TableName table, Map<String, String> types, List<List<String>> keys) throws NotWritten {
+        try {
+            Optional<SourceTableReader> open = connect();
+            return open.isEmpty() ? OptionalLong.empty() : open.get().count(table, types, keys);
         } catch (SourceFault fault) {
             throw unavailable(fault);
         }

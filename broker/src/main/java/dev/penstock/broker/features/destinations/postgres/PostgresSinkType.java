@@ -15,6 +15,7 @@ import dev.penstock.broker.features.destinations.types.SinkConfig;
 import dev.penstock.broker.features.destinations.types.SinkPorts;
 import dev.penstock.broker.features.destinations.types.SinkType;
 import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.TaggedFields;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -68,7 +69,9 @@ public final class PostgresSinkType implements SinkType {
                     + " the name of its source, and the audit table is `penstock_audit`.");
 
     private static final Setting<Boolean> CREATE_TABLES = flag(
-            7, "create_tables", "Whether the sink creates missing schemas, tables and columns. Otherwise it stops.");
+            7,
+            "create_tables",
+            "Whether the sink creates missing schemas, tables and columns, and makes the tables that it has created follow migrations. Otherwise it stops if one is missing.");
 
     private static final Setting<Boolean> TRUNCATE = flag(
             8, "truncate", "Whether a truncate at the source empties the copy. Otherwise the copy keeps its rows.");
@@ -77,6 +80,14 @@ public final class PostgresSinkType implements SinkType {
             9,
             "skip_triggers",
             "Whether the sink writes without triggers and without checks of foreign keys, as a subscription does.");
+
+    private static final Setting<Boolean> APPLY_DROPS = Setting.tagged(
+                    10,
+                    6,
+                    "apply_drops",
+                    ValueType.flag(),
+                    "Whether a sink with `create_tables` drops the columns and tables that the source has dropped. Otherwise it keeps them.")
+            .byDefault(false);
 
     private static Setting<Boolean> flag(int tag, String name, String description) {
         return Setting.tagged(tag, 5, name, ValueType.flag(), description).byDefault(false);
@@ -107,7 +118,8 @@ public final class PostgresSinkType implements SinkType {
                 TARGET_TABLE,
                 CREATE_TABLES,
                 TRUNCATE,
-                SKIP_TRIGGERS);
+                SKIP_TRIGGERS,
+                APPLY_DROPS);
     }
 
     @Override
@@ -117,6 +129,11 @@ public final class PostgresSinkType implements SinkType {
             all.put("write_mode audit", ValueExpression.compile("changes"));
         }
         return all;
+    }
+
+    @Override
+    public boolean followsMigrations(TaggedFields settings) {
+        return WRITE_MODE.in(settings).orElseThrow().equals("copy");
     }
 
     @Override
@@ -176,9 +193,14 @@ public final class PostgresSinkType implements SinkType {
 
     private static Set<Option> options(SinkConfig config) {
         return Map.of(
-                        Option.CREATE_TABLES, CREATE_TABLES,
-                        Option.APPLY_TRUNCATES, TRUNCATE,
-                        Option.SKIP_TRIGGERS, SKIP_TRIGGERS)
+                        Option.CREATE_TABLES,
+                        CREATE_TABLES,
+                        Option.APPLY_TRUNCATES,
+                        TRUNCATE,
+                        Option.APPLY_DROPS,
+                        APPLY_DROPS,
+                        Option.SKIP_TRIGGERS,
+                        SKIP_TRIGGERS)
                 .entrySet()
                 .stream()
                 .filter(option -> config.get(option.getValue()))

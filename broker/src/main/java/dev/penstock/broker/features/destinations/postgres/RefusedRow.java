@@ -1,15 +1,21 @@
 package dev.penstock.broker.features.destinations.postgres;
 
 import dev.penstock.sinks.Outcome;
+import dev.penstock.storage.model.ColumnType;
+import dev.penstock.storage.model.TableColumn;
 import dev.penstock.storage.model.TableName;
 import java.sql.SQLException;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.util.ServerErrorMessage;
 
 /** Explains why Postgres has refused one change. Stateless. */
 final class RefusedRow {
+
+    /** The states of a text that is too long, and of a number that is too large. */
+    private static final Set<String> OUT_OF_RANGE = Set.of("22001", "22003");
 
     private RefusedRow() {}
 
@@ -28,10 +34,34 @@ final class RefusedRow {
         if (!SqlFailures.state(e).startsWith("22")) {
             return outcome;
         }
-        return Outcome.invalid(outcome.reason() + " in the table " + table
-                + unfitColumn(change, session)
-                        .map(column -> ", column " + TableName.quoted(column.name()) + " of type " + column.type())
-                        .orElse(""));
+        Optional<TargetTable.Column> unfit = unfitColumn(change, session);
+        return unfit.flatMap(column -> repair(change.route(), column, SqlFailures.state(e)))
+                .map(Outcome::unavailable)
+                .orElseGet(() -> Outcome.invalid(outcome.reason() + " in the table " + table
+                        + unfit.map(column ->
+                                        ", column " + TableName.quoted(column.name()) + " of type " + column.type())
+                                .orElse("")));
+    }
+
+    /** Says how to alter a column that is narrower than its source. A value that another kind of type cannot read is the event's fault. */
+    private static Optional<String> repair(Route route, TargetTable.Column column, String state) {
+        TableColumn source = route.sourceColumn(column.name()).orElse(null);
+        if (source == null) {
+            return Optional.empty();
+        }
+        SqlType type = column.storedType();
+        if (source.type().kind() == ColumnType.Kind.ENUM
+                && !type.isText()
+                && !route.retyped().contains(source.id())) {
+            return Optional.of("the type of the column " + TableName.quoted(column.name()) + " of "
+                    + route.table().name().text() + " lacks a label of the source; run ALTER TYPE "
+                    + type.element().sql() + " ADD VALUE with each new label");
+        }
+        SqlType from = SqlType.of(source.type().sql());
+        boolean isNarrower = from.widest().equals(type.widest())
+                || OUT_OF_RANGE.contains(state)
+                || route.retyped().contains(source.id());
+        return isNarrower && !type.holds(from) ? Optional.of(Rounding.reason(route, column)) : Optional.empty();
     }
 
     /** Postgres does not name the column whose value it cannot read, so each value is tried alone. */
@@ -39,7 +69,8 @@ final class RefusedRow {
         TargetTable.@Nullable Column tried = null;
         try {
             session.begin();
-            for (Map.Entry<String, @Nullable Value> entry : change.row().entrySet()) {
+            for (Map.Entry<String, @Nullable Value> entry :
+                    (change.row().isEmpty() ? change.match() : change.row()).entrySet()) {
                 Value value = entry.getValue();
                 tried = change.table().column(entry.getKey());
                 if (value != null && isCutOff(tried, value, session)) {

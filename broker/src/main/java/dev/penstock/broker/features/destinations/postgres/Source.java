@@ -1,10 +1,14 @@
 package dev.penstock.broker.features.destinations.postgres;
 
+import dev.penstock.replicator.postgres.SourceTableReader;
 import dev.penstock.sinks.BatchMemory;
 import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.model.TableVersion;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +34,23 @@ public interface Source {
      * @param identityIndex the columns of the replica identity if that is another index than the primary key
      * @param hidesKey whether the transform excludes or masks a column of these keys
      */
-    record Table(List<Column> columns, List<String> primaryKey, List<String> identityIndex, boolean hidesKey) {}
+    record Table(List<Column> columns, List<String> primaryKey, List<String> identityIndex, boolean hidesKey) {
+
+        static Table of(TableVersion version) {
+            boolean hasOtherIndex = version.replicaIdentity() == TableVersion.ReplicaIdentity.INDEX
+                    && !Set.copyOf(version.identityColumns()).equals(Set.copyOf(version.key()));
+            return new Table(
+                    version.columns().stream()
+                            .map(column -> new Column(
+                                    column.name(),
+                                    column.type().sql(),
+                                    column.type().substitute()))
+                            .toList(),
+                    version.key(),
+                    hasOtherIndex ? version.identityColumns() : List.of(),
+                    false);
+        }
+    }
 
     /** Does not connect. It is empty if the stream has no source, or the source has not connected yet. */
     Optional<Identity> identity();
@@ -46,6 +66,25 @@ public interface Source {
     Optional<Map<String, byte @Nullable []>> values(
             TableName table, Map<String, @Nullable String> key, List<String> columns, BatchMemory memory)
             throws NotWritten;
+
+    /** Returns the source with its own names and all its columns. */
+    default Source untransformed() {
+        return this;
+    }
+
+    /** Returns the present names of a table and its columns. Only an {@linkplain #untransformed untransformed} source knows them. */
+    default Optional<SourceTableReader.Names> names(int oid) throws NotWritten {
+        return Optional.empty();
+    }
+
+    /**
+     * Returns how many of these keys a table has, if an untransformed source can tell.
+     *
+     * @param types the type of each column of the key, in the order of the values
+     */
+    default OptionalLong count(TableName table, Map<String, String> types, List<List<String>> keys) throws NotWritten {
+        return OptionalLong.empty();
+    }
 
     /** Closes the connection, if there is one. A later call opens another. */
     void disconnect();

@@ -1,5 +1,7 @@
 package dev.penstock.broker.features.destinations.postgres;
 
+import dev.penstock.broker.features.destinations.postgres.TargetTable.Key;
+import dev.penstock.storage.model.ColumnType;
 import dev.penstock.storage.model.TableName;
 import java.sql.SQLException;
 import java.util.Collection;
@@ -24,7 +26,7 @@ final class TableCatalog {
             """;
 
     private static final String SIGNATURES = """
-            select (select coalesce(cast(pg_catalog.array_agg(atttypid order by attnum) as text), '')
+            select (select coalesce(pg_catalog.hashtextextended(cast(pg_catalog.array_agg((attname, atttypid, atttypmod) order by attnum) as text), 0), 0)
                 from pg_catalog.pg_attribute where attrelid = pg_catalog.to_regclass(name) and attnum > 0)
             from pg_catalog.unnest(cast(? as text[])) with ordinality tables(name, n)
             order by n
@@ -42,7 +44,7 @@ final class TableCatalog {
             select array(select cast(a.attname as text) from pg_catalog.pg_attribute a
                 where a.attrelid = i.indrelid and a.attnum = any ((cast(i.indkey as int2[]))[0 : i.indnkeyatts - 1])
                 order by a.attnum),
-              i.indisreplident
+              i.indisreplident, i.indisprimary, (select relname from pg_catalog.pg_class where oid = i.indexrelid)
             from pg_catalog.pg_index i
             where i.indrelid = cast(? as oid) and i.indisunique and i.indimmediate and i.indisvalid
               and i.indpred is null and i.indexprs is null
@@ -50,7 +52,8 @@ final class TableCatalog {
 
     private static final String TYPE = """
             select t.typname, pg_catalog.format_type(t.oid, -1), cast(t.typbasetype as bigint),
-              cast(case when e.typarray = t.oid then e.oid else 0 end as bigint), e.typdelim, cast(t.typrelid as bigint)
+              cast(case when e.typarray = t.oid then e.oid else 0 end as bigint), e.typdelim, cast(t.typrelid as bigint),
+              pg_catalog.format_type(t.typbasetype, t.typtypmod)
             from pg_catalog.pg_type t left join pg_catalog.pg_type e on e.oid = t.typelem
             where t.oid = cast(? as oid)
             """;
@@ -62,15 +65,22 @@ final class TableCatalog {
 
     private record Attribute(String name, long type, String typeSql, boolean generated, boolean fixed) {}
 
-    private record Key(List<String> columns, boolean isIdentity) {}
-
     /** The three oids are 0 unless the type is a domain, an array or a composite type. */
-    private record Definition(String name, String sql, long base, long element, String delimiter, long relation) {}
+    private record Definition(
+            String name, String sql, long base, long element, String delimiter, long relation, String baseSql) {}
 
-    private record Type(String sql, ValueForm form, boolean isList) {}
+    /** @param withoutDomain present for a domain and for an array of one */
+    private record Type(
+            String sql,
+            ValueForm form,
+            boolean isList,
+            Optional<String> withoutDomain,
+            List<TargetTable.Column> attributes) {}
 
     private final Session session;
     private final Map<Long, Type> types = new HashMap<>();
+
+    private final Map<ColumnType, String> ofSource = new HashMap<>();
 
     TableCatalog(Session session) {
         this.session = session;
@@ -93,18 +103,42 @@ final class TableCatalog {
         }
         String signature = signatures(Stream.of(name)).get(0);
         List<Key> keys = session.query(
-                KEYS, row -> new Key(List.of((String[]) row.getArray(1).getArray()), row.getBoolean(2)), relation.oid);
+                KEYS,
+                row -> new Key(
+                        row.getString(4),
+                        List.of((String[]) row.getArray(1).getArray()),
+                        row.getBoolean(3),
+                        row.getBoolean(2)),
+                relation.oid);
         return Optional.of(new TargetTable(
                 name,
+                relation.oid,
                 partitioned,
                 columns(relation.oid),
-                keys.stream().map(key -> Set.copyOf(key.columns)).collect(Collectors.toSet()),
+                keys,
+                keys.stream().map(key -> Set.copyOf(key.columns())).collect(Collectors.toSet()),
                 keys.stream()
                         .filter(Key::isIdentity)
-                        .flatMap(key -> key.columns.stream())
+                        .flatMap(key -> key.columns().stream())
                         .toList(),
                 signature,
                 relation.referenced));
+    }
+
+    /** Returns a type of the source as the destination writes it, or its substitute. So no text of the source gets into a statement. */
+    String typeFor(ColumnType type) throws SQLException {
+        String known = ofSource.get(type);
+        if (known == null) {
+            known = session.query(
+                            "select coalesce(pg_catalog.format_type(pg_catalog.to_regtype(?), ?), ?)",
+                            row -> row.getString(1),
+                            type.sql(),
+                            type.modifier(),
+                            type.substitute())
+                    .get(0);
+            ofSource.put(type, known);
+        }
+        return known;
     }
 
     /** Returns whether the columns of these tables still have the types with which they were read. */
@@ -126,7 +160,15 @@ final class TableCatalog {
             Type type = type(one.type);
             columns.put(
                     one.name,
-                    new TargetTable.Column(one.name, one.typeSql, type.sql, type.form, one.generated, one.fixed));
+                    new TargetTable.Column(
+                            one.name,
+                            one.typeSql,
+                            type.sql,
+                            SqlType.of(type.withoutDomain.orElse(one.typeSql)),
+                            type.attributes,
+                            type.form,
+                            one.generated,
+                            one.fixed));
         }
         return columns;
     }
@@ -140,7 +182,8 @@ final class TableCatalog {
                     row.getLong(3),
                     row.getLong(4),
                     Objects.requireNonNullElse(row.getString(5), ""),
-                    row.getLong(6));
+                    row.getLong(6),
+                    row.getString(7));
             type = type(session.query(TYPE, reader, oid).get(0));
             types.put(oid, type);
         }
@@ -149,16 +192,33 @@ final class TableCatalog {
 
     private Type type(Definition of) throws SQLException {
         if (of.base != 0) {
-            return type(of.base);
+            Type base = type(of.base);
+            return new Type(
+                    base.sql,
+                    base.form,
+                    base.isList,
+                    base.withoutDomain.or(() -> Optional.of(of.baseSql)),
+                    base.attributes);
         }
         if (of.element != 0) {
             Type element = type(of.element);
-            return new Type(of.sql, new ValueForm.Array(element.form, of.delimiter, element.isList), true);
+            return new Type(
+                    of.sql,
+                    new ValueForm.Array(element.form, of.delimiter, element.isList),
+                    true,
+                    element.withoutDomain.filter(sql -> !sql.endsWith("[]")).map(sql -> sql + "[]"),
+                    element.attributes);
         }
         if (of.relation != 0) {
             Map<String, ValueForm> attributes = new LinkedHashMap<>();
-            columns(of.relation).forEach((name, column) -> attributes.put(name, column.form()));
-            return new Type(of.sql, new ValueForm.Composite(of.sql, attributes), false);
+            Map<String, TargetTable.Column> columns = columns(of.relation);
+            columns.forEach((name, column) -> attributes.put(name, column.form()));
+            return new Type(
+                    of.sql,
+                    new ValueForm.Composite(of.sql, attributes),
+                    false,
+                    Optional.empty(),
+                    List.copyOf(columns.values()));
         }
         ValueForm form = switch (of.name) {
             case "json", "jsonb" -> ValueForm.Scalar.JSON;
@@ -168,6 +228,6 @@ final class TableCatalog {
             case "int2vector", "oidvector" -> ValueForm.Scalar.VECTOR;
             default -> ValueForm.Scalar.PLAIN;
         };
-        return new Type(of.sql, form, LISTS.contains(of.name));
+        return new Type(of.sql, form, LISTS.contains(of.name), Optional.empty(), List.of());
     }
 }

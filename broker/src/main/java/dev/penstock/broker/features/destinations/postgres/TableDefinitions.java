@@ -1,18 +1,23 @@
 package dev.penstock.broker.features.destinations.postgres;
 
 import dev.penstock.sinks.InvalidEventException;
+import dev.penstock.sinks.Outcome;
 import dev.penstock.storage.model.TableName;
-import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
+import java.util.Set;
 
-/** Creates tables and columns at the destination, within a transaction of the session. */
+/** Creates and alters tables at the destination, within a transaction of the session. */
 final class TableDefinitions {
 
     /** Two sinks that create the same schema or table take turns by this advisory lock. It is "penstock" in ASCII. */
     private static final long LOCK = 0x70656e73746f636bL;
+
+    private static final String CANNOT_CAST = "42846";
+
+    private static final String INDEXES =
+            "select relname from pg_catalog.pg_index join pg_catalog.pg_class c on c.oid = indexrelid where indrelid = pg_catalog.to_regclass(?)";
 
     private final Session session;
 
@@ -22,29 +27,36 @@ final class TableDefinitions {
 
     /** @param elements the columns and constraints, in SQL */
     void create(TableName name, String elements) throws SQLException {
+        createSchemaOf(name);
+        session.execute("create table if not exists " + name.sql() + " (" + elements + ")");
+    }
+
+    private void createSchemaOf(TableName name) throws SQLException {
         session.execute("select pg_catalog.pg_advisory_xact_lock(" + LOCK + ")");
         // IF NOT EXISTS would need the privilege to create a schema, even if it exists.
         if (!session.hasRows("select from pg_catalog.pg_namespace where nspname = ?", name.schema())) {
             session.execute("create schema " + TableName.quoted(name.schema()));
         }
-        session.execute("create table if not exists " + name.sql() + " (" + elements + ")");
     }
 
     void create(TableName name, Source.Table like) throws SQLException {
         List<String> elements = new ArrayList<>();
         for (Source.Column column : like.columns()) {
-            elements.add(definition(column) + (like.identityIndex().contains(column.name()) ? " not null" : ""));
+            elements.add(definition(column));
         }
         if (!like.primaryKey().isEmpty()) {
             elements.add("primary key (" + Statements.names(like.primaryKey()) + ")");
         }
         create(name, String.join(", ", elements));
         if (!like.identityIndex().isEmpty()) {
-            String index = TableName.quoted(
-                    "penstock_" + UUID.nameUUIDFromBytes(name.sql().getBytes(StandardCharsets.UTF_8)));
-            session.execute("create unique index if not exists " + index + " on " + name.sql() + " ("
-                    + Statements.names(like.identityIndex()) + ")");
-            session.execute("alter table " + name.sql() + " replica identity using index " + index);
+            long oid = session.query(
+                            "select cast(cast(pg_catalog.to_regclass(?) as oid) as bigint)",
+                            row -> row.getLong(1),
+                            name.sql())
+                    .get(0);
+            for (Ddl statement : Ddl.identityIndex(name, like.identityIndex(), oid)) {
+                session.execute(statement.sql());
+            }
         }
     }
 
@@ -54,11 +66,97 @@ final class TableDefinitions {
 
     /** Postgres parses the source's text as the name of a type first, so nothing else gets into the statement. */
     private String definition(Source.Column column) throws SQLException {
-        if (!PostgresSettings.isName(column.name())) {
-            throw new InvalidEventException("the name of the column " + column.name() + " has more than "
-                    + PostgresSettings.MAX_NAME_BYTES + " bytes");
-        }
+        checkName(column.name());
         boolean exists = session.hasRows("select where pg_catalog.to_regtype(?) is not null", column.type());
         return TableName.quoted(column.name()) + " " + (exists ? column.type() : column.substitute());
+    }
+
+    static void checkName(String column) {
+        if (!PostgresSettings.isName(column)) {
+            throw new InvalidEventException("the name of the column " + column + " has more than "
+                    + PostgresSettings.MAX_NAME_BYTES + " bytes");
+        }
+    }
+
+    boolean exists(TableName name) throws SQLException {
+        return session.hasRows("select where pg_catalog.to_regclass(?) is not null", name.sql());
+    }
+
+    /** Returns a free name beside a table. */
+    TableName asideName(TableName table) throws SQLException {
+        for (int number = 1; ; number++) {
+            TableName name = new TableName(table.schema(), Ddl.asideName(table.table(), number));
+            if (!exists(name)) {
+                return name;
+            }
+        }
+    }
+
+    void move(TableName from, TableName to) throws SQLException, NotWritten {
+        if (!from.schema().equals(to.schema())) {
+            createSchemaOf(to);
+            // A copy that was set aside there still has an index with the same name.
+            for (String index : session.query(INDEXES, row -> row.getString(1), from.sql())) {
+                TableName taken = new TableName(to.schema(), index);
+                if (exists(taken)) {
+                    run(Ddl.of("ALTER INDEX " + new TableName(from.schema(), index).sql() + " RENAME TO "
+                            + TableName.quoted(asideName(taken).table())));
+                }
+            }
+        }
+        for (Ddl statement : Ddl.move(from, to)) {
+            run(statement);
+        }
+    }
+
+    /** Runs a statement of a migration. No event is to blame if it fails, so the sink waits. */
+    void run(Ddl statement) throws NotWritten {
+        try {
+            session.execute(statement.sql());
+        } catch (SQLException e) {
+            throw waiting(statement, e);
+        }
+    }
+
+    /** Runs the statements that add a key. Returns false, and has changed nothing, if the table has nulls or duplicates in it. */
+    boolean addIfRowsFit(List<Ddl> key) throws SQLException, NotWritten {
+        return key.isEmpty() || attempt(key, Set.of("23"));
+    }
+
+    /** Returns whether all values of a column can be cast to a type, and stay distinct if they are a part of a key. */
+    boolean canCast(TargetTable table, String column, String type) throws SQLException, NotWritten {
+        Ddl change = Ddl.changeType(table.name(), column, type);
+        session.execute("savepoint trial");
+        boolean can = attempt(List.of(change), Set.of("22", "23", CANNOT_CAST));
+        session.execute("rollback to trial");
+        return can;
+    }
+
+    /** @param expected the SQLSTATEs, or their classes, after which the statements are undone */
+    private boolean attempt(List<Ddl> statements, Set<String> expected) throws SQLException, NotWritten {
+        session.execute("savepoint attempt");
+        for (Ddl statement : statements) {
+            try {
+                session.execute(statement.sql());
+            } catch (SQLException e) {
+                if (expected.stream().noneMatch(SqlFailures.state(e)::startsWith)) {
+                    throw waiting(statement, e);
+                }
+                session.execute("rollback to attempt");
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static NotWritten waiting(Ddl statement, SQLException e) {
+        String cause = switch (SqlFailures.state(e)) {
+            case "0A000", "2BP01" ->
+                "a view or another object depends on it; drop that object, and create it again afterwards";
+            case SqlFailures.CANCELED ->
+                "it takes more than half of the sink's timeout; raise the timeout, or run the statement yourself";
+            default -> SqlFailures.of(e).reason();
+        };
+        return new NotWritten(Outcome.unavailable("the sink cannot run " + statement.shown() + ", because " + cause));
     }
 }

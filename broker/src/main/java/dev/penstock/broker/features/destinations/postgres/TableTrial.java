@@ -37,7 +37,7 @@ final class TableTrial {
             order by attnum
             """;
 
-    private record Route(TableName from, TableName to) {}
+    private record Ends(TableName from, TableName to) {}
 
     private final Session session;
     private final PostgresSettings settings;
@@ -54,7 +54,7 @@ final class TableTrial {
     /** Returns the first failure. */
     Outcome run(List<SinkEvent> samples, BooleanSupplier hasTime) {
         try {
-            for (Map.Entry<Route, Set<Action>> route : routes(samples).entrySet()) {
+            for (Map.Entry<Ends, Set<Action>> route : routes(samples).entrySet()) {
                 if (!hasTime.getAsBoolean()) {
                     break;
                 }
@@ -74,15 +74,15 @@ final class TableTrial {
         }
     }
 
-    private Map<Route, Set<Action>> routes(List<SinkEvent> samples) {
-        Map<Route, Set<Action>> routes = new LinkedHashMap<>();
+    private Map<Ends, Set<Action>> routes(List<SinkEvent> samples) {
+        Map<Ends, Set<Action>> routes = new LinkedHashMap<>();
         for (SinkEvent sample : samples) {
             try {
                 TableName to = settings.target(sample);
                 TableName from = settings.mode() == PostgresSettings.Mode.COPY
                         ? new TableName(sample.schema(), sample.table())
                         : to;
-                routes.computeIfAbsent(new Route(from, to), first -> EnumSet.noneOf(Action.class))
+                routes.computeIfAbsent(new Ends(from, to), first -> EnumSet.noneOf(Action.class))
                         .add(sample.action());
             } catch (InvalidEventException needsValues) {
                 // Only a real event tells which table it goes to.
@@ -91,7 +91,7 @@ final class TableTrial {
         return routes;
     }
 
-    private void tryCopy(Route route, Set<Action> actions) throws SQLException, NotWritten {
+    private void tryCopy(Ends route, Set<Action> actions) throws SQLException, NotWritten {
         Optional<Source.Table> found = source.table(route.from);
         if (found.isEmpty()) {
             return;

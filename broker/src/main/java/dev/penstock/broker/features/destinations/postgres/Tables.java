@@ -2,6 +2,7 @@ package dev.penstock.broker.features.destinations.postgres;
 
 import dev.penstock.broker.features.destinations.postgres.PostgresSettings.Option;
 import dev.penstock.sinks.InvalidEventException;
+import dev.penstock.storage.model.ColumnType;
 import dev.penstock.storage.model.TableName;
 import java.sql.SQLException;
 import java.util.HashMap;
@@ -14,7 +15,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Knows the tables of the destination, and creates what is missing if the settings allow it. It uses transactions of its
- * own, so it is called before the transaction of a batch. Its knowledge can be out of date, so the sink makes a new one
+ * own, so it is called before the transaction of a batch. Its knowledge can be out of date, so the sink has it forget all
  * before it believes a failure.
  */
 final class Tables {
@@ -22,7 +23,7 @@ final class Tables {
     private static final Logger LOG = LoggerFactory.getLogger(Tables.class);
 
     /** An expression can name a new table for each event. */
-    private static final int MAX_KNOWN = 10_000;
+    static final int MAX_KNOWN = 10_000;
 
     /** Says what a table must look like if it has to be created. */
     interface Model {
@@ -33,7 +34,7 @@ final class Tables {
     private final PostgresSettings settings;
     private final Feedback feedback;
     private final boolean isTrial;
-    private final TableCatalog catalog;
+    private TableCatalog catalog;
     private final TableDefinitions definitions;
     private final Map<TableName, TargetTable> known = new HashMap<>();
 
@@ -53,22 +54,59 @@ final class Tables {
 
     /** Returns nothing if the table is missing, but would be created for a row. */
     Optional<TargetTable> existing(TableName name) throws SQLException, NotWritten {
-        TargetTable table = known.get(name);
-        if (table != null) {
-            return Optional.of(table);
-        }
-        if (!PostgresSettings.isName(name.table())) {
-            throw new InvalidEventException("expected target_table to give a name of 1 to "
-                    + PostgresSettings.MAX_NAME_BYTES + " bytes without a zero byte");
-        }
-        session.begin();
-        Optional<TargetTable> found = catalog.find(name);
-        session.commit();
+        Optional<TargetTable> found = find(name);
         if (found.isEmpty() && !settings.has(Option.CREATE_TABLES)) {
             throw NotWritten.misconfigured("the destination has no table " + name.text()
                     + "; create it, or set create_tables, or leave its events out with the filter");
         }
+        return found;
+    }
+
+    Optional<TargetTable> find(TableName name) throws SQLException, NotWritten {
+        TargetTable table = known.get(name);
+        if (table != null) {
+            return Optional.of(table);
+        }
+        checkName(name);
+        session.begin();
+        Optional<TargetTable> found = catalog.find(name);
+        session.commit();
         return found.map(this::remember);
+    }
+
+    private static void checkName(TableName name) {
+        if (!PostgresSettings.isName(name.table())) {
+            throw new InvalidEventException("expected target_table to give a name of 1 to "
+                    + PostgresSettings.MAX_NAME_BYTES + " bytes without a zero byte");
+        }
+    }
+
+    /** Reads a table that exists within the caller's transaction, and does not remember it. */
+    TargetTable read(TableName name) throws SQLException, NotWritten {
+        return catalog.find(name).orElseThrow();
+    }
+
+    String typeFor(ColumnType type) throws SQLException {
+        return catalog.typeFor(type);
+    }
+
+    void refusePublished(TableName name) throws SQLException, NotWritten {
+        feedback.refusePublished(List.of(name));
+    }
+
+    /** Returns false once the table has been forgotten, even if it was read again and looks the same. */
+    @SuppressWarnings("ReferenceEquality") // A copy can get a new version without a change of its columns.
+    boolean isCurrent(TargetTable table) {
+        return known.get(table.name()) == table;
+    }
+
+    void forget(TableName name) {
+        known.remove(name);
+    }
+
+    void forgetAll() {
+        known.clear();
+        catalog = new TableCatalog(session);
     }
 
     /** Returns the table, which has at least these columns. */
@@ -106,8 +144,8 @@ final class Tables {
     }
 
     private TargetTable commit(TableName name, String done) throws SQLException, NotWritten {
-        feedback.refusePublished(List.of(name));
-        TargetTable table = catalog.find(name).orElseThrow();
+        refusePublished(name);
+        TargetTable table = read(name);
         if (isTrial) {
             session.rollback();
         } else {

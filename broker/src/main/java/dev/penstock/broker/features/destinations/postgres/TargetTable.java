@@ -9,15 +9,18 @@ import java.util.Set;
 /**
  * A table of the destination, as its catalog describes it.
  *
- * @param uniqueKeys the columns of each index that {@code ON CONFLICT} can use
+ * @param keys the indexes that {@code ON CONFLICT} can use
+ * @param uniqueKeys the columns of each of them
  * @param identityIndex the columns of the replica identity if that is an index, else none
- * @param signature changes when a column is added or dropped, or gets another type
+ * @param signature changes when a column is added, renamed or dropped, or gets another type
  * @param referenced whether a foreign key refers to the table
  */
 record TargetTable(
         TableName name,
+        long oid,
         boolean partitioned,
         Map<String, Column> columns,
+        List<Key> keys,
         Set<Set<String>> uniqueKeys,
         List<String> identityIndex,
         String signature,
@@ -25,10 +28,22 @@ record TargetTable(
 
     /**
      * @param baseType has no domain and no length, because a cast to these would cut off a value that is too long
+     * @param storedType has no domain, but the length or precision
+     * @param attributes those of a composite type, or of an array's elements
      * @param generated whether Postgres computes the value
      * @param fixed whether it is an identity column that can be inserted but not updated
      */
-    record Column(String name, String type, String baseType, ValueForm form, boolean generated, boolean fixed) {}
+    record Column(
+            String name,
+            String type,
+            String baseType,
+            SqlType storedType,
+            List<Column> attributes,
+            ValueForm form,
+            boolean generated,
+            boolean fixed) {}
+
+    record Key(String name, List<String> columns, boolean isPrimary, boolean isIdentity) {}
 
     Column column(String columnName) {
         return Objects.requireNonNull(columns.get(columnName));

@@ -114,4 +114,9 @@ public final class TransformedSource implements Source {
         ownNames.clear();
         source.disconnect();
     }
+
+    @Override
+    public Source untransformed() {
+        return source;
+    }
 }

@@ -2,6 +2,7 @@ package dev.penstock.broker.features.destinations.postgres;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.json.SizedOutput;
 import java.util.function.Consumer;
 
@@ -10,9 +11,15 @@ final class Value {
 
     private final Consumer<ValueText> writer;
     private final long length;
+    private final JsonSlice json;
 
     /** Throws {@link dev.penstock.sinks.InvalidEventException} if the writer does. */
     Value(Consumer<ValueText> writer) {
+        this(writer, JsonSlice.NULL);
+    }
+
+    Value(Consumer<ValueText> writer, JsonSlice json) {
+        this.json = json;
         this.writer = writer;
         this.length = SizedOutput.lengthOf(out -> writer.accept(new ValueText(out)));
     }
@@ -23,6 +30,11 @@ final class Value {
 
     static Value of(String text) {
         return of(text.getBytes(UTF_8));
+    }
+
+    /** Returns the JSON from which it is made, which is null unless it comes from an event's column. */
+    Value json() {
+        return new Value(json::writeJson);
     }
 
     /** Returns the number of bytes in UTF-8. */

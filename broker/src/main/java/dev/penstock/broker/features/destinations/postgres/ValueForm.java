@@ -12,7 +12,7 @@ sealed interface ValueForm {
 
     /** Returns null for SQL's NULL. */
     default @Nullable Value of(JsonSlice value) {
-        return isNull(value) ? null : new Value(out -> write(value, out));
+        return isNull(value) ? null : new Value(out -> write(value, out), value);
     }
 
     default boolean isNull(JsonSlice value) {

@@ -1,0 +1,43 @@
+package dev.penstock.broker.features.destinations.postgres;
+
+import dev.penstock.storage.model.TableColumn;
+import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.model.TableVersion;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Says where the rows of one version of a table go.
+ *
+ * @param names the destination's name for each column of the version that is written. Without a version, columns keep their names.
+ * @param outdated true if the copy has passed a migration that has changed the values or the key of these rows
+ * @param retyped ids of the columns that, or whose names, had another type at the source before
+ */
+record Route(
+        TableName source,
+        Optional<TableVersion> version,
+        TargetTable table,
+        Map<String, String> names,
+        boolean outdated,
+        Set<Long> retyped) {
+
+    /** Makes a route for events without a version. */
+    Route(TableName source, TargetTable table) {
+        this(source, Optional.empty(), table, Map.of(), false, Set.of());
+    }
+
+    /** Returns null for a column that is not written. */
+    @Nullable
+    String name(String column) {
+        return version.isEmpty() ? column : names.get(column);
+    }
+
+    /** Returns the column that is written to this one of the destination, if the events have a version. */
+    Optional<TableColumn> sourceColumn(String name) {
+        return version.flatMap(known -> known.columns().stream()
+                .filter(column -> name.equals(names.get(column.name())))
+                .findFirst());
+    }
+}

@@ -1,0 +1,231 @@
+package dev.penstock.broker.features.destinations.postgres;
+
+import dev.penstock.broker.features.destinations.postgres.PostgresSettings.Option;
+import dev.penstock.sinks.Migration;
+import dev.penstock.sinks.SinkBatch;
+import dev.penstock.sinks.SinkEvent;
+import dev.penstock.storage.model.Action;
+import dev.penstock.storage.model.StreamTables;
+import dev.penstock.storage.model.TableColumn;
+import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.model.TableVersion;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Finds the {@link Route} of each event, and makes the destination follow the event's version first. A copy that the sink has created for one
+ * table follows by the identities of its columns, in a {@link CopyMigration}. Any other table is left to {@link NamedTargets}. It uses
+ * transactions of its own, so it is called between those that write rows.
+ */
+final class Routes {
+
+    private record Key(int version, TableName target) {}
+
+    private final Session session;
+    private final PostgresSettings settings;
+    private final Source source;
+    private final Tables tables;
+    private final Position position;
+    private final NamedTargets named;
+    private final Map<Key, Route> known = new HashMap<>();
+    /** The generation in which a backfill was asked for to make up for a replay, by table. */
+    private final Map<Integer, Long> replayed = new HashMap<>();
+    /** The tables for which the present batch has asked for a backfill. */
+    private final Set<Integer> repaired = new HashSet<>();
+
+    /** For the names in events without a version, the table whose copy has been migrated since. */
+    private final Map<TableName, Optional<Integer>> migratedTables = new HashMap<>();
+
+    private boolean hasStates;
+
+    Routes(Session session, PostgresSettings settings, Source source, Tables tables, Position position) {
+        this.session = session;
+        this.settings = settings;
+        this.source = source;
+        this.tables = tables;
+        this.position = position;
+        this.named = new NamedTargets(session, settings, source, tables);
+    }
+
+    /** Is called within the transaction that prepares the position. */
+    void prepare() throws SQLException {
+        hasStates = CopyStates.prepare(session, settings);
+    }
+
+    void beginBatch() {
+        repaired.clear();
+    }
+
+    /** Returns whether the event may alter the table of one of these routes, whose changes must therefore be written first. */
+    boolean mayAlter(SinkEvent event, Supplier<Stream<Route>> unwritten) {
+        if (event.version().isEmpty() || settings.mode() != PostgresSettings.Mode.COPY) {
+            return false;
+        }
+        if (event.action() == Action.SCHEMA) {
+            return unwritten.get().findAny().isPresent();
+        }
+        if (!hasStates || (event.action() == Action.TRUNCATE && !settings.has(Option.APPLY_TRUNCATES))) {
+            return false;
+        }
+        Key key = key(event);
+        Optional<Integer> tableId = event.version().map(TableVersion::tableId);
+        return cached(key, event).isEmpty()
+                && unwritten
+                        .get()
+                        .anyMatch(route -> route.table().name().equals(key.target)
+                                || route.version().map(TableVersion::tableId).equals(tableId));
+    }
+
+    /** Follows an event with the action schema. */
+    void migrate(SinkEvent schema, SinkBatch batch) throws SQLException, NotWritten {
+        if (schema.version().isEmpty()) {
+            return;
+        }
+        VersionedEvent event = new VersionedEvent(schema, batch);
+        if (event.hidesKey()) {
+            // The sink's filter may leave out all rows of this table. If it does not, the first row stops the sink.
+            if (event.migration().filter(Migration::outdatesRows).isPresent()) {
+                batch.tables().backfill(event.version().tableId());
+            }
+            return;
+        }
+        Optional<TableName> home = settings.home(event.version().name(), schema);
+        if ((home.isEmpty() || follow(event, home.get()).isEmpty())
+                && !event.version().isDropped()) {
+            named.migrate(event, home);
+        }
+    }
+
+    /** Returns the route of a row or a truncate that has a version. */
+    Route of(SinkEvent event, SinkBatch batch) throws SQLException, NotWritten {
+        Key key = key(event);
+        Route route = cached(key, event).orElse(null);
+        if (route == null) {
+            route = find(new VersionedEvent(event, batch), key.target);
+            if (known.size() >= Tables.MAX_KNOWN) {
+                known.clear();
+            }
+            if (route.table().columns().keySet().containsAll(route.names().values())) {
+                known.put(key, route);
+            }
+        }
+        TableVersion version = event.version().orElseThrow();
+        if (route.outdated() || (isRedriven(event, batch) && isSuperseded(version, batch))) {
+            repair(version.tableId(), event, batch);
+        }
+        return route;
+    }
+
+    /** Returns whether an event without a version is older than a migration of its copy. A backfill then makes up for the event. */
+    boolean skipsUnversioned(SinkEvent event, SinkBatch batch) throws SQLException {
+        if (!hasStates) {
+            return false;
+        }
+        TableName name = new TableName(event.schema(), event.table());
+        Optional<Integer> migrated = migratedTables.get(name);
+        if (migrated == null) {
+            migrated = findMigrated(name, batch);
+            migratedTables.put(name, migrated);
+        }
+        migrated.ifPresent(tableId -> repair(tableId, event, batch));
+        return migrated.isPresent();
+    }
+
+    private Optional<Integer> findMigrated(TableName name, SinkBatch batch) throws SQLException {
+        Optional<TableVersion> first = batch.tables().versions().all().stream()
+                .map(StreamTables.Stored::version)
+                .filter(version -> !version.isPreview() && version.name().equals(name))
+                .findFirst();
+        if (first.isEmpty()) {
+            return Optional.empty();
+        }
+        session.begin();
+        return new CopyStates(session, settings, batch)
+                .find(first.get().tableId())
+                .filter(state ->
+                        state.setAside() || state.version() > first.get().number())
+                .map(CopyState::tableId);
+    }
+
+    private Key key(SinkEvent event) {
+        return new Key(event.version().orElseThrow().number(), settings.target(event));
+    }
+
+    /** A changed rule of the transform shows the same version with other columns. */
+    private Optional<Route> cached(Key key, SinkEvent event) {
+        return Optional.ofNullable(known.get(key))
+                .filter(route ->
+                        tables.isCurrent(route.table()) && route.version().equals(event.version()));
+    }
+
+    private Route find(VersionedEvent event, TableName target) throws SQLException, NotWritten {
+        TableVersion version = event.version();
+        if (event.hidesKey()) {
+            throw CopyChanges.hiddenKey(version.name());
+        }
+        boolean isHome = settings.home(version.name(), event.event()).equals(Optional.of(target));
+        CopyState state = isHome ? follow(event, target).orElse(null) : null;
+        if (state == null) {
+            return named.route(event, target);
+        }
+        TargetTable table = tables.find(state.target()).orElseThrow();
+        boolean outdated = version.number() < state.validSince();
+        Map<String, String> names = new HashMap<>();
+        for (TableColumn column : version.columns()) {
+            state.column(column.id())
+                    .filter(now -> table.columns().containsKey(now.name()))
+                    .filter(now -> !outdated
+                            || (state.key().contains(now.id())
+                                    && SqlType.of(now.type())
+                                            .holds(SqlType.of(column.type().sql()))))
+                    .ifPresent(now -> names.put(column.name(), now.name()));
+        }
+        return new Route(version.name(), Optional.of(version), table, names, outdated, Set.of());
+    }
+
+    /** The lock on the position keeps a former leader from altering anything. */
+    private Optional<CopyState> follow(VersionedEvent event, TableName home) throws SQLException, NotWritten {
+        if (!hasStates) {
+            return Optional.empty();
+        }
+
+        session.begin();
+        position.lock(event.batch());
+        Optional<CopyState> state = new CopyMigration(session, settings, source, tables, event).run(home);
+        session.commit();
+        migratedTables.clear();
+        return state;
+    }
+
+    private static boolean isRedriven(SinkEvent event, SinkBatch batch) {
+        return event.offset() < batch.lowWatermark();
+    }
+
+    private static boolean isSuperseded(TableVersion version, SinkBatch batch) {
+        StreamTables all = batch.tables().versions();
+        List<TableVersion> history = all.history(version.tableId());
+        return all.version(version.number())
+                .filter(stored -> new Migration(stored, history.get(history.size() - 1)).outdatesRows())
+                .isPresent();
+    }
+
+    /** The rows of a backfill come after all events of a replay, so one is enough for it. A dead letter can come at any time. */
+    private void repair(int tableId, SinkEvent event, SinkBatch batch) {
+        boolean isDone = isRedriven(event, batch)
+                ? repaired.contains(tableId)
+                : Objects.equals(replayed.get(tableId), batch.generation());
+        if (!isDone) {
+            batch.tables().backfill(tableId);
+            repaired.add(tableId);
+            replayed.put(tableId, batch.generation());
+        }
+    }
+}

@@ -1,0 +1,114 @@
+package dev.penstock.broker.features.destinations.postgres;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.penstock.sinks.BatchMemory;
+import dev.penstock.sinks.Migration;
+import dev.penstock.sinks.Outcome;
+import dev.penstock.sinks.SinkBatch;
+import dev.penstock.sinks.SinkEvent;
+import dev.penstock.sinks.SourceTables;
+import dev.penstock.sinks.TestEvents;
+import dev.penstock.storage.model.Action;
+import dev.penstock.storage.model.ColumnType;
+import dev.penstock.storage.model.StreamTables;
+import dev.penstock.storage.model.TableColumn;
+import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.model.TableVersion;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** A stream with versions in memory. It makes events, sends them, and keeps what the sink asks for. A single quote stands for a double one. */
+final class VersionedScript implements SourceTables {
+
+    final List<Integer> backfills = new ArrayList<>();
+    final List<String> reports = new ArrayList<>();
+    boolean refusesBackfills;
+    long generation = 1;
+
+    private final List<StreamTables.Stored> versions = new ArrayList<>();
+    private final TestEvents events = new TestEvents();
+
+    /** @param modifier in Postgres' encoding, which matters only if the sink alters a column to this type */
+    static TableColumn column(long id, String name, String type, int modifier) {
+        return new TableColumn(id, name, ColumnType.builtIn(0, type, type, modifier));
+    }
+
+    static TableColumn column(long id, String name, String type) {
+        return column(id, name, type, -1);
+    }
+
+    /** Adds a version that has the key id before the given columns. */
+    TableVersion version(int tableId, String table, TableColumn... others) {
+        List<TableColumn> columns = Stream.concat(Stream.of(column(1, "id", "integer")), Stream.of(others))
+                .toList();
+        TableVersion version =
+                new TableVersion(versions.size() + 1, tableId, new TableName("public", table), columns, List.of("id"));
+        versions.add(new StreamTables.Stored(version, 0, 0, 0));
+        return version;
+    }
+
+    SinkEvent schema(TableVersion version) {
+        return event(Action.SCHEMA, version, "", "{}");
+    }
+
+    SinkEvent insert(TableVersion version, int id, String members) {
+        return event(Action.INSERT, version, "{'id':" + id + "}", "{'id':" + id + "," + members + "}");
+    }
+
+    SinkEvent event(Action action, TableVersion version, String key, String record) {
+        SinkEvent plain = events.add(
+                action, version.name().table(), key.replace('\'', '"'), record.replace('\'', '"'), "{}", "[]");
+        return new SinkEvent(
+                plain.offset(),
+                plain.id(),
+                action,
+                plain.schema(),
+                plain.table(),
+                plain.commitMicros(),
+                plain.key(),
+                plain.json(),
+                plain.body(),
+                Optional.of(version));
+    }
+
+    SinkEvent unversioned(String table, String record) {
+        return events.add(Action.INSERT, table, "{\"id\":1}", record.replace('\'', '"'), "{}", "[]");
+    }
+
+    List<Outcome> send(PostgresSink sink, SinkEvent... batch) {
+        return sink.send(new SinkBatch(
+                        List.of(batch), generation, 1, SinkBatch.Origin.NONE, 0, BatchMemory.UNLIMITED, this))
+                .join();
+    }
+
+    void write(PostgresSink sink, SinkEvent... batch) {
+        assertThat(send(sink, batch)).isEqualTo(Collections.nCopies(batch.length, Outcome.ACCEPTED));
+    }
+
+    @Override
+    public StreamTables versions() {
+        return new StreamTables(versions.size(), versions);
+    }
+
+    @Override
+    public void backfill(int tableId) {
+        if (refusesBackfills) {
+            throw new IllegalStateException("this node does not lead");
+        }
+        backfills.add(tableId);
+    }
+
+    @Override
+    public boolean wasBackfilling(Migration migration) {
+        return false;
+    }
+
+    @Override
+    public void reportStale(String reason) {
+        reports.add(reason);
+    }
+}
