@@ -101,7 +101,7 @@ public final class GroupFilter {
         return compile(filter, GroupConfig.Mode.CHANGES, 0, false);
     }
 
-    static boolean followsMigrations(GroupConfig config) {
+    private static boolean followsMigrations(GroupConfig config) {
         return MigrationField.of(config).isPresent();
     }
 

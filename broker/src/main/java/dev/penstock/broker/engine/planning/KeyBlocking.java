@@ -51,14 +51,6 @@ final class KeyBlocking {
                 || (order.isBarrier() && !redriven && !blocked.reportsSubject(order.subject(), offset));
     }
 
-    /** Returns whether any message of the subject is unsettled, is being granted, or is blocked before this offset. */
-    boolean isBusy(long subject, long offset, KeyedPicks picks) {
-        return picks.subjects.contains(subject)
-                || subjectsOut.contains(subject)
-                || unsettled.countOfSubject(subject) > 0
-                || blocked.holds(new KeyOrder(subject, 0, subject), offset);
-    }
-
     /** Subjects are names, so the schema event of a renamed or swapped table also waits for the events under the other names. */
     boolean waitsForOtherNames(TableVersion version, long offset, KeyedPicks picks) {
         StreamTables tables = view.tables(group.streamId());

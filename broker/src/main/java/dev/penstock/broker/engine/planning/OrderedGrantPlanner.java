@@ -3,13 +3,11 @@ package dev.penstock.broker.engine.planning;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.DelayPlan;
-import dev.penstock.storage.model.EventSubject;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.KeyOrder;
 import dev.penstock.storage.model.KeyPlan;
 import dev.penstock.storage.model.StreamState;
-import dev.penstock.storage.model.TableVersion;
 import dev.penstock.storage.model.UnsettledMessage;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -35,9 +33,6 @@ public final class OrderedGrantPlanner implements GrantPlanner {
 
     /** Blocked keys checked in one plan. */
     private static final int WAITING_BUDGET = 10_000;
-
-    /** The interval at which the rename of a table looks whether it still has to wait. */
-    private static final long RENAME_MILLIS = 50;
 
     private final MachineView view;
     private final GroupState group;
@@ -296,9 +291,7 @@ public final class OrderedGrantPlanner implements GrantPlanner {
                 blocked.evaluatedTo(offset + 1);
                 continue;
             }
-            long dueMillis = awaitsFormerName(batch, i, picks)
-                    ? nowMillis + RENAME_MILLIS
-                    : filter.dueMillis(batch, i, group.config().delayMillis());
+            long dueMillis = filter.dueMillis(batch, i, group.config().delayMillis());
             if (dueMillis > nowMillis) {
                 notBeforeMillis = dueMillis;
                 return;
@@ -326,21 +319,6 @@ public final class OrderedGrantPlanner implements GrantPlanner {
                 return;
             }
         }
-    }
-
-    /** Keys and barriers know a table by its name. A copy needs order across a rename too, so the rename waits like a delayed event. */
-    private boolean awaitsFormerName(LogBatch batch, int i, KeyedPicks picks) {
-        if (batch.columns().action(i) != Action.SCHEMA || !GroupFilter.followsMigrations(group.config())) {
-            return false;
-        }
-        return batch.version(i)
-                .flatMap(now -> view.tables(group.streamId())
-                        .previous(now)
-                        .map(TableVersion::name)
-                        .filter(former -> !former.equals(now.name())))
-                .map(former -> EventOrders.hash(EventSubject.table(former.schema(), former.table(), List.of())))
-                .filter(subject -> blocking.isBusy(subject, batch.baseOffset() + i, picks))
-                .isPresent();
     }
 
     private void block(KeyOrder order, long offset, boolean isFree) {
