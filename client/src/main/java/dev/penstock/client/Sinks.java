@@ -112,7 +112,7 @@ public final class Sinks {
         return Webhooks.recover(requests, path(sink, "/recover"), since);
     }
 
-    /** Ends the alert about a gap that has reached the sink. The client does not repeat this request. */
+    /** Ends the alerts about a gap and about a stale copy. The client does not repeat this request. */
     public SinkInfo acceptGap(String sink) {
         return post(sink, "/accept-gap", false);
     }

@@ -100,7 +100,9 @@ public final class SinksCommand extends ParentCommand {
         }
     }
 
-    @Command(name = "accept-gap", description = "Ends the alert about a gap in the source that has reached a sink.")
+    @Command(
+            name = "accept-gap",
+            description = "Ends the alerts about a gap that has reached a sink, and about a stale copy.")
     static final class AcceptGap extends SharedCommands.OfOne implements Runnable {
 
         @Override

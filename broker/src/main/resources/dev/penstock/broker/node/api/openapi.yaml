@@ -1052,6 +1052,16 @@ paths:
                 proxy: { $ref: '#/components/schemas/WebhookProxy' }
                 client_certificate: { $ref: '#/components/schemas/WebhookClientCertificate' }
                 # settings: routes of a webhook
+                url: { type: string, description: "URL of the endpoint, with http or https." }
+                method: { enum: [POST, PUT], description: "Method of the requests." }
+                format: { enum: [native, cloudevents], description: "cloudevents: each message is wrapped in a CloudEvent." }
+                timeout: { $ref: '#/components/schemas/DurationInput', description: "Time limit of a request, up to 1h." }
+                batch_size: { type: integer, minimum: 1, maximum: 100, description: "Maximum number of events in a request, 1 to 100. Above 1 the body is an array." }
+                concurrency: { type: integer, minimum: 1, maximum: 256, description: "Maximum number of concurrent requests, 1 to 256." }
+                secret: { type: string, description: "Signing secret: whsec_ and 24 to 64 bytes in base64. A new webhook without one gets a random secret." }
+                headers: { type: object, maxProperties: 20, additionalProperties: { type: [string, 'null'] }, description: "Further header fields of each request. A change keeps those that it does not name, and null removes one." }
+                proxy: { type: string, description: "URL of an HTTP proxy, or none. Without this, webhooks.proxy of the nodes applies." }
+                client_certificate: { type: string, description: "Certificate, intermediates and key in one PEM text, for an endpoint that requires mutual TLS." }
                 path: { anyOf: [{ type: string }, { type: 'null' }], description: "Expression for a path that is appended to the URL, such as '/orders/' + record.id. Null restores the default." }
                 event_headers: { anyOf: [{ type: object, maxProperties: 20, additionalProperties: { type: string } }, { type: 'null' }], description: "Header fields with an expression for each value, such as {\"idempotency-key\":\"id\"}. Null restores the default." }
                 envelope: { anyOf: [{ enum: [auto, data] }, { type: 'null' }], description: "data: every body is an object with the array of messages in 'data', as in Sequin's batches. Null restores the default." }
@@ -1198,6 +1208,16 @@ paths:
                 proxy: { $ref: '#/components/schemas/WebhookProxy' }
                 client_certificate: { $ref: '#/components/schemas/WebhookClientCertificate' }
                 # settings: routes of a webhook
+                url: { type: string, description: "URL of the endpoint, with http or https." }
+                method: { enum: [POST, PUT], description: "Method of the requests." }
+                format: { enum: [native, cloudevents], description: "cloudevents: each message is wrapped in a CloudEvent." }
+                timeout: { $ref: '#/components/schemas/DurationInput', description: "Time limit of a request, up to 1h." }
+                batch_size: { type: integer, minimum: 1, maximum: 100, description: "Maximum number of events in a request, 1 to 100. Above 1 the body is an array." }
+                concurrency: { type: integer, minimum: 1, maximum: 256, description: "Maximum number of concurrent requests, 1 to 256." }
+                secret: { type: string, description: "Signing secret: whsec_ and 24 to 64 bytes in base64. A new webhook without one gets a random secret." }
+                headers: { type: object, maxProperties: 20, additionalProperties: { type: [string, 'null'] }, description: "Further header fields of each request. A change keeps those that it does not name, and null removes one." }
+                proxy: { type: string, description: "URL of an HTTP proxy, or none. Without this, webhooks.proxy of the nodes applies." }
+                client_certificate: { type: string, description: "Certificate, intermediates and key in one PEM text, for an endpoint that requires mutual TLS." }
                 path: { anyOf: [{ type: string }, { type: 'null' }], description: "Expression for a path that is appended to the URL, such as '/orders/' + record.id. Null restores the default." }
                 event_headers: { anyOf: [{ type: object, maxProperties: 20, additionalProperties: { type: string } }, { type: 'null' }], description: "Header fields with an expression for each value, such as {\"idempotency-key\":\"id\"}. Null restores the default." }
                 envelope: { anyOf: [{ enum: [auto, data] }, { type: 'null' }], description: "data: every body is an object with the array of messages in 'data', as in Sequin's batches. Null restores the default." }
@@ -5519,6 +5539,16 @@ components:
         concurrency: { type: integer, minimum: 1 }
         headers: { type: array, items: { type: string }, description: Names of the additional header fields. }
         # settings: webhook
+        url: { type: string, description: "URL of the endpoint, with http or https." }
+        method: { enum: [POST, PUT], description: "Method of the requests." }
+        format: { enum: [native, cloudevents], description: "cloudevents: each message is wrapped in a CloudEvent." }
+        timeout: { $ref: '#/components/schemas/Duration', description: "Time limit of a request, up to 1h." }
+        batch_size: { type: integer, minimum: 1, maximum: 100, description: "Maximum number of events in a request, 1 to 100. Above 1 the body is an array." }
+        concurrency: { type: integer, minimum: 1, maximum: 256, description: "Maximum number of concurrent requests, 1 to 256." }
+        secret: { type: boolean, description: "Signing secret: whsec_ and 24 to 64 bytes in base64. A new webhook without one gets a random secret. True if it is set. The value is never shown." }
+        headers: { type: boolean, description: "Further header fields of each request. A change keeps those that it does not name, and null removes one. True if it is set. The value is never shown." }
+        proxy: { type: boolean, description: "URL of an HTTP proxy, or none. Without this, webhooks.proxy of the nodes applies. True if it is set. The value is never shown." }
+        client_certificate: { type: boolean, description: "Certificate, intermediates and key in one PEM text, for an endpoint that requires mutual TLS. True if it is set. The value is never shown." }
         path: { type: string, description: "Expression for a path that is appended to the URL, such as '/orders/' + record.id." }
         event_headers: { type: object, maxProperties: 20, additionalProperties: { type: string }, description: "Header fields with an expression for each value, such as {\"idempotency-key\":\"id\"}." }
         envelope: { enum: [auto, data], description: "data: every body is an object with the array of messages in 'data', as in Sequin's batches." }
@@ -5578,6 +5608,7 @@ components:
         - { $ref: '#/components/schemas/NewOpensearchSink' }
         - { $ref: '#/components/schemas/NewMeilisearchSink' }
         - { $ref: '#/components/schemas/NewTypesenseSink' }
+        - { $ref: '#/components/schemas/NewWebhookSink' }
     NewKafkaSink:
       description: "Writes each change as a record to Kafka."
       allOf:
@@ -5621,9 +5652,10 @@ components:
             write_mode: { enum: [copy, audit], default: "copy", description: "Whether the sink keeps a copy of each table, or appends each event to an audit table." }
             target_schema: { type: string, description: "The schema of all tables that the sink writes. Without it, a copy has the schema of its source, and all other tables are in `public`." }
             target_table: { type: string, description: "An expression for the name of an event's table, such as `'shop_' + metadata.table`. Without it, a copy has the name of its source, and the audit table is `penstock_audit`." }
-            create_tables: { type: boolean, default: false, description: "Whether the sink creates missing schemas, tables and columns. Otherwise it stops." }
+            create_tables: { type: boolean, default: false, description: "Whether the sink creates missing schemas, tables and columns, and makes the tables that it has created follow migrations. Otherwise it stops if one is missing." }
             truncate: { type: boolean, default: false, description: "Whether a truncate at the source empties the copy. Otherwise the copy keeps its rows." }
             skip_triggers: { type: boolean, default: false, description: "Whether the sink writes without triggers and without checks of foreign keys, as a subscription does." }
+            apply_drops: { type: boolean, default: false, description: "Whether a sink with `create_tables` drops the columns and tables that the source has dropped. Otherwise it keeps them." }
     NewElasticsearchSink:
       description: "Keeps indexes of Elasticsearch equal to tables."
       allOf:
@@ -5684,6 +5716,28 @@ components:
             index: { type: string, description: "The name of the index, or an expression for it. Without it each table has its own index." }
             id: { type: string, description: "An expression for the id of the document. Without it the row's key is the id." }
             truncate: { type: boolean, default: false, description: "Whether a truncate deletes all documents of its table's index, also those of other tables." }
+    NewWebhookSink:
+      description: "Sends events as signed requests to an HTTP endpoint."
+      allOf:
+        - { $ref: '#/components/schemas/NewSinkMembers' }
+        - type: object
+          additionalProperties: true
+          required: [type, url]
+          properties:
+            type: { enum: [webhook] }
+            url: { type: string, description: "URL of the endpoint, with http or https." }
+            method: { enum: [POST, PUT], default: "POST", description: "Method of the requests." }
+            format: { enum: [native, cloudevents], default: "native", description: "cloudevents: each message is wrapped in a CloudEvent." }
+            timeout: { $ref: '#/components/schemas/DurationInput', default: "15s", description: "Time limit of a request, up to 1h." }
+            batch_size: { type: integer, minimum: 1, maximum: 100, default: 1, description: "Maximum number of events in a request, 1 to 100. Above 1 the body is an array." }
+            concurrency: { type: integer, minimum: 1, maximum: 256, default: 16, description: "Maximum number of concurrent requests, 1 to 256." }
+            secret: { type: string, description: "Signing secret: whsec_ and 24 to 64 bytes in base64. A new webhook without one gets a random secret." }
+            headers: { type: object, maxProperties: 20, additionalProperties: { type: [string, 'null'] }, default: {}, description: "Further header fields of each request. A change keeps those that it does not name, and null removes one." }
+            proxy: { type: string, description: "URL of an HTTP proxy, or none. Without this, webhooks.proxy of the nodes applies." }
+            client_certificate: { type: string, description: "Certificate, intermediates and key in one PEM text, for an endpoint that requires mutual TLS." }
+            path: { type: string, default: "", description: "Expression for a path that is appended to the URL, such as '/orders/' + record.id. Default of a new one: '', the URL as it is." }
+            event_headers: { type: object, maxProperties: 20, additionalProperties: { type: string }, default: {}, description: "Header fields with an expression for each value, such as {\"idempotency-key\":\"id\"}." }
+            envelope: { enum: [auto, data], default: "auto", description: "data: every body is an object with the array of messages in 'data', as in Sequin's batches. Default of a new one: auto, only batches of the format sequin have it." }
     # end of settings
     SinkChange:
       type: object

@@ -101,7 +101,7 @@ public final class SinkRoutes {
                                         "POST",
                                         "/accept-gap",
                                         "accept%sGap",
-                                        "End the alert `sink_gap` until the next gap."),
+                                        "End the alerts `sink_gap` and `sink_stale` until they have a new cause."),
                                 service::acceptGap)
                         .onLeader(Repeat.NEVER),
                 at.route(

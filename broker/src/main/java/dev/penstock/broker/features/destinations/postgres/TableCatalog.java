@@ -1,6 +1,5 @@
 package dev.penstock.broker.features.destinations.postgres;
 
-import dev.penstock.broker.features.destinations.postgres.TargetTable.Key;
 import dev.penstock.storage.model.ColumnType;
 import dev.penstock.storage.model.TableName;
 import java.sql.SQLException;
@@ -102,9 +101,9 @@ final class TableCatalog {
                     name.text() + " is not a table at the destination; set target_table to the name of a table");
         }
         String signature = signatures(Stream.of(name)).get(0);
-        List<Key> keys = session.query(
+        List<TargetTable.Key> keys = session.query(
                 KEYS,
-                row -> new Key(
+                row -> new TargetTable.Key(
                         row.getString(4),
                         List.of((String[]) row.getArray(1).getArray()),
                         row.getBoolean(3),
@@ -118,7 +117,7 @@ final class TableCatalog {
                 keys,
                 keys.stream().map(key -> Set.copyOf(key.columns())).collect(Collectors.toSet()),
                 keys.stream()
-                        .filter(Key::isIdentity)
+                        .filter(TargetTable.Key::isIdentity)
                         .flatMap(key -> key.columns().stream())
                         .toList(),
                 signature,
