@@ -35,13 +35,22 @@ public final class TransformCodec implements Codec<Transform> {
             @As(ShownContext.class)
             Optional<JsonNode> context,
 
-            @Safe Optional<Format> format,
+            @Safe @As(FormatWord.class) Optional<String> format,
 
             @Doc("An expression that builds the whole message. It excludes `format`.")
             Optional<String> body,
 
             @Safe @Doc("Names that are not published give a warning instead of an error.")
             Optional<Boolean> allowUnknown) {}
+
+    static final class FormatWord implements Codec<String> {
+        @Override
+        public ObjectNode schema(Schemas schemas) {
+            ObjectNode schema = Schemas.type("string");
+            Format.words().forEach(schema.putArray("enum")::add);
+            return schema;
+        }
+    }
 
     static final class ShownContext implements Codec<JsonNode> {
         @Override
