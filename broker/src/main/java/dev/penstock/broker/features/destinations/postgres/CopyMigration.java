@@ -191,14 +191,7 @@ final class CopyMigration {
         for (Ddl statement : plan.statements()) {
             definitions.run(statement);
         }
-        boolean hasStaleKey = plan.keyUnknown()
-                || (!plan.newKey().isEmpty()
-                        && !state.key().equals(plan.state().key())
-                        && state.validSince() != TableVersion.NONE
-                        && migration.filter(cluster::wasBackfilling).isPresent());
-        if (hasStaleKey
-                || (plan.newKey().isEmpty() && migration.isPresent() && keys.needsRefill(name))
-                || !definitions.addIfRowsFit(plan.newKey())) {
+        if (hasWrongKeys(state, plan, migration) || !definitions.addIfRowsFit(plan.newKey())) {
             empty(name);
             for (Ddl statement : plan.newKey()) {
                 definitions.run(statement);
@@ -209,6 +202,19 @@ final class CopyMigration {
         }
         backfill |= plan.backfill();
         return plan.state();
+    }
+
+    /** Returns whether rows of the copy may have other keys than at the source. */
+    private boolean hasWrongKeys(CopyState state, MigrationPlanner.Planned plan, Optional<Migration> migration)
+            throws SQLException, NotWritten {
+        if (plan.keyUnknown() || migration.isEmpty() || plan.state().key().isEmpty()) {
+            return plan.keyUnknown();
+        }
+        if (state.key().equals(plan.state().key())) {
+            return keys.needsRefill(state.target());
+        }
+        // The columns of the new key may still wait for the backfill of an earlier migration.
+        return state.validSince() != TableVersion.NONE && cluster.wasBackfilling(migration.get());
     }
 
     private MigrationPlanner.Facts facts(CopyState state, Optional<Migration> migration)
@@ -233,11 +239,9 @@ final class CopyMigration {
                 state, table, version, types, unconvertible, migration, settings.has(Option.APPLY_DROPS));
     }
 
-    /** Removes rows that a backfill could not find by their keys. The table stays, with its views and privileges. */
+    /** Sets aside the rows that a backfill could not find by their keys. The table stays, with its views and privileges. */
     private void empty(TableName name) throws SQLException, NotWritten {
-        if (!settings.has(Option.APPLY_DROPS)) {
-            definitions.run(Ddl.of("CREATE TABLE " + definitions.asideName(name).sql() + " AS TABLE " + name.sql()));
-        }
+        definitions.run(Ddl.of("CREATE TABLE " + definitions.asideName(name).sql() + " AS TABLE " + name.sql()));
         definitions.run(Ddl.of("TRUNCATE " + name.sql()));
         backfill = true;
     }

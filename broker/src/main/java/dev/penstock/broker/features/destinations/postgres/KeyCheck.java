@@ -92,16 +92,15 @@ record KeyCheck(Session session, Source source, VersionedEvent event) {
         List<List<String>> highest = keys(copy, " desc");
         boolean isWhole = !Collections.disjoint(sample, highest);
         sample.addAll(highest);
-        OptionalLong found = sample.isEmpty()
-                ? OptionalLong.of(0)
-                : new PresentRows(source, event.batch().tables()).count(event.version(), List.copyOf(sample));
-        if (found.isEmpty()) {
+        OptionalLong missing =
+                new PresentRows(source, event.batch().tables()).missing(event.version(), List.copyOf(sample));
+        if (missing.isEmpty()) {
             return Keys.IN_DOUBT;
         }
-        if (found.getAsLong() >= sample.size()) {
+        if (missing.getAsLong() == 0) {
             return Keys.SAME;
         }
-        return isWhole || found.getAsLong() == 0 ? Keys.CHANGED : Keys.IN_DOUBT;
+        return isWhole || missing.getAsLong() == sample.size() ? Keys.CHANGED : Keys.IN_DOUBT;
     }
 
     private List<List<String>> keys(TableName copy, String direction) throws SQLException {

@@ -94,18 +94,28 @@ record PresentRows(Source source, SourceTables cluster) {
         return key;
     }
 
-    /** Returns how many of these keys of a version the table has, or nothing if that cannot be found out. */
-    OptionalLong count(TableVersion version, List<List<String>> keys) throws NotWritten {
-        Optional<Present> present = find(version);
-        Map<String, String> types = new LinkedHashMap<>();
-        for (String name : version.key()) {
-            TableColumn column = version.column(name).orElseThrow();
-            present.flatMap(table -> table.name(column.id()))
-                    .ifPresent(own -> types.put(own, column.type().sql()));
+    /**
+     * Returns how many of these keys of a version the table lacks, or nothing if that cannot be found out. None is missed if the table or a
+     * column of the key is gone, because a later event deals with that.
+     */
+    OptionalLong missing(TableVersion version, List<List<String>> keys) throws NotWritten {
+        Present present = keys.isEmpty() ? null : find(version).orElse(null);
+        if (present == null) {
+            return OptionalLong.of(0);
         }
-        return present.isEmpty() || types.size() < version.key().size()
-                ? OptionalLong.empty()
-                : source.untransformed().count(present.get().names.table(), types, keys);
+        Map<String, String> types = new LinkedHashMap<>();
+        for (long id : CopyState.ids(version, version.key())) {
+            Optional<TableColumn> column = present.latest.column(id);
+            if (column.isEmpty()) {
+                return OptionalLong.of(0);
+            }
+            types.put(
+                    present.name(id).orElse(column.get().name()),
+                    column.get().type().sql());
+        }
+        return source.untransformed().count(present.names.table(), types, keys).stream()
+                .map(found -> keys.size() - found)
+                .findFirst();
     }
 
     private Optional<Present> find(TableVersion version) throws NotWritten {

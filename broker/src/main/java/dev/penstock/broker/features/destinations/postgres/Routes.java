@@ -150,9 +150,22 @@ final class Routes {
         session.begin();
         return new CopyStates(session, settings, batch)
                 .find(first.get().tableId())
-                .filter(state ->
-                        state.setAside() || state.version() > first.get().number())
+                .filter(state -> state.setAside()
+                        || differs(first.get(), state, batch.tables().versions()))
                 .map(CopyState::tableId);
+    }
+
+    /** A version that only adds a column or a constraint does not keep older events from being written by name. */
+    private static boolean differs(TableVersion first, CopyState state, StreamTables all) {
+        if (state.validSince() > first.number() || !state.source().equals(first.name())) {
+            return true;
+        }
+        return all.history(first.tableId()).stream()
+                .filter(later -> later.number() <= state.version())
+                .anyMatch(later -> first.columns().stream()
+                        .anyMatch(was -> later.column(was.id())
+                                .filter(now -> now.name().equals(was.name()))
+                                .isEmpty()));
     }
 
     private Key key(SinkEvent event) {

@@ -140,6 +140,17 @@ class CopyMigrationIT {
     }
 
     @Test
+    void shouldWriteAnEventWithoutAVersionIfNoMigrationConcernsIt() throws SQLException {
+        script.version(1, "t", column(2, "a", "text"));
+        SinkEvent overtaken = script.unversioned("t", "{'id':1,'a':'x'}");
+
+        script.write(open(1), script.insert(script.version(1, "t", column(2, "a", "text")), 2, "'a':'y'"), overtaken);
+
+        assertThat(rows("t")).containsExactly("{id:1,a:x}", "{id:2,a:y}");
+        assertThat(script.backfills).isEmpty();
+    }
+
+    @Test
     void shouldOnlyAddAndWidenInACopyOfSeveralTables() throws SQLException {
         PostgresSink sink = db.sink(new PostgresSettings(
                 "test",

@@ -122,7 +122,11 @@ class MigratedCopiesIT {
 
     @Test
     void shouldDropWhatTheSourceHasDroppedOnRequest() throws Exception {
-        start("tidy", ",'apply_drops':true");
+        // A sink that exists already begins to get the changes of tables, as it does after an upgrade.
+        start("tidy", ",'apply_drops':true,'write_mode':'audit'");
+        assertThat(cluster.send(cluster.leader(), "PATCH", "/v1/sinks/tidy", "{\"write_mode\":\"copy\"}")
+                        .statusCode())
+                .isEqualTo(200);
         create("tidy", "kept", "primary key");
         create("tidy", "gone", "primary key");
         awaitEqual("tidy");
