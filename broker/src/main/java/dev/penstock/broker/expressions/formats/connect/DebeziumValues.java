@@ -53,6 +53,10 @@ final class DebeziumValues {
 
     /** A source may write a bigint as a string, which Connect's converter would read as zero. */
     static JsonSlice integer(JsonSlice value, long max) {
+        // Four digits fit every type, and an array can have millions of them.
+        if (value.length() <= 4 && value.isDigits()) {
+            return value;
+        }
         long number = Long.parseLong(scalar(value));
         require(number <= max && number >= -max - 1);
         return value.isNumber() ? value : JsonSlice.of(Long.toString(number));
@@ -135,11 +139,14 @@ final class DebeziumValues {
     static JsonSlice jsonText(JsonSlice value) {
         return string(out -> value.writeJson((bytes, from, to) -> {
             for (int at = from; at < to; at++) {
-                int escape = "\"\\\n\r\t".indexOf(bytes[at] & 0xff);
-                if (escape >= 0) {
+                byte b = bytes[at];
+                if (b == '"' || b == '\\') {
                     out.write('\\');
+                } else if (b >= 0 && b < ' ') {
+                    out.write('\\');
+                    b = (byte) "nrt".charAt("\n\r\t".indexOf(b));
                 }
-                out.write(escape < 0 ? bytes[at] : "\"\\nrt".charAt(escape));
+                out.write(b);
             }
         }));
     }

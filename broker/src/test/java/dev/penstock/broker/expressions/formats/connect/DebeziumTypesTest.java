@@ -2,8 +2,10 @@ package dev.penstock.broker.expressions.formats.connect;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.penstock.storage.json.JsonOutput;
 import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.model.ColumnType;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -60,5 +62,13 @@ class DebeziumTypesTest {
     """)
     void shouldNeitherRoundNorInventAValue(String name, int modifier, String value) {
         assertThat(type(name, modifier).convert(JsonSlice.of(value))).isEmpty();
+    }
+
+    @Test
+    void shouldKeepTheWhiteSpaceOfAJsonColumn() {
+        String json = "[\r\n\t\"é\\\\\"]";
+
+        assertThat(type("json", -1).convert(JsonSlice.of(json)).map(JsonSlice::written))
+                .contains(JsonOutput.quoted(json).written());
     }
 }
