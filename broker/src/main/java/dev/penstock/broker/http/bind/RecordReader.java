@@ -60,7 +60,10 @@ public final class RecordReader {
             if (text.isPresent()) {
                 object.set(member.name(), fromText(member, member.form(), text.get()));
             } else if (member.isRequired()) {
-                throw HttpFailure.invalid("the query parameter '" + member.name() + "' is missing");
+                String hint = member.annotation(Doc.class)
+                        .map(doc -> ". " + doc.value())
+                        .orElse("");
+                throw HttpFailure.invalid("the query parameter '" + member.name() + "' is missing" + hint);
             }
         }
         return create(type, object, "");

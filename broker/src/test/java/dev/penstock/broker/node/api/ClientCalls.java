@@ -13,6 +13,7 @@ import java.lang.reflect.Executable;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
@@ -45,7 +46,7 @@ final class ClientCalls {
 
     static List<Sent> all() throws Exception {
         ClientCalls calls = new ClientCalls();
-        HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> {
             JsonNode body = Json.object(exchange.getRequestBody().readAllBytes());
             calls.sent.add(new Sent(calls.caller, exchange.getRequestMethod(), exchange.getRequestURI(), body));

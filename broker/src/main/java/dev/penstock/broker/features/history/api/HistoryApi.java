@@ -47,7 +47,8 @@ public record HistoryApi(EventSearch search, ReaderPool readers) {
     record RowQuery(
             @As(GroupNames.OfStream.class) String stream,
 
-            @Doc("Without a schema it is the table in `public`, or else the only one with that name.")
+            @Doc(
+                    "The table, as in `?table=orders&key=42`. Without a schema it is the one in `public`, or else the only one.")
             @Range(max = MAX_TABLE_CHARACTERS)
             String table,
 
