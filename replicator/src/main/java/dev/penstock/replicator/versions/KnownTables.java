@@ -139,7 +139,10 @@ final class KnownTables {
                 .isPresent();
     }
 
-    /** Returns the oids of the tables that this one has replaced, and of the oldest other table in the family of each ancestor. */
+    /**
+     * Returns the oids of the tables that this one has replaced, of those that a new table is named after, and of the oldest other table
+     * in the family of each ancestor.
+     */
     Set<Integer> relativesOf(TableVersion table) {
         Predicate<TableVersion> isOther = other -> other.tableId() != table.tableId()
                 && !other.isDropped()
@@ -152,7 +155,15 @@ final class KnownTables {
                         .filter(isOther)
                         .filter(other -> isOfFamily(other, ancestor.oid()))
                         .limit(1));
-        return Stream.concat(replaced, family)
+        Stream<TableVersion> original = table.tableId() != table.number()
+                ? Stream.empty()
+                : current.values().stream()
+                        .filter(isOther)
+                        .filter(other -> other.name()
+                                        .schema()
+                                        .equals(table.name().schema())
+                                && table.name().table().contains(other.name().table()));
+        return Stream.concat(Stream.concat(replaced, original), family)
                 .map(other -> other.origin().oid())
                 .collect(Collectors.toSet());
     }
