@@ -4,6 +4,7 @@ import dev.penstock.broker.base.text.DidYouMean;
 import dev.penstock.broker.expressions.Computed.Operand;
 import dev.penstock.broker.expressions.Parser.Part;
 import dev.penstock.storage.json.JsonSlice;
+import dev.penstock.storage.model.TableName;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -131,6 +132,11 @@ public final class ValueExpression {
                 member.column().ifPresent(column -> copied.put(path, column));
             }
         }
+    }
+
+    /** Returns those of the {@link #columns()} that it reads from the changes of this table. */
+    public List<String> columnsOf(TableName table) {
+        return EventShape.columnsRead(table, columns(), this::members);
     }
 
     /** Returns the members that the value depends on for events of this shape. */

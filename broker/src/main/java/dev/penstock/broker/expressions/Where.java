@@ -1,6 +1,7 @@
 package dev.penstock.broker.expressions;
 
 import dev.penstock.broker.expressions.FilterResult.Verdict;
+import dev.penstock.storage.model.TableName;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -158,5 +159,10 @@ public final class Where {
             }
         }
         throw new IllegalStateException("expected an event that does not match");
+    }
+
+    /** Returns those of the {@link #columns()} that it reads from the changes of this table. */
+    public List<String> columnsOf(TableName table) {
+        return EventShape.columnsRead(table, columns(), this::members);
     }
 }

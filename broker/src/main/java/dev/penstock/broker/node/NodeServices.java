@@ -176,7 +176,11 @@ final class NodeServices {
 
     private OwnStatus openStatus(NodeConfig config, DiskGuard disk, NodeNetwork network) {
         StateSurveyor.LeaderKnowledge leader = new StateSurveyor.LeaderKnowledge(
-                backfills::missing, groups::filterFailures, sinks.stored()::seen, backfills::wait);
+                backfills::missing,
+                backfills.filterCheck().migrations()::withheld,
+                groups::filterFailures,
+                sinks.stored()::seen,
+                backfills::wait);
 
         StateSurveyor surveyor = new StateSurveyor(ports, leader, Clock.systemUTC(), OwnStatus::nowMillis);
         return new OwnStatus(

@@ -64,6 +64,7 @@ public record StateSurvey(
             long lostWallMillis,
             long deadLetters,
             List<String> missing,
+            List<WithheldColumn> withheld,
             long filterFailures,
             boolean waits,
 
@@ -71,12 +72,14 @@ public record StateSurvey(
 
         public Group {
             missing = List.copyOf(missing);
+            withheld = List.copyOf(withheld);
         }
 
         public boolean hasSomethingToReport() {
             return lost > 0
                     || deadLetters > 0
                     || !missing.isEmpty()
+                    || !withheld.isEmpty()
                     || filterFailures > 0
                     || waits
                     || sink.filter(Sink::hasSomethingToReport).isPresent();

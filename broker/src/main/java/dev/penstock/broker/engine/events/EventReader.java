@@ -29,6 +29,7 @@ public final class EventReader {
 
     private final AppliedState state;
     private final BatchCache batches;
+    private final StreamRulesCache streamRules = new StreamRulesCache();
 
     public EventReader(AppliedState state, BatchCache batches) {
         this.state = state;
@@ -62,7 +63,8 @@ public final class EventReader {
                         of.shown(of.earliest()),
                         of.shown(of.end()));
             }
-            return page(view, of, stored, selector, new Filling(selector, stream, limit, maxBytes));
+            ReaderRules rules = new ReaderRules(selector.transforms(), view, of, streamRules);
+            return page(view, of, stored, selector, new Filling(selector, rules, limit, maxBytes));
         }
     }
 
@@ -89,7 +91,7 @@ public final class EventReader {
         long work = 0;
         while (next < of.end() && !page.isFull() && work < MAX_WORK) {
             LogBatch batch = batchAt(view, of, next);
-            EventSelector.InBatch wanted = selector.new InBatch(batch);
+            EventSelector.InBatch wanted = selector.new InBatch(batch, page.rules);
             work += BATCH_WORK;
             if (!wanted.mayHaveSome()) {
                 next = batch.endOffset();
@@ -110,6 +112,7 @@ public final class EventReader {
 
     /** The events of one page so far. */
     private static final class Filling {
+        private final ReaderRules rules;
         private final EventRenderer renderer;
         private final boolean isTransformed;
         private final int limit;
@@ -117,8 +120,9 @@ public final class EventReader {
         private final List<RenderedEvent> events;
         private long bytes;
 
-        Filling(EventSelector selector, String stream, int limit, long maxBytes) {
-            this.renderer = selector.renderer(stream);
+        Filling(EventSelector selector, ReaderRules rules, int limit, long maxBytes) {
+            this.rules = rules;
+            this.renderer = rules.renderer();
             this.isTransformed = !selector.transforms().equals(ReaderTransforms.NONE);
             this.limit = limit;
             this.maxBytes = maxBytes;

@@ -6,6 +6,7 @@ import dev.penstock.broker.expressions.formats.MessageContext;
 import dev.penstock.broker.expressions.transforms.ColumnRewriter;
 import dev.penstock.broker.expressions.transforms.ContextRule;
 import dev.penstock.broker.expressions.transforms.EventBody;
+import dev.penstock.broker.expressions.transforms.StreamRules;
 import dev.penstock.broker.expressions.transforms.TableRules;
 import dev.penstock.broker.expressions.transforms.Transform;
 import dev.penstock.broker.expressions.transforms.TransformFailed;
@@ -23,6 +24,7 @@ import dev.penstock.storage.model.TableVersion;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
@@ -31,7 +33,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,14 +85,14 @@ public final class EventRenderer {
 
     private final String stream;
     private final String group;
-    private final List<Transform> transforms;
+    private final List<BoundTransform> transforms;
     private final ColumnRewriter rewriter;
     private final ContextRule contextRule;
 
     /** The transform that makes the messages. */
     private final Transform shaping;
 
-    private final Function<DeadLetter, List<Transform>> ofEarlierGroups;
+    private final Function<DeadLetter, List<BoundTransform>> ofEarlierGroups;
     private final ByteWriter out = new ByteWriter(1_024);
     private @Nullable SubjectText lastSubject;
     private @Nullable CommitText lastCommit;
@@ -102,16 +103,20 @@ public final class EventRenderer {
     }
 
     /** @param transforms their rules for columns apply in this order, and the last format or body among them counts */
-    public EventRenderer(String stream, List<Transform> transforms) {
+    EventRenderer(String stream, List<BoundTransform> transforms) {
         this(stream, "", transforms, deadLetter -> List.of());
     }
 
     private EventRenderer(
-            String stream, String group, List<Transform> all, Function<DeadLetter, List<Transform>> ofEarlierGroups) {
+            String stream,
+            String group,
+            List<BoundTransform> bound,
+            Function<DeadLetter, List<BoundTransform>> ofEarlierGroups) {
+        List<Transform> all = written(bound);
         this.stream = stream;
         this.group = group;
-        this.transforms = all;
-        this.rewriter = new ColumnRewriter(all);
+        this.transforms = bound;
+        this.rewriter = rewriterOf(List.of(), bound);
         this.contextRule = ContextRule.UNSTATED.and(all);
         this.ofEarlierGroups = ofEarlierGroups;
         Transform last = Transform.NONE;
@@ -128,14 +133,11 @@ public final class EventRenderer {
 
     /** The renderer reads from the view, which must stay open. */
     public static EventRenderer forGroup(MachineView view, GroupState group, StoredTransforms stored) {
-        Transform own = stored.of(group);
         return new EventRenderer(
                 view.stream(group.streamId()).orElseThrow().name(),
                 group.name(),
-                own.isNone() ? List.of() : List.of(own),
-                deadLetter -> view.earlierTransforms(deadLetter, group).stream()
-                        .map(earlier -> stored.of(earlier).onlyHiding())
-                        .toList());
+                stored.bound(view, group),
+                deadLetter -> stored.ofEarlierGroups(view, group, deadLetter));
     }
 
     /** Throws {@link TransformFailed}. */
@@ -146,13 +148,13 @@ public final class EventRenderer {
     /** Throws {@link TransformFailed}. */
     public RenderedEvent render(GroupEvent event) {
         EventSubject subject = subject(event);
-        ColumnRewriter columns = event.deadLetter().isEmpty()
-                ? rewriter
-                : rewriterOf(event.deadLetter().get());
-        EventBody body = columns.rewrite(subject, storedBody(event.batch(), event.index()));
-        ContextRule ofContext = event.deadLetter().isEmpty()
-                ? contextRule
-                : contextRule.and(ofEarlierGroups.apply(event.deadLetter().get()));
+        List<BoundTransform> earlier = event.deadLetter().map(ofEarlierGroups).orElse(List.of());
+        ColumnRewriter columns = earlier.isEmpty() ? rewriter : rewriterOf(earlier, transforms);
+        EventBody stored = storedBody(event.batch(), event.index());
+        EventBody body = action(event) == Action.SCHEMA
+                ? columns.rewriteSchemaChange(subject, stored)
+                : columns.rewrite(subject, stored);
+        ContextRule ofContext = earlier.isEmpty() ? contextRule : contextRule.and(written(earlier));
         byte[] key = write(event, ofContext.rewrite(subject, body), Objects.requireNonNull(ACTIONS.get(action(event))));
         writeContext(ofContext.shown(storedContext(event.batch(), event.index())));
         byte[] json = out.raw(END).take();
@@ -190,12 +192,17 @@ public final class EventRenderer {
     }
 
     /** The columns that the earlier groups of a dead letter hide stay hidden. */
-    private ColumnRewriter rewriterOf(DeadLetter deadLetter) {
-        List<Transform> earlier = ofEarlierGroups.apply(deadLetter);
-        return earlier.isEmpty()
-                ? rewriter
-                : new ColumnRewriter(
-                        Stream.concat(earlier.stream(), transforms.stream()).toList());
+    private static ColumnRewriter rewriterOf(List<BoundTransform> earlier, List<BoundTransform> own) {
+        List<StreamRules> steps = new ArrayList<>();
+        earlier.forEach(one -> steps.add(one.rules()));
+        own.forEach(one -> steps.add(one.rules()));
+        return new ColumnRewriter(steps);
+    }
+
+    private static List<Transform> written(List<BoundTransform> bound) {
+        return bound.isEmpty()
+                ? List.of()
+                : bound.stream().map(BoundTransform::transform).toList();
     }
 
     /** Only this package may have the values as they are stored. */

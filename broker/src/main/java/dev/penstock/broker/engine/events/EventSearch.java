@@ -7,6 +7,7 @@ import dev.penstock.broker.base.ports.Refused;
 import dev.penstock.broker.engine.planning.BatchCache;
 import dev.penstock.broker.engine.planning.GroupEvent;
 import dev.penstock.broker.engine.planning.LogBatch;
+import dev.penstock.broker.expressions.transforms.Transform;
 import dev.penstock.storage.codec.BatchCodec;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.Lsn;
@@ -47,6 +48,7 @@ public final class EventSearch {
     public record Transaction(Lsn commitLsn, long from, long to, long events, boolean whole, Page page) {}
 
     private final AppliedState state;
+    private final StreamRulesCache streamRules = new StreamRulesCache();
 
     public EventSearch(AppliedState state) {
         this.state = state;
@@ -93,12 +95,13 @@ public final class EventSearch {
     public RenderedEvent event(String stream, String event, EventSelector visible) {
         try (StreamScan scan = scan(stream, () -> false)) {
             GroupEvent found = scan.event(event);
-            if (!visible.new InBatch(found.batch()).mayShow(found.index())) {
+            ReaderRules rules = rules(scan, visible);
+            if (!visible.new InBatch(found.batch(), rules).mayShow(found.index())) {
                 throw new Refused(
                         ErrorCode.FORBIDDEN,
                         "the event is a message to a queue, and the key lacks the scope consume for that queue");
             }
-            return visible.renderer(stream).renderOrError(found);
+            return rules.renderer().renderOrError(found);
         }
     }
 
@@ -127,6 +130,18 @@ public final class EventSearch {
                     begins && ends,
                     page);
         }
+    }
+
+    /** Returns a renderer with a reader's own transform, for the events that are stored now. Blocks on the store. */
+    public EventRenderer renderer(String stream, Transform transform) {
+        try (StreamScan scan = scan(stream, () -> false)) {
+            return rules(scan, EventSelector.ALL.with(new ReaderTransforms(Transform.NONE, transform)))
+                    .renderer();
+        }
+    }
+
+    private ReaderRules rules(StreamScan scan, EventSelector selector) {
+        return new ReaderRules(selector.transforms(), scan.view(), scan.stream(), streamRules);
     }
 
     /** A schema event is the first event of its version, so only these have to be read. */
@@ -169,10 +184,11 @@ public final class EventSearch {
     }
 
     /** Collects one page. */
-    private static final class Walk {
+    private final class Walk {
 
         private final StreamScan scan;
         private final Wanted wanted;
+        private final ReaderRules rules;
         private final EventRenderer renderer;
         private final List<Found> found = new ArrayList<>();
 
@@ -187,7 +203,8 @@ public final class EventSearch {
             this.scan = scan;
             this.wanted = wanted;
             this.step = step;
-            this.renderer = wanted.selector().renderer(scan.stream().name());
+            this.rules = rules(scan, wanted.selector());
+            this.renderer = rules.renderer();
         }
 
         /** @param stop the first offset in the direction of the walk that is not read */
@@ -213,7 +230,7 @@ public final class EventSearch {
 
         /** Reads at least one event, unless the page is full. */
         private void read(LogBatch batch, long stop) {
-            EventSelector.InBatch selected = wanted.selector().new InBatch(batch);
+            EventSelector.InBatch selected = wanted.selector().new InBatch(batch, rules);
             boolean evaluatesValues = wanted.selector().evaluatesValues();
             while (isBefore(stop) && !full) {
                 int i = Math.toIntExact(next - batch.baseOffset());

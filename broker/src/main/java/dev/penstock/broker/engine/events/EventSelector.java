@@ -3,6 +3,7 @@ package dev.penstock.broker.engine.events;
 import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.engine.planning.LogBatch;
 import dev.penstock.broker.expressions.FilterResult;
+import dev.penstock.broker.expressions.Where;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.BatchHeader;
 import dev.penstock.storage.model.EventFilter;
@@ -66,10 +67,6 @@ public record EventSelector(
         return new EventSelector(asked, granted, queues, exclusiveRows, given);
     }
 
-    EventRenderer renderer(String stream) {
-        return new EventRenderer(stream, transforms.inOrder());
-    }
-
     private static boolean namesMessages(EventFilter filter) {
         return filter.actions().contains(Action.MESSAGE.word());
     }
@@ -124,16 +121,23 @@ public record EventSelector(
         /** The subjects that the reader may see. */
         private final boolean[] visibleSubjects;
 
-        private final GrantedValues grantedValues = new GrantedValues(transforms.granted());
+        private final GrantedValues grantedValues;
 
-        InBatch(LogBatch batch) {
+        InBatch(LogBatch batch, ReaderRules rules) {
+            this.grantedValues = rules.grantedValues();
+            Optional<Where> condition = granted.flatMap(GroupFilter::where);
             this.batch = batch;
             this.askedSubjects = subjects(asked, batch.header());
             this.visibleSubjects = subjects(granted, batch.header());
             boolean isVisible = exclusiveRows || batch.header().groupId() == 0;
             for (int i = 0; i < visibleSubjects.length; i++) {
-                visibleSubjects[i] &=
-                        isVisible && !isHiddenQueue(batch.header().subjects().get(i));
+                EventSubject subject = batch.header().subjects().get(i);
+                visibleSubjects[i] = visibleSubjects[i]
+                        && isVisible
+                        && !isHiddenQueue(subject)
+                        && condition
+                                .filter(where -> rules.misreads(where, subject.version()))
+                                .isEmpty();
             }
         }
 

@@ -7,7 +7,6 @@ import dev.penstock.broker.expressions.Where;
 import dev.penstock.broker.expressions.transforms.ColumnRewriter;
 import dev.penstock.broker.expressions.transforms.ContextRule;
 import dev.penstock.broker.expressions.transforms.EventBody;
-import dev.penstock.broker.expressions.transforms.Transform;
 import dev.penstock.broker.expressions.transforms.TransformFailed;
 import dev.penstock.storage.model.ContextColumn;
 import dev.penstock.storage.model.EventBatch;
@@ -25,9 +24,9 @@ final class GrantedValues {
     private final ColumnRewriter rewriter;
     private final ContextRule contextRule;
 
-    GrantedValues(Transform granted) {
-        this.rewriter = new ColumnRewriter(List.of(granted));
-        this.contextRule = granted.context();
+    GrantedValues(BoundTransform granted) {
+        this.rewriter = new ColumnRewriter(List.of(granted.rules()));
+        this.contextRule = granted.transform().context();
     }
 
     boolean differFromStored(LogBatch batch, int i) {

@@ -1,20 +1,20 @@
 package dev.penstock.broker.engine.events;
 
 import dev.penstock.broker.expressions.transforms.Transform;
-import java.util.List;
-import java.util.stream.Stream;
+import dev.penstock.storage.model.TableVersion;
 
 /**
  * The transforms for a reader of a stream.
  *
  * @param granted that of its token. All that the reader chooses itself, also its filter, sees only what this one shows
  * @param asked the reader's own
+ * @param grantedSince the number of the stream's newest table version when the token was made
  */
-public record ReaderTransforms(Transform granted, Transform asked) {
+public record ReaderTransforms(Transform granted, Transform asked, int grantedSince) {
 
     public static final ReaderTransforms NONE = new ReaderTransforms(Transform.NONE, Transform.NONE);
 
-    List<Transform> inOrder() {
-        return Stream.of(granted, asked).filter(one -> !one.isNone()).toList();
+    public ReaderTransforms(Transform granted, Transform asked) {
+        this(granted, asked, TableVersion.NONE);
     }
 }

@@ -1,10 +1,15 @@
 package dev.penstock.broker.engine.events;
 
 import dev.penstock.broker.engine.settings.GroupSettings;
+import dev.penstock.broker.expressions.transforms.StreamRules;
 import dev.penstock.broker.expressions.transforms.Transform;
+import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.DeadLetter;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.TableVersion;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -15,12 +20,37 @@ public final class StoredTransforms {
     private static final int MAX_TRANSFORMS = 2_000;
 
     private final Map<String, Transform> byText = new ConcurrentHashMap<>();
+    private final StreamRulesCache rules = new StreamRulesCache();
 
     public Transform of(GroupState group) {
         return of(group.config().settings().get(GroupConfig.TRANSFORM_TAG));
     }
 
-    Transform of(byte[] stored) {
+    /** Returns the group's transform, or nothing if it has none. */
+    List<BoundTransform> bound(MachineView view, GroupState group) {
+        Transform own = of(group);
+        return own.isNone()
+                ? List.of()
+                : List.of(new BoundTransform(
+                        own,
+                        own.columns().rules().isEmpty() ? StreamRules.NONE : rules.of(view, group, own.columns())));
+    }
+
+    /** Returns what the earlier groups of a dead letter hide. Rules of unknown age count as older than all migrations. */
+    List<BoundTransform> ofEarlierGroups(MachineView view, GroupState holder, DeadLetter deadLetter) {
+        return view.earlierTransforms(deadLetter, holder).stream()
+                .map(this::of)
+                .map(earlier -> {
+                    int since = view.group(deadLetter.origin())
+                            .filter(origin -> of(origin).equals(earlier))
+                            .map(origin -> StreamRulesCache.since(view.tables(holder.streamId()), origin))
+                            .orElse(TableVersion.NONE);
+                    return rules.bind(view, holder.streamId(), earlier.onlyHiding(), since);
+                })
+                .toList();
+    }
+
+    private Transform of(byte[] stored) {
         if (stored.length == 0) {
             return Transform.NONE;
         }

@@ -1,8 +1,13 @@
 package dev.penstock.broker.expressions.transforms;
 
+import dev.penstock.storage.codec.ByteWriter;
+import dev.penstock.storage.json.SchemaRecord;
+import dev.penstock.storage.model.EventBatch;
 import dev.penstock.storage.model.EventSubject;
+import dev.penstock.storage.model.StreamTables;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TableVersion;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,17 +17,24 @@ import org.jspecify.annotations.Nullable;
 /** Applies the column rules of some transforms, one after the other, to the events of any table. One thread. */
 public final class ColumnRewriter {
 
-    private record OfTable(List<TableRules> rules, List<BodyRewriter> rewriters) {}
+    /** @param shown empty if the subject has no version */
+    private record OfTable(List<TableRules> rules, List<BodyRewriter> rewriters, Optional<TableVersion> shown) {}
 
-    private static final OfTable NO_RULES = new OfTable(List.of(), List.of());
+    private static final OfTable NO_RULES = new OfTable(List.of(), List.of(), Optional.empty());
 
-    private final List<Transform> transforms;
+    private final List<StreamRules> steps;
+    private final StreamTables tables;
     private final Map<EventSubject, OfTable> bySubject = new HashMap<>();
     private @Nullable EventSubject lastSubject;
     private OfTable last = NO_RULES;
 
-    public ColumnRewriter(List<Transform> transforms) {
-        this.transforms = transforms;
+    /** @param all of one stream */
+    public ColumnRewriter(List<StreamRules> all) {
+        this.steps = all.isEmpty()
+                ? all
+                : all.stream().filter(step -> !step.written().rules().isEmpty()).toList();
+        this.tables =
+                steps.isEmpty() ? StreamTables.EMPTY : steps.get(0).lineage().stored();
     }
 
     /** Returns the rules that apply to the subject, in their order. Logical messages and gaps have none. */
@@ -32,11 +44,8 @@ public final class ColumnRewriter {
 
     /** Returns the version of the subject's table as the rules show it. */
     public Optional<TableVersion> shown(EventSubject subject, Optional<TableVersion> stored) {
-        Optional<TableVersion> version = stored;
-        for (TableRules rules : rules(subject)) {
-            version = version.map(rules::shown);
-        }
-        return version;
+        OfTable table = of(subject);
+        return table.rules().isEmpty() ? stored : table.shown();
     }
 
     /** Returns the body itself if no rule applies. Throws {@link TransformFailed}. */
@@ -48,9 +57,32 @@ public final class ColumnRewriter {
         return rewritten;
     }
 
+    /** Makes the record of a {@code schema} event again, from the versions as the rules show them. */
+    public EventBody rewriteSchemaChange(EventSubject subject, EventBody body) {
+        if (steps.isEmpty()) {
+            return body;
+        }
+        TableVersion stored = tables.version(subject.version()).orElseThrow(() -> StreamRules.unknownVersion(subject));
+        byte[] record = SchemaRecord.of(tables.previous(stored).map(this::shown), shown(stored));
+        ByteWriter out = new ByteWriter(record.length + EventBatch.FRAGMENTS * Integer.BYTES)
+                .i32(record.length)
+                .raw(record);
+        for (int absent = 1; absent < EventBatch.FRAGMENTS; absent++) {
+            out.i32(0);
+        }
+        byte[] bytes = out.take();
+        return new EventBody(bytes, 0, bytes.length, false);
+    }
+
+    private TableVersion shown(TableVersion stored) {
+        EventSubject subject =
+                EventSubject.table(stored.name().schema(), stored.name().table(), stored.key());
+        return of(subject.withVersion(stored.number())).shown().orElseThrow();
+    }
+
     @SuppressWarnings("ReferenceEquality") // an equal subject is found in the map
     private OfTable of(EventSubject subject) {
-        if (transforms.isEmpty() || subject.kind() != EventSubject.Type.TABLE) {
+        if (steps.isEmpty() || subject.kind() != EventSubject.Type.TABLE) {
             return NO_RULES;
         }
         if (subject != lastSubject) {
@@ -60,11 +92,21 @@ public final class ColumnRewriter {
         return last;
     }
 
+    /** The rules after a renaming have the new names, which have no history. */
     private OfTable compile(EventSubject subject) {
-        TableName table = new TableName(subject.schema(), subject.name());
-        List<TableRules> rules = transforms.stream()
-                .flatMap(transform -> transform.columns().of(table).stream())
-                .toList();
-        return new OfTable(rules, rules.stream().map(BodyRewriter::new).toList());
+        List<TableRules> rules = new ArrayList<>();
+        Optional<TableVersion> shown = tables.version(subject.version());
+        for (StreamRules step : steps) {
+            boolean isRenamed =
+                    rules.stream().anyMatch(earlier -> !earlier.renamedColumns().isEmpty());
+            Optional<TableRules> next =
+                    isRenamed ? step.written().of(new TableName(subject.schema(), subject.name())) : step.of(subject);
+            if (next.isPresent()) {
+                shown = rules.isEmpty() ? shown.map(step::shown) : shown.map(next.get()::shown);
+                rules.add(next.get());
+            }
+        }
+        return new OfTable(
+                List.copyOf(rules), rules.stream().map(BodyRewriter::new).toList(), shown);
     }
 }

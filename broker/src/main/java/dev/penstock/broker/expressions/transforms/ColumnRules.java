@@ -3,14 +3,15 @@ package dev.penstock.broker.expressions.transforms;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TablePattern;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The members {@code include}, {@code exclude}, {@code mask} and {@code rename} of a transform. Immutable, thread-safe. */
@@ -77,7 +78,7 @@ public final class ColumnRules {
                 rules.stream().filter(rule -> rule.kind() != Kind.RENAME).toList());
     }
 
-    /** Returns nothing if no rule is about the table. */
+    /** Goes by the names alone, whereas {@link StreamRules} follow migrations. Returns nothing if no rule is about the table. */
     public Optional<TableRules> of(TableName table) {
         if (rules.isEmpty()) {
             return Optional.empty();
@@ -89,25 +90,33 @@ public final class ColumnRules {
     }
 
     private Optional<TableRules> compile(TableName table) {
-        List<Rule> matching = rules.stream()
-                .filter(rule -> rule.tables().matches(table))
-                .sorted(MOST_SPECIFIC_LAST)
-                .toList();
+        List<Rule> matching = matching(pattern -> pattern.matches(table));
         if (matching.isEmpty()) {
             return Optional.empty();
         }
-        Map<String, String> renamed = new HashMap<>();
-        matching.stream().filter(rule -> rule.kind() == Kind.RENAME).forEach(rule -> renamed.putAll(rule.columns()));
         boolean includes = matching.stream().anyMatch(rule -> rule.kind() == Kind.INCLUDE);
         return Optional.of(new TableRules(
                 table,
                 includes ? Optional.of(columns(matching, Kind.INCLUDE)) : Optional.empty(),
                 columns(matching, Kind.EXCLUDE),
                 columns(matching, Kind.MASK),
-                renamed));
+                newNames(matching)));
     }
 
-    private static Set<String> columns(List<Rule> rules, Kind kind) {
+    List<Rule> matching(Predicate<TablePattern> covers) {
+        return rules.stream()
+                .filter(rule -> covers.test(rule.tables()))
+                .sorted(MOST_SPECIFIC_LAST)
+                .toList();
+    }
+
+    static Map<String, String> newNames(List<Rule> matching) {
+        Map<String, String> renamed = new TreeMap<>();
+        matching.stream().filter(rule -> rule.kind() == Kind.RENAME).forEach(rule -> renamed.putAll(rule.columns()));
+        return renamed;
+    }
+
+    static Set<String> columns(List<Rule> rules, Kind kind) {
         Set<String> columns = new HashSet<>();
         rules.stream()
                 .filter(rule -> rule.kind() == kind)

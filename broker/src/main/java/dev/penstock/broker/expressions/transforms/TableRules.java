@@ -29,6 +29,7 @@ public final class TableRules {
     private static final TableColumn.OldRows MASKED_ROWS =
             new TableColumn.OldRows(TableColumn.OldRows.Kind.VALUE, MASK);
 
+    /** From what hides least to what hides most. */
     enum Value {
         SHOWN,
         MASKED,

@@ -5,6 +5,7 @@ import dev.penstock.broker.base.alerts.ClusterView;
 import dev.penstock.broker.base.alerts.Finding;
 import dev.penstock.broker.base.alerts.GroupRule;
 import dev.penstock.broker.base.alerts.StateSurvey.Group;
+import dev.penstock.broker.base.alerts.WithheldColumn;
 import dev.penstock.broker.base.alerts.Words;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -25,6 +26,8 @@ public final class GroupRules {
                         GroupRules::lost),
                 new GroupRule(
                         AlertCode.NAMES_UNPUBLISHED, group -> !group.missing().isEmpty(), GroupRules::missing),
+                new GroupRule(
+                        AlertCode.VALUES_WITHHELD, group -> !group.withheld().isEmpty(), GroupRules::withheld),
                 new GroupRule(AlertCode.FILTER_FAILING, group -> group.filterFailures() > 0, GroupRules::filter),
                 new GroupRule(AlertCode.MESSAGES_WAITING, Group::waits, GroupRules::waiting));
     }
@@ -46,10 +49,25 @@ public final class GroupRules {
         return new Finding(
                 AlertCode.NAMES_UNPUBLISHED,
                 group.subject(),
-                "The " + Words.called(group) + " selects tables or columns that source " + group.stream()
+                "The " + Words.called(group) + " names tables or columns that source " + group.stream()
                         + " does not publish: " + Words.names(group.missing()) + ".",
                 "Correct the group or the publication; `penstock groups show " + group.name() + "` has the details."
                         + " A seek brings back the events that it has passed meanwhile.");
+    }
+
+    private static Finding withheld(Group group) {
+        WithheldColumn first = group.withheld().get(0);
+        int more = group.withheld().size() - 1;
+        return new Finding(
+                AlertCode.VALUES_WITHHELD,
+                group.subject(),
+                "The " + Words.called(group) + " withholds values of " + first.name() + ", because " + first.reason()
+                        + ".",
+                first.fix(group.name())
+                        + (more == 0
+                                ? ""
+                                : " `penstock groups show " + group.name() + "` lists "
+                                        + Words.count(more, "more column") + "."));
     }
 
     private static Finding filter(Group group) {

@@ -64,6 +64,7 @@ public final class SafeSummary {
                     MESSAGES_LOST,
                     DEAD_LETTERS,
                     NAMES_UNPUBLISHED,
+                    VALUES_WITHHELD,
                     FILTER_FAILING,
                     MESSAGES_WAITING,
                     WEBHOOK_DISABLED,

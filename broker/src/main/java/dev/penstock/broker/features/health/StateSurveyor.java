@@ -1,6 +1,7 @@
 package dev.penstock.broker.features.health;
 
 import dev.penstock.broker.base.alerts.StateSurvey;
+import dev.penstock.broker.base.alerts.WithheldColumn;
 import dev.penstock.broker.base.ports.AppliedState;
 import dev.penstock.broker.features.destinations.SinkStatus;
 import dev.penstock.broker.features.destinations.StaleCopies;
@@ -46,6 +47,7 @@ public final class StateSurveyor {
      */
     public record LeaderKnowledge(
             BiFunction<GroupState, String, GroupNeeds> missing,
+            Function<GroupState, List<WithheldColumn>> withheld,
             IntToLongFunction filterFailures,
             Function<StoredSink, SinkStatus> sinks,
             BiFunction<String, BackfillState, Optional<String>> backfillWaits) {}
@@ -126,6 +128,7 @@ public final class StateSurveyor {
                             group.losses().lastWallMillis(),
                             group.deadLetters(),
                             leader.missing.apply(group, stream).all(),
+                            leader.withheld.apply(group),
                             failures.getOrDefault(group.id(), 0L),
                             waiting.contains(group.id()),
                             Optional.ofNullable(sinks.get(group.name())));

@@ -71,7 +71,7 @@ public final class BackfillService {
         this.state = state;
         this.sources = sources;
         this.needs = new PublicationCache<>(sources);
-        this.filterCheck = new FilterCheck(sources, filters, sinkExpressions);
+        this.filterCheck = new FilterCheck(sources, state, filters, sinkExpressions);
         this.exclusive = new ExclusiveBackfills(commands, state);
     }
 
@@ -198,7 +198,12 @@ public final class BackfillService {
 
     /** Tables and columns that the group selects and the source does not publish. */
     public GroupNeeds missing(GroupState group, String source) {
-        return needs.get(source, group.config(), published -> GroupNeeds.missing(group, filters, published));
+        return needs.get(
+                        source,
+                        group.config(),
+                        published -> GroupNeeds.missing(group, filters, published)
+                                .and(filterCheck.neverHidden(group, source)))
+                .and(filterCheck.migrations().gone(group));
     }
 
     public FilterCheck filterCheck() {

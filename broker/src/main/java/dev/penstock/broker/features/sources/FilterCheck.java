@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.sources;
 
+import dev.penstock.broker.base.ports.AppliedState;
 import dev.penstock.broker.base.ports.SourceView;
 import dev.penstock.broker.base.ports.SourceView.Published;
 import dev.penstock.broker.engine.planning.CompiledFilters;
@@ -8,6 +9,7 @@ import dev.penstock.broker.engine.settings.GroupSettings;
 import dev.penstock.broker.expressions.ValueExpression;
 import dev.penstock.broker.expressions.transforms.Transform;
 import dev.penstock.broker.features.sources.warnings.FilterWarnings;
+import dev.penstock.broker.features.sources.warnings.GroupNeeds;
 import dev.penstock.broker.features.sources.warnings.TransformNames;
 import dev.penstock.broker.features.sources.warnings.Warning;
 import dev.penstock.storage.model.EventFilter;
@@ -32,15 +34,22 @@ public final class FilterCheck {
     private final CompiledFilters filters;
     private final Function<GroupConfig, Map<String, ValueExpression>> sinkExpressions;
     private final PublicationCache<List<Warning>> ofGroups;
+    private final MigrationCheck migrations;
 
     FilterCheck(
             SourceView sources,
+            AppliedState state,
             CompiledFilters filters,
             Function<GroupConfig, Map<String, ValueExpression>> sinkExpressions) {
         this.sinkExpressions = sinkExpressions;
         this.sources = sources;
         this.filters = filters;
         this.ofGroups = new PublicationCache<>(sources);
+        this.migrations = new MigrationCheck(state, filters, sinkExpressions);
+    }
+
+    public MigrationCheck migrations() {
+        return migrations;
     }
 
     /**
@@ -52,6 +61,26 @@ public final class FilterCheck {
     }
 
     public List<Warning> warnings(GroupState group, String source) {
+        Stream<Warning> withheld = migrations.withheld(group).stream()
+                .limit(FilterWarnings.MAX_WARNINGS)
+                .map(one -> new Warning("values of " + one.name() + " are withheld, because " + one.reason() + ". "
+                        + one.fix(group.name())));
+        return Stream.concat(withheld, ofNames(group, source).stream()).toList();
+    }
+
+    /** Returns the columns that the group is to hide, and of which nobody knows what they are called today. */
+    GroupNeeds neverHidden(GroupState group, String source) {
+        Transform transform = GroupSettings.transformOf(group.config());
+        return filters.of(group)
+                .filter(filter -> transform.columns().hides())
+                .map(filter -> new GroupNeeds(
+                        List.of(),
+                        names(transform, group.config().filter(), filter, source)
+                                .untraceable()))
+                .orElse(GroupNeeds.MET);
+    }
+
+    private List<Warning> ofNames(GroupState group, String source) {
         GroupConfig config = group.config();
         return ofGroups.get(
                 source,
@@ -63,7 +92,7 @@ public final class FilterCheck {
                                 filter,
                                 GroupSettings.transformOf(config),
                                 sinkExpressions.apply(config),
-                                published))
+                                source))
                         .orElse(List.of()));
     }
 
@@ -79,7 +108,7 @@ public final class FilterCheck {
                 GroupFilter.compile(config),
                 transform,
                 ofSink.isEmpty() ? sinkExpressions.apply(config) : ofSink,
-                sources.published(source));
+                source);
     }
 
     /** Returns the warnings of a reader that has no group. */
@@ -87,13 +116,14 @@ public final class FilterCheck {
         return warnings(new GroupConfig.Builder().filter(filter).build(), transform, Map.of(), source);
     }
 
-    private static List<Warning> warnings(
+    private List<Warning> warnings(
             GroupConfig config,
             GroupFilter filter,
             Transform transform,
             Map<String, ValueExpression> expressions,
-            Published published) {
-        TransformNames names = new TransformNames(transform, config.filter(), filter, published);
+            String source) {
+        Published published = sources.published(source);
+        TransformNames names = names(transform, config.filter(), filter, source);
         return Stream.concat(
                         FilterWarnings.of(config, filter, transform, expressions, published).stream(),
                         names.warnings().stream().map(Warning::new))
@@ -119,6 +149,11 @@ public final class FilterCheck {
     }
 
     public TransformNames names(Transform transform, EventFilter written, GroupFilter filter, String source) {
-        return new TransformNames(transform, written, filter, sources.published(source));
+        return new TransformNames(
+                transform,
+                written,
+                filter,
+                sources.published(source),
+                migrations.ofNewReader(transform.columns(), source));
     }
 }

@@ -9,5 +9,6 @@ import java.time.Instant;
  *
  * @param filter of the events that may be seen
  * @param transform what may be seen of each event
+ * @param tableVersion the number of the stream's newest table version when the token was made, which tells what its names mean
  */
-public record StreamToken(String stream, EventFilter filter, Transform transform, Instant expires) {}
+public record StreamToken(String stream, EventFilter filter, Transform transform, Instant expires, int tableVersion) {}

@@ -12,6 +12,7 @@ import dev.penstock.broker.http.auth.Authenticator.Outcome;
 import dev.penstock.broker.http.auth.Authenticator.Reason;
 import dev.penstock.storage.codec.Hmac;
 import dev.penstock.storage.model.EventFilter;
+import dev.penstock.storage.model.TableVersion;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.Clock;
@@ -60,6 +61,9 @@ public final class StreamTokens {
             out.writeStringField("where", token.filter().where());
             if (!token.transform().isNone()) {
                 out.writeObjectField("transform", TransformJson.write(token.transform()));
+            }
+            if (token.tableVersion() != TableVersion.NONE) {
+                out.writeNumberField("table_version", token.tableVersion());
             }
             out.writeEndObject();
         });
@@ -126,7 +130,8 @@ public final class StreamTokens {
                         texts(content.get("actions")),
                         content.get("where").asText()),
                 content.has("transform") ? TransformJson.read(content.path("transform"), "transform") : Transform.NONE,
-                Instant.ofEpochMilli(content.get("expires").asLong()));
+                Instant.ofEpochMilli(content.get("expires").asLong()),
+                content.path("table_version").asInt(TableVersion.NONE));
     }
 
     private static List<String> texts(JsonNode array) {

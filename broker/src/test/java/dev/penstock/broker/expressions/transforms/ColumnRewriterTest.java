@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.broker.expressions.lineage.Lineage;
 import dev.penstock.storage.codec.ByteReader;
 import dev.penstock.storage.codec.ByteWriter;
 import dev.penstock.storage.model.EventSubject;
@@ -46,7 +47,11 @@ class ColumnRewriterTest {
     }
 
     private static ColumnRewriter rewriter(String transform) {
-        return new ColumnRewriter(List.of(Transforms.of(transform)));
+        return rewriter(Transforms.of(transform));
+    }
+
+    private static ColumnRewriter rewriter(Transform transform) {
+        return new ColumnRewriter(List.of(new StreamRules(transform.columns(), Lineage.NONE, StreamRules.NOW)));
     }
 
     @ParameterizedTest
@@ -144,7 +149,7 @@ class ColumnRewriterTest {
                 }
             }
 
-            EventBody rewritten = new ColumnRewriter(List.of(TransformJson.read(rules, "transform")))
+            EventBody rewritten = rewriter(TransformJson.read(rules, "transform"))
                     .rewrite(TABLE, body(row.toString(), row.toString(), "", ""));
 
             assertThat(fragments(rewritten)).containsExactly(expected.toString(), expected.toString(), "", "");

@@ -10,6 +10,7 @@ import dev.penstock.broker.base.alerts.AlertCode;
 import dev.penstock.broker.base.alerts.Finding;
 import dev.penstock.broker.base.alerts.StateSurvey;
 import dev.penstock.broker.base.alerts.StateSurvey.Group;
+import dev.penstock.broker.base.alerts.WithheldColumn;
 import dev.penstock.broker.base.status.BackupStatus;
 import dev.penstock.broker.base.status.DiskSpeed;
 import dev.penstock.broker.base.status.HttpReport;
@@ -91,6 +92,9 @@ public final class Scenes {
             case MESSAGES_LOST -> well.groups(List.of(lost("g", NOW_MILLIS)));
             case DEAD_LETTERS -> group(3, List.of(), 0, false, Optional.empty());
             case NAMES_UNPUBLISHED -> group(0, List.of("public.itmes"), 0, false, Optional.empty());
+            case VALUES_WITHHELD ->
+                withheld(new WithheldColumn(
+                        "public.users", "hash", "it may be the hidden column pw", Optional.of("hash"), false));
             case FILTER_FAILING -> group(0, List.of(), 2, false, Optional.empty());
             case MESSAGES_WAITING -> group(0, List.of(), 0, true, Optional.empty());
             case WEBHOOK_DISABLED ->
@@ -132,7 +136,7 @@ public final class Scenes {
     }
 
     static Group lost(String name, long atWallMillis) {
-        return new Group(name, "shop", 291_222, atWallMillis, 0, List.of(), 0, false, Optional.empty());
+        return new Group(name, "shop", 291_222, atWallMillis, 0, List.of(), List.of(), 0, false, Optional.empty());
     }
 
     private static Scene group(
@@ -142,7 +146,14 @@ public final class Scenes {
             boolean waits,
             Optional<StateSurvey.Sink> sink) {
         return new Scene()
-                .groups(List.of(new Group("g", "shop", 0, 0, deadLetters, missing, filterFailures, waits, sink)));
+                .groups(List.of(
+                        new Group("g", "shop", 0, 0, deadLetters, missing, List.of(), filterFailures, waits, sink)));
+    }
+
+    private static Scene withheld(WithheldColumn column) {
+        return new Scene()
+                .groups(List.of(
+                        new Group("g", "shop", 0, 0, 0, List.of(), List.of(column), 0, false, Optional.empty())));
     }
 
     private static Scene sink(String disabled, String failure, boolean hangs, OptionalLong gap) {
@@ -151,7 +162,7 @@ public final class Scenes {
 
     private static Scene sink(StateSurvey.Sink state) {
         Optional<StateSurvey.Sink> sink = Optional.of(state);
-        return new Scene().groups(List.of(new Group("g", "shop", 0, 0, 0, List.of(), 0, false, sink)));
+        return new Scene().groups(List.of(new Group("g", "shop", 0, 0, 0, List.of(), List.of(), 0, false, sink)));
     }
 
     private static Scene backups(Scene well, long ageMillis, String failure, boolean covered) {

@@ -46,6 +46,7 @@ class StateSurveyorTest {
     private StateSurvey survey(Clock clock) {
         StateSurveyor.LeaderKnowledge leader = new StateSurveyor.LeaderKnowledge(
                 (group, source) -> GroupNeeds.MET,
+                group -> List.of(),
                 served.groups::filterFailures,
                 sink -> sink.isWebhook() ? served.sinks.seen(sink) : new SinkStatus("", "", "it is down", false, 0),
                 (source, backfill) -> Optional.empty());

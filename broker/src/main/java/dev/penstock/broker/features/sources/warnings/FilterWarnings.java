@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 public final class FilterWarnings {
 
     /** The limit also bounds the time that is spent on searching for similar names. */
-    static final int MAX_WARNINGS = 20;
+    public static final int MAX_WARNINGS = 20;
 
     private FilterWarnings() {}
 

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Tables and columns that a group asks for and its source does not publish: after an ordinary migration the group gets
@@ -33,6 +34,14 @@ public record GroupNeeds(List<String> tables, List<String> columns) {
         List<String> all = new ArrayList<>(tables);
         all.addAll(columns);
         return all;
+    }
+
+    public GroupNeeds and(GroupNeeds more) {
+        return more.equals(MET) ? this : new GroupNeeds(union(tables, more.tables), union(columns, more.columns));
+    }
+
+    private static List<String> union(List<String> one, List<String> other) {
+        return Stream.concat(one.stream(), other.stream()).distinct().sorted().toList();
     }
 
     /** Missing tables and columns; none while it is unknown what is published. */

@@ -4,7 +4,11 @@ import dev.penstock.broker.base.ports.SourceView.Published;
 import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.expressions.ExpressionRefused;
 import dev.penstock.broker.expressions.ValueExpression;
+import dev.penstock.broker.expressions.lineage.Lineage;
+import dev.penstock.broker.expressions.lineage.TableLineage;
+import dev.penstock.broker.expressions.transforms.ColumnRules;
 import dev.penstock.broker.expressions.transforms.ColumnRules.Rule;
+import dev.penstock.broker.expressions.transforms.StreamRules;
 import dev.penstock.broker.expressions.transforms.TableRules;
 import dev.penstock.broker.expressions.transforms.Transform;
 import dev.penstock.storage.model.EventFilter;
@@ -17,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -30,7 +35,7 @@ public final class TransformNames {
 
     /** How likely a finding is a mistake, from least to most. */
     public enum Doubt {
-        /** The table, or the column of a pattern, may be created later. */
+        /** The table, or the column of a pattern, may be created later, or has had this name before. */
         NOT_YET,
         /** A published table lacks the column. */
         UNKNOWN,
@@ -40,21 +45,28 @@ public final class TransformNames {
         FAILS
     }
 
-    private record Finding(Doubt doubt, String text) {}
+    /** @param untraceable the column that a rule is to hide, if its table has never been seen with it */
+    private record Finding(Doubt doubt, String text, Optional<String> untraceable) {
+        Finding(Doubt doubt, String text) {
+            this(doubt, text, Optional.empty());
+        }
+    }
 
     private final Transform transform;
+    private final StreamRules followed;
     private final List<Finding> findings;
     private final Supplier<Optional<Set<String>>> shownColumns;
 
     /** There are no findings while it is unknown what is published. */
-    public TransformNames(Transform transform, EventFilter written, GroupFilter filter, Published published) {
+    public TransformNames(
+            Transform transform, EventFilter written, GroupFilter filter, Published published, StreamRules followed) {
         this.transform = transform;
+        this.followed = followed;
         this.findings = transform.isNone() || !published.known()
                 ? List.of()
-                : findings(transform, new Selection(written, filter, published));
-        this.shownColumns = () -> published.known()
-                ? shownColumns(transform, new Selection(written, filter, published))
-                : Optional.empty();
+                : findings(new Selection(written, filter, published));
+        this.shownColumns =
+                () -> published.known() ? shownColumns(new Selection(written, filter, published)) : Optional.empty();
     }
 
     /** Checks the columns of another expression that reads the transformed event, such as the path of a webhook. */
@@ -69,6 +81,15 @@ public final class TransformNames {
                 .toList();
     }
 
+    /** Returns the hidden columns that were renamed or dropped before any version had them, so that no rule can follow them. */
+    public List<String> untraceable() {
+        return transform.allowsUnknown()
+                ? List.of()
+                : findings.stream()
+                        .flatMap(finding -> finding.untraceable.stream())
+                        .toList();
+    }
+
     /** Returns the message for the first finding that is at least this doubtful, unless the transform allows it. */
     public Optional<String> refusal(Doubt least) {
         Doubt refused = transform.allowsUnknown() ? Doubt.FAILS : least;
@@ -80,21 +101,21 @@ public final class TransformNames {
                         : finding.text + "\nIf the name is right, add \"allow_unknown\":true to the transform.");
     }
 
-    private static List<Finding> findings(Transform transform, Selection selection) {
+    private List<Finding> findings(Selection selection) {
         List<TableName> all = selection.published.columns().keySet().stream()
                 .sorted()
                 .map(TableName::parse)
                 .toList();
         return Stream.of(
-                        selection.tables.stream().flatMap(table -> collision(transform, selection, table).stream()),
-                        ofBody(transform, selection).stream(),
+                        selection.tables.stream().flatMap(table -> collision(selection, table).stream()),
+                        ofBody(selection).stream(),
                         transform.columns().rules().stream().flatMap(rule -> ofRule(rule, selection, all)))
                 .reduce(Stream.empty(), Stream::concat)
                 .limit(MAX_FINDINGS)
                 .toList();
     }
 
-    private static Optional<Finding> collision(Transform transform, Selection selection, TableName table) {
+    private Optional<Finding> collision(Selection selection, TableName table) {
         return transform
                 .columns()
                 .of(table)
@@ -102,26 +123,49 @@ public final class TransformNames {
                 .map(text -> new Finding(Doubt.FAILS, "in transform.rename, " + text));
     }
 
-    private static Stream<Finding> ofRule(Rule rule, Selection selection, List<TableName> all) {
+    private Stream<Finding> ofRule(Rule rule, Selection selection, List<TableName> all) {
         String where = "in transform." + rule.kind().word() + ", ";
-        List<TableName> tables = all.stream().filter(rule.tables()::matches).toList();
+        Lineage lineage = followed.lineage();
+        List<TableLineage> covered = lineage.tables().stream()
+                .filter(table -> lineage.covers(rule.tables(), table))
+                .toList();
+        Set<TableName> present = covered.stream()
+                .filter(table -> !table.isDropped())
+                .map(TableLineage::name)
+                .collect(Collectors.toSet());
+        List<TableName> tables = all.stream()
+                .filter(table -> rule.tables().matches(table) || present.contains(table))
+                .toList();
         if (tables.isEmpty()) {
-            return Stream.of(ofMissingTable(where, rule.tables(), selection));
+            Finding missing = ofMissingTable(where, rule.tables(), selection);
+            return Stream.of(
+                    covered.stream().anyMatch(TableLineage::isDropped)
+                            ? new Finding(Doubt.NOT_YET, missing.text)
+                            : missing);
         }
         if (tables.stream().anyMatch(table -> selection.columns(table).isEmpty())) {
             return Stream.empty();
         }
         Set<String> known = new TreeSet<>();
         tables.forEach(table -> known.addAll(existingColumns(selection, table)));
-        Doubt withoutHint = rule.tables().name().isPresent() ? Doubt.UNKNOWN : Doubt.NOT_YET;
         return rule.columns().keySet().stream()
                 .filter(column -> !known.contains(column))
                 .map(column -> {
+                    String text = where + "there is no column " + column + " in " + NameHints.listed(tables);
+                    if (covered.stream()
+                            .anyMatch(table ->
+                                    !lineage.family(table).named(column).isEmpty())) {
+                        return new Finding(
+                                Doubt.NOT_YET,
+                                text + " any more; the rule still applies to the column that had this name");
+                    }
                     Optional<String> nearest = NameHints.nearest(column, known);
+                    Doubt withoutHint = rule.tables().name().isPresent() ? Doubt.UNKNOWN : Doubt.NOT_YET;
+                    boolean hides = rule.kind() == ColumnRules.Kind.EXCLUDE || rule.kind() == ColumnRules.Kind.MASK;
                     return new Finding(
                             nearest.isPresent() ? Doubt.MISTYPED : withoutHint,
-                            where + "there is no column " + column + " in " + NameHints.listed(tables)
-                                    + NameHints.didYouMean(nearest));
+                            text + NameHints.didYouMean(nearest),
+                            rule.tables().name().filter(table -> hides).map(table -> table.text() + "." + column));
                 });
     }
 
@@ -150,17 +194,17 @@ public final class TransformNames {
         return new Finding(hasOtherName ? Doubt.MISTYPED : Doubt.NOT_YET, where + warnings.unpublished(name.get()));
     }
 
-    private static Optional<Finding> ofBody(Transform transform, Selection selection) {
+    private Optional<Finding> ofBody(Selection selection) {
         if (!transform.hasBody()) {
             return Optional.empty();
         }
-        return shownColumns(transform, selection)
+        return shownColumns(selection)
                 .flatMap(transform.shape()::unknownColumn)
                 .map(unknown -> new Finding(Doubt.UNKNOWN, "in transform.body, " + unknown.getMessage()));
     }
 
     /** Returns the columns that the rules leave, of all tables that the filter selects, if these are known. */
-    private static Optional<Set<String>> shownColumns(Transform transform, Selection selection) {
+    private Optional<Set<String>> shownColumns(Selection selection) {
         boolean areAllKnown = !selection.tables.isEmpty()
                 && selection.tables.containsAll(selection.tableFilter.named())
                 && selection.tables.stream()
@@ -170,7 +214,7 @@ public final class TransformNames {
         }
         Set<String> shown = new TreeSet<>(selection.mayMatchMessages() ? Selection.MESSAGE_COLUMNS : Set.of());
         for (TableName table : selection.tables) {
-            Optional<TableRules> rules = transform.columns().of(table);
+            Optional<TableRules> rules = followed.ofPresent(table);
             for (String column : selection.columns(table)) {
                 (rules.isEmpty() ? Optional.of(column) : rules.get().shownName(column)).ifPresent(shown::add);
             }

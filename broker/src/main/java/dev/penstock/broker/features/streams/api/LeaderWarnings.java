@@ -16,9 +16,12 @@ import dev.penstock.broker.http.peer.PeerCall;
 import dev.penstock.broker.http.route.LeaderCall;
 import dev.penstock.broker.http.route.ReaderPool;
 import dev.penstock.storage.model.EventFilter;
+import dev.penstock.storage.model.TableVersion;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The warnings of a filter and a transform, for a request that any node serves itself. Only the leader knows the publication, and the
@@ -31,6 +34,15 @@ public final class LeaderWarnings {
     private static final int FEATURE_LEVEL = 5;
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
+    /** Above it the leader forgets for which transforms it has read the catalog. */
+    private static final int MAX_TRANSFORMS = 1_000;
+
+    /** @param tableVersion the number of the newest table version that the leader has */
+    record Answer(List<String> warnings, int tableVersion) {
+        static final Answer NONE = new Answer(List.of(), TableVersion.NONE);
+    }
+
+    private final Set<String> seenTransforms = ConcurrentHashMap.newKeySet();
     private final FilterCheck check;
     private final ReaderPool readers;
     private final LeaderCall leader;
@@ -47,9 +59,9 @@ public final class LeaderWarnings {
      *
      * @param filter one that compiles
      */
-    CompletableFuture<List<String>> of(String stream, EventFilter filter, Transform transform) {
+    CompletableFuture<Answer> of(String stream, EventFilter filter, Transform transform) {
         if (filter.equals(EventFilter.ALL) && transform.isNone()) {
-            return CompletableFuture.completedFuture(List.of());
+            return CompletableFuture.completedFuture(Answer.NONE);
         }
         ObjectNode request = JsonNodeFactory.instance.objectNode();
         request.put("stream", stream).put("where", filter.where());
@@ -60,7 +72,11 @@ public final class LeaderWarnings {
             if (answer != null && answer.has("refusal")) {
                 throw HttpFailure.invalid(answer.path("refusal").asText());
             }
-            return answer == null ? List.of() : texts(answer, "warnings");
+            return answer == null
+                    ? Answer.NONE
+                    : new Answer(
+                            texts(answer, "warnings"),
+                            answer.path("table_version").asInt());
         });
     }
 
@@ -69,13 +85,26 @@ public final class LeaderWarnings {
         return leader.respond(call);
     }
 
-    /** The publication is read again only before a refusal, because tokens are made often. */
+    /**
+     * Tokens are made often, so the catalog is read again only before a refusal, and for the first token with a transform,
+     * whose names must be stored before a migration changes them.
+     */
     private CompletableFuture<JsonNode> check(JsonNode request) {
         return readers.read(() -> answer(request))
-                .thenCompose(answer -> answer.has("refusal")
+                .thenCompose(answer -> isFirstWithItsTransform(request) || answer.has("refusal")
                         ? check.refresh(request.path("stream").asText())
                                 .thenCompose(refreshed -> readers.read(() -> answer(request)))
                         : CompletableFuture.completedFuture(answer));
+    }
+
+    private boolean isFirstWithItsTransform(JsonNode request) {
+        if (seenTransforms.size() >= MAX_TRANSFORMS) {
+            seenTransforms.clear();
+        }
+        JsonNode transform = request.path("transform");
+        return !transform.isEmpty()
+                && seenTransforms.add(
+                        request.path("stream").asText() + transform.toString().hashCode());
     }
 
     private JsonNode answer(JsonNode request) {
@@ -89,6 +118,10 @@ public final class LeaderWarnings {
                 request.has("transform") ? TransformJson.read(request.path("transform"), "transform") : Transform.NONE;
         TransformNames names = check.names(transform, filter, compiled, stream);
         ObjectNode answer = JsonNodeFactory.instance.objectNode();
+        int version = check.migrations().newestVersion(stream);
+        if (version != TableVersion.NONE) {
+            answer.put("table_version", version);
+        }
         ArrayNode warnings = answer.putArray("warnings");
         Warning.texts(check.warnings(filter, transform, stream)).forEach(warnings::add);
         names.refusal(TransformNames.Doubt.MISTYPED).ifPresent(refusal -> answer.put("refusal", refusal));

@@ -6,9 +6,11 @@ import dev.penstock.broker.engine.events.ReaderTransforms;
 import dev.penstock.broker.expressions.transforms.Transform;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.Json;
+import dev.penstock.broker.http.auth.StreamToken;
 import dev.penstock.broker.http.bind.Doc;
 import dev.penstock.broker.http.bind.TransformCodec;
 import dev.penstock.broker.http.route.Exchange;
+import dev.penstock.storage.model.TableVersion;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
@@ -37,7 +39,8 @@ record ReaderTransform(
                     "expected no 'where' and no 'transform' with this token, because they could show values that its"
                             + " 'body' leaves out; put the condition into the token");
         }
-        return new ReaderTransforms(granted, asked);
+        return new ReaderTransforms(
+                granted, asked, exchange.token().map(StreamToken::tableVersion).orElse(TableVersion.NONE));
     }
 
     private static JsonNode object(String text) {

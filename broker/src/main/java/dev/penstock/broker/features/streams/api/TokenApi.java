@@ -28,6 +28,7 @@ import dev.penstock.broker.http.route.Reply;
 import dev.penstock.broker.http.route.Route;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.EventFilter;
+import dev.penstock.storage.model.TableVersion;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -76,27 +77,36 @@ record TokenApi(StreamTokens tokens, AppliedState state, LeaderWarnings warnings
         Transform transform = request.transform().orElse(Transform.NONE);
         PatternLevel.require(state, filter);
         TransformMembers.requireLevel(state, transform);
-        StreamToken token = new StreamToken(
-                stream,
-                filter,
-                transform,
-                tokens.now().plus(request.expiresIn()).truncatedTo(ChronoUnit.MILLIS));
+        Instant expires = tokens.now().plus(request.expiresIn()).truncatedTo(ChronoUnit.MILLIS);
         ApiKey maker =
                 exchange.key().orElseThrow(() -> new IllegalStateException("expected a key that this node looked at"));
+        // Readers share their reads only if their tokens are alike, so a token has no version that it does not need.
+        boolean namesColumns =
+                !filter.where().isEmpty() || !transform.columns().rules().isEmpty();
+        return readers.read(() -> {
+                    try (MachineView view = state.openView()) {
+                        return view.tables(Streams.named(stream, state, view).id())
+                                .lastNumber();
+                    }
+                })
+                .thenCompose(ownVersion -> warnings.of(stream, filter, transform)
+                        .thenApply(found -> {
+                            int version = namesColumns ? Math.max(ownVersion, found.tableVersion()) : TableVersion.NONE;
+                            String text = issue(maker, new StreamToken(stream, filter, transform, expires, version));
+                            return Reply.of(201, new IssuedToken(text, expires, found.warnings()))
+                                    .with("Cache-Control", "no-store");
+                        }));
+    }
+
+    private String issue(ApiKey maker, StreamToken token) {
         String text = tokens.issue(maker, token);
         if (text.length() > MAX_CHARACTERS) {
-            throw HttpFailure.invalid("expected a shorter 'filter'" + (transform.isNone() ? "" : " or 'transform'")
+            throw HttpFailure.invalid("expected a shorter 'filter'"
+                    + (token.transform().isNone() ? "" : " or 'transform'")
                     + ": the token would have " + text.length() + " characters, and an address takes " + MAX_CHARACTERS
                     + " of them");
         }
-        return readers.read(() -> {
-                    try (MachineView view = state.openView()) {
-                        return Streams.named(stream, state, view);
-                    }
-                })
-                .thenCompose(exists -> warnings.of(stream, filter, transform))
-                .thenApply(found -> Reply.of(201, new IssuedToken(text, token.expires(), found))
-                        .with("Cache-Control", "no-store"));
+        return text;
     }
 
     private static EventFilter checked(EventFilter filter) {

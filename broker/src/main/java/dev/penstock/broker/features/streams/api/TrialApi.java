@@ -182,14 +182,14 @@ record TrialApi(
     private CompletableFuture<Reply<TestedTransform>> testTransform(Exchange exchange, TestTransformRequest request) {
         StreamSelection selection = request.selection();
         String stream = selection.stream().orElseGet(defaultStream::required);
-        EventRenderer renderer = new EventRenderer(stream, List.of(selection.shown()));
-        EventSearch.Wanted wanted = new EventSearch.Wanted(
-                EventApi.selector(
-                        exchange, Optional.of(FilterMembers.compiled(selection.events())), ReaderTransform.NONE),
-                request.limit(),
-                (input, stored) ->
-                        Pieces.joined(RecordWriter.pieces(result(input, stored, renderer, request.preview()))));
+        GroupFilter filter = FilterMembers.compiled(selection.events());
         return readers.search(timeOver -> {
+            EventRenderer renderer = search.renderer(stream, selection.shown());
+            EventSearch.Wanted wanted = new EventSearch.Wanted(
+                    EventApi.selector(exchange, Optional.of(filter), ReaderTransform.NONE),
+                    request.limit(),
+                    (input, stored) ->
+                            Pieces.joined(RecordWriter.pieces(result(input, stored, renderer, request.preview()))));
             EventSearch.Page page = request.offset()
                     .map(offset -> search.oldestFirst(stream, new StartPosition.AtOffset(offset), wanted, timeOver))
                     .orElseGet(

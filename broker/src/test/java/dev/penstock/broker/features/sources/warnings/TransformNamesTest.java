@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.broker.base.ports.SourceView.Published;
 import dev.penstock.broker.engine.planning.GroupFilter;
+import dev.penstock.broker.expressions.lineage.Lineage;
+import dev.penstock.broker.expressions.transforms.Migrations;
+import dev.penstock.broker.expressions.transforms.StreamRules;
 import dev.penstock.broker.expressions.transforms.Transforms;
 import dev.penstock.broker.features.sources.warnings.TransformNames.Doubt;
 import dev.penstock.storage.model.EventFilter;
@@ -35,7 +38,11 @@ class TransformNamesTest {
 
     private static TransformNames names(String transform, Published published) {
         return new TransformNames(
-                Transforms.of(transform), EventFilter.ALL, GroupFilter.compile(EventFilter.ALL), published);
+                Transforms.of(transform),
+                EventFilter.ALL,
+                GroupFilter.compile(EventFilter.ALL),
+                published,
+                new StreamRules(Transforms.of(transform).columns(), Lineage.NONE, StreamRules.NOW));
     }
 
     @ParameterizedTest
@@ -74,5 +81,27 @@ class TransformNamesTest {
         assertThat(names("{'exclude':{'public.usres':['x']}}", Published.UNKNOWN)
                         .warnings())
                 .isEmpty();
+    }
+
+    @Test
+    void shouldAcceptFormerNamesAndAncestorsButReportANameThatNoVersionHas() {
+        Migrations history = new Migrations()
+                .run(
+                        "create public.usres id name pasword; rename public.usres pasword password; move public.usres public.users")
+                .run("child tenant_1.bills public.visits id total");
+        String former = "{'exclude':{'public.usres':['pasword'],'public.visits':['total']}}";
+
+        TransformNames names = new TransformNames(
+                Transforms.of(former),
+                EventFilter.ALL,
+                GroupFilter.compile(EventFilter.ALL),
+                PUBLISHED,
+                history.rules(former, StreamRules.NOW));
+
+        assertThat(names.refusal(Doubt.UNKNOWN)).isEmpty();
+        assertThat(names.warnings()).singleElement().asString().contains("the rule still applies");
+        assertThat(names.untraceable()).isEmpty();
+        assertThat(names("{'mask':{'public.users':['pw']}}", PUBLISHED).untraceable())
+                .containsExactly("public.users.pw");
     }
 }

@@ -1,0 +1,121 @@
+package dev.penstock.broker.features.sources;
+
+import dev.penstock.broker.base.alerts.WithheldColumn;
+import dev.penstock.broker.base.ports.AppliedState;
+import dev.penstock.broker.engine.events.StreamRulesCache;
+import dev.penstock.broker.engine.planning.CompiledFilters;
+import dev.penstock.broker.engine.planning.GroupFilter;
+import dev.penstock.broker.engine.settings.GroupSettings;
+import dev.penstock.broker.expressions.ValueExpression;
+import dev.penstock.broker.expressions.formats.MessageShape;
+import dev.penstock.broker.expressions.lineage.Lineage;
+import dev.penstock.broker.expressions.transforms.ColumnRules;
+import dev.penstock.broker.expressions.transforms.StreamRules;
+import dev.penstock.broker.expressions.transforms.Transform;
+import dev.penstock.broker.features.sources.warnings.GoneNames;
+import dev.penstock.broker.features.sources.warnings.GroupNeeds;
+import dev.penstock.broker.features.sources.warnings.Withholdings;
+import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.TableVersion;
+import dev.penstock.storage.model.TaggedFields;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+
+/** Says what migrations have done to the names that groups use. Reads the stored versions of tables. Thread-safe. */
+public final class MigrationCheck {
+
+    /** Above it all results are computed again, without those of deleted groups. */
+    private static final int MAX_RESULTS = 20_000;
+
+    /** @param revision of the stream's tables */
+    private record Result(GroupConfig config, long revision, GroupNeeds gone, Withholdings withholdings) {}
+
+    private final AppliedState state;
+    private final CompiledFilters filters;
+    private final Function<GroupConfig, Map<String, ValueExpression>> sinkExpressions;
+    private final StreamRulesCache streamRules = new StreamRulesCache();
+    private final Map<Integer, Result> byGroup = new ConcurrentHashMap<>();
+
+    MigrationCheck(
+            AppliedState state,
+            CompiledFilters filters,
+            Function<GroupConfig, Map<String, ValueExpression>> sinkExpressions) {
+        this.state = state;
+        this.filters = filters;
+        this.sinkExpressions = sinkExpressions;
+    }
+
+    GroupNeeds gone(GroupState group) {
+        if (namesNoColumns(group.config())) {
+            return GroupNeeds.MET;
+        }
+        try (MachineView view = state.openView()) {
+            return result(view, group).gone();
+        }
+    }
+
+    public List<WithheldColumn> withheld(GroupState group) {
+        if (namesNoColumns(group.config())) {
+            return List.of();
+        }
+        try (MachineView view = state.openView()) {
+            return result(view, group).withholdings().open(view, group);
+        }
+    }
+
+    /** Returns the rules as a reader would have them that is created now. */
+    StreamRules ofNewReader(ColumnRules rules, String source) {
+        if (rules.rules().isEmpty()) {
+            return StreamRules.NONE;
+        }
+        try (MachineView view = state.openView()) {
+            return view.stream(source)
+                    .map(stream -> streamRules.of(view, stream.id(), rules, StreamRules.NOW))
+                    .orElseGet(() -> new StreamRules(rules, Lineage.NONE, StreamRules.NOW));
+        }
+    }
+
+    /** Returns the number of the newest version of the source's tables. */
+    public int newestVersion(String source) {
+        try (MachineView view = state.openView()) {
+            return view.stream(source)
+                    .map(stream -> view.tables(stream.id()).lastNumber())
+                    .orElse(TableVersion.NONE);
+        }
+    }
+
+    private static boolean namesNoColumns(GroupConfig config) {
+        return config.queue().isPresent()
+                || (config.filter().where().isEmpty()
+                        && config.keyColumns().isEmpty()
+                        && config.settings().equals(TaggedFields.NONE));
+    }
+
+    private Result result(MachineView view, GroupState group) {
+        long revision = view.tables(group.streamId()).revision();
+        GroupConfig config = group.config();
+        Result known = byGroup.get(group.id());
+        if (known != null && known.revision == revision && known.config.equals(config)) {
+            return known;
+        }
+        Transform transform = GroupSettings.transformOf(config);
+        List<ValueExpression> expressions =
+                new ArrayList<>(sinkExpressions.apply(config).values());
+        if (transform.shape() instanceof MessageShape.Body body) {
+            expressions.add(body.expression());
+        }
+        StreamRules rules = streamRules.of(view, group, transform.columns());
+        GoneNames gone = new GoneNames(config, filters.of(group).flatMap(GroupFilter::where), expressions, rules);
+        Result result = new Result(config, revision, gone.find(), new Withholdings(config.filter(), rules));
+        if (byGroup.size() >= MAX_RESULTS) {
+            byGroup.clear();
+        }
+        byGroup.put(group.id(), result);
+        return result;
+    }
+}

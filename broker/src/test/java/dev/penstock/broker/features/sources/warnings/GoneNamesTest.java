@@ -1,0 +1,47 @@
+package dev.penstock.broker.features.sources.warnings;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.penstock.broker.expressions.ValueExpression;
+import dev.penstock.broker.expressions.Where;
+import dev.penstock.broker.expressions.transforms.Migrations;
+import dev.penstock.storage.model.GroupConfig;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class GoneNamesTest {
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            add t x; rename t other y |
+            rename t state status | s.t.state
+            drop u state |
+            drop t tenant | s.t.tenant
+            rename u total sum | s.u.total
+            rename t name title |
+            drop t name | s.t.login
+            remove u; create u id state name | s.u.total
+            move t v | s.t
+            """)
+    void shouldNameWhatAMigrationHasTakenFromTheGroup(String migration, String expected) {
+        Migrations history = new Migrations()
+                .run("create t id state tenant name other; create u id state name total")
+                .run(migration);
+        GroupConfig config = new GroupConfig.Builder()
+                .ordering(GroupConfig.Ordering.KEY)
+                .keyColumns(Map.of("s.t", List.of("tenant")))
+                .build();
+
+        GoneNames gone = new GoneNames(
+                config,
+                Optional.of(Where.compile("metadata.table == 'u' || record.state == 'new'")),
+                List.of(ValueExpression.compile("[record.login, record.total]")),
+                history.rules("{'rename':{'s.*':{'name':'login'}}}", 2));
+
+        assertThat(gone.find().all()).isEqualTo(Stream.ofNullable(expected).toList());
+    }
+}
