@@ -234,7 +234,7 @@ class LargestEventsClusterIT {
                 "sink",
                 pushed.get(0),
                 "webhook",
-                pushed.get(pushed.size() - 1),
+                "every-webhook",
                 "snapshot",
                 admin.ok("POST", "/v1/backup/snapshots", "")
                         .json()
