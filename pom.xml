@@ -72,7 +72,7 @@
     <lz4-java.version>1.13.0</lz4-java.version>
     <micrometer.version>1.17.2</micrometer.version>
     <netty.version>4.2.20.Final</netty.version>
-    <!-- The profile generated-client alone: the generator, and annotations in what it makes. -->
+    <!-- Only for the test of generated clients: the generator, and the annotations in what it makes. -->
     <openapi-generator.version>7.17.0</openapi-generator.version>
     <jakarta.annotation.version>1.3.5</jakarta.annotation.version>
     <jsr305.version>3.0.2</jsr305.version>
@@ -134,7 +134,7 @@
     <test.jvm.args>-Xmx2g -XX:+UseParallelGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -Dfile.encoding=UTF-8 --enable-native-access=ALL-UNNAMED</test.jvm.args>
     <test.jvm.args.jdk/>
     <!-- Tests that only the profile of their tag runs. -->
-    <test.excluded-tags>benchmarks, browser, deploy, faults, generated-client, peers, sinks, slow</test.excluded-tags>
+    <test.excluded-tags>benchmarks, browser, deploy, faults, peers, sinks, slow</test.excluded-tags>
     <!-- Only failures and totals are printed. What the tests log, errors that they cause too, is in target/*-reports. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <surefire.printSummary>false</surefire.printSummary>
@@ -974,7 +974,7 @@
     <profile>
       <id>benchmarks</id>
       <properties>
-        <test.excluded-tags>browser, deploy, faults, generated-client, peers, sinks, slow</test.excluded-tags>
+        <test.excluded-tags>browser, deploy, faults, peers, sinks, slow</test.excluded-tags>
       </properties>
     </profile>
     <!-- Only the longest tests, and those that need more than a JDK, Maven and Node.js. -->

@@ -29,7 +29,7 @@ copy_sources() {
 # The paths are those of the repository, so that the manual's links to these files work.
 stage_manual() {
     copy_sources "$1" CHANGELOG.md docs deploy/penstock.service deploy/single-node.yaml deploy/helm deploy/monitoring
-    cp ../broker/src/main/resources/dev/penstock/broker/node/api/openapi.yaml "$1"
+    cp ../broker/openapi.yaml "$1"
     step StagePages .. "$1"
 }
 

@@ -15,7 +15,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [faults, full-load, postgres-all, benchmarks, generated-client, peers, deploy]
+        part: [faults, full-load, postgres-all, benchmarks, peers, deploy]
     # The same container as in build.yml.
     container:
       image: buildpack-deps:bookworm-scm

@@ -5,8 +5,8 @@ import {bytes, count, rate, seconds, UNKNOWN} from '../../../main/resources/cons
 import {agreement, happenings, health} from '../../../main/resources/console/logic/health.js';
 import {allows} from '../../../main/resources/console/logic/scopes.js';
 
-/** @param {string | null} leader @param {...Api.Node['role']} roles of n1, n2 and so on @returns {Api.Cluster} */
-const cluster = (leader, ...roles) => ({
+/** @param {string | null} leader @param {...Api.Node['role']} roles of n1, n2 and so on */
+const cluster = (leader, ...roles) => /** @type {Api.Cluster} */ ({
     cluster_id: 'c', leader, term: 2, feature_level: 5, sources: [{name: 'main', state: 'streaming', code: 'ok', lag_bytes: 0}],
     nodes: roles.map((role, index) => ({id: `n${index + 1}`, http: '', role, term: 2, applied_index: 1, feature_level: 5})),
 });

@@ -1,4 +1,4 @@
-/** The JSON of the HTTP API, as far as the console uses it. Null means unknown. openapi.yaml describes every member. */
+/** The console's names for the JSON of the HTTP API. `npm run types` generates the schemas from openapi.yaml. */
 declare namespace Api {
     type Json = string | number | boolean | null | import('../logic/json.js').Verbatim | Json[] | Row;
     interface Row { [column: string]: Json }
@@ -11,161 +11,79 @@ declare namespace Api {
         program?: string; command: string[]; response?: T;
     }
 
-    interface Me { id: string; scopes: string[] }
-    interface Filter { tables?: string[]; actions?: string[]; where?: string }
-    type Position = { offset: string } | { time: string } | { lsn: string };
-    type Start = 'earliest' | 'latest' | Position;
+    type Schemas = import('../../../../../target/openapi.js').components['schemas'];
+    /** Where a schema admits any value, the console's parser gives a `Json`. */
+    type Parsed<T> = unknown extends T ? Json : T extends object ? {[K in keyof T]: Parsed<T[K]>} : T;
+    type Schema<Name extends keyof Schemas> = Parsed<Schemas[Name]>;
+    /** A form gives words, durations and offsets as any text, which the node checks. */
+    type Typed<T> = unknown extends T ? string : T extends string ? string : T extends object ? {[K in keyof T]: Typed<T[K]>} : T;
+    type Form<Name extends keyof Schemas> = Typed<Schemas[Name]>;
+    /** A response of which some members fill a form. */
+    type Edited<Name extends keyof Schemas, K extends keyof Form<Name>> = Omit<Schema<Name>, K> & Pick<Form<Name>, K>;
 
-    interface Node {
-        id: string; http: string; role: 'leader' | 'follower' | 'candidate' | 'down'; term: number; applied_index: number;
-        feature_level: number | null; version?: string | null; commit?: string | null; in_step?: boolean; voter?: boolean;
-        lag_entries?: number | null; uptime_seconds?: number | null;
-        disk?: { free_bytes: number; total_bytes: number; min_free_bytes: number; full: boolean; stalled: boolean } | null;
-        raft_certificate_expires_at?: string | null; http_certificate_expires_at?: string | null;
-        streams?: { name: string; end_offset: string; digest: string }[] | null;
-    }
-    interface Cluster {
-        cluster_id: string; leader: string | null; term: number; feature_level: number; node?: string; may_fail?: number; nodes: Node[];
-        sources: { name: string; state: string; code: string; lag_bytes: number }[];
-    }
-    interface Backup {
-        name: string; history: string | null; own: boolean; early: boolean; created_at: string; events: number; bytes: number;
-    }
-    interface Backups {
-        target: string | null; no_gap: boolean; newest: string | null; newest_at: string | null; failure: string | null;
-        obstacle?: string | null; history?: string | null; backups?: Backup[];
-        sources: { name: string; covered: boolean; held_wal_bytes: number; retained_wal_bytes: number | null }[];
-    }
-    interface Alert {
-        code: string; severity: 'critical' | 'warning' | 'info'; subject: string; subject_kind: string; since: string;
-        summary: string; fix: string;
-    }
+    type Me = Schema<'OwnKey'>;
+    type Key = Schema<'Key'>;
+    type IssuedKey = Schema<'IssuedKey'>;
+    type AuditEntry = Schema<'AuditEntry'>;
+    type Node = Schema<'ClusterNode'>;
+    type Cluster = Schema<'Cluster'>;
+    type Backup = Schema<'Backup'>;
+    type Backups = Schema<'Backups'>;
+    type Alert = Schema<'Alert'>;
+    type Stats = Schema<'Stats'>;
+    type Column = Stats['series'][string];
 
-    type Column = (number | null)[];
-    interface Stats {
-        step_seconds: number; times: number[]; leaders: { node: string; term: number; since: string }[];
-        series: Record<string, Column | undefined>; groups?: number | null;
-        sources?: { name: string; events: Column; lag_bytes: Column; retained_wal_bytes: Column }[];
-        tables?: { stream: string; table: string; events_per_second: number }[];
-    }
+    type Source = Edited<'Source', 'numeric' | 'bigint'>;
+    type SourceChange = Partial<Form<'AddSourceRequest'>>;
+    type FullIdentity = Schema<'FullIdentity'>;
+    type Database = Form<'Database'>;
+    type Role = Schema<'OtherRole'>;
+    type Finding = Schema<'DoctorFinding'>;
+    type Report = Schema<'DoctorReport'>;
+    type Table = Schema<'DatabaseTable'>;
+    type Tables = Schema<'Tables'>;
+    type Backfill = Schema<'Backfill'>;
+    type Recipients = Schema<'BackfillRecipients'>;
 
-    interface Source {
-        name: string; stream: string; database: string; slot: string; publication: string; phase: 'intent' | 'ready' | 'stopped';
-        state: string; code: string; detail: string | null; stop_reason: string | null; epoch: number; confirmed_lsn: string;
-        lag_bytes: number; warnings?: string[]; host?: string | null; role?: string | null; origin?: string | null;
-        lag_seconds?: number | null; retained_wal_bytes?: number | null; wal_limit_bytes?: number | null;
-        url?: string; password_file?: string; numeric?: string; bigint?: string;
-    }
-    interface SourceChange { url?: string; password?: string; numeric?: string; bigint?: string }
-    interface FullIdentity { statements: string[]; applied: boolean; cost: string }
-    interface Warned { warnings?: string[]; needs_full_identity?: string[] }
-    interface Database { url: string; name?: string; slot?: string; publication?: string; tables?: string[] }
-    interface Role { user: string; password: string }
-    interface Finding {
-        check: string; title: string; status: 'ok' | 'warn' | 'fail' | 'skipped'; found: string; why?: string;
-        fix?: { text: string; sql: string[]; safe: boolean; runnable: boolean } | null;
-    }
-    interface Report {
-        database: string; server?: string | null; notes?: string[]; reachable: boolean; failed: number; findings: Finding[];
-        applied?: string[]; refused?: { sql: string; detail: string }[];
-    }
-    interface Table {
-        name: string; published: boolean; key: string[]; replica_identity: string; estimated_rows: number | null;
-        problem: string | null; columns: { name: string; type: string }[];
-    }
-    interface Tables { publication: string; publication_exists: boolean; truncated: boolean; tables: Table[] }
-    interface Backfill {
-        id: number; source: string; table: string; state: 'running' | 'paused' | 'done' | 'canceled' | 'failed'; rows: number;
-        estimated_rows: number; started_at: string; average_rows_per_second: number; reason: string | null; group?: string | null;
-    }
-    interface Recipients { groups: string[]; webhooks: string[] }
-    interface Stream {
-        name: string; earliest: string; latest: string; events: number; bytes: number;
-        retention: { time?: string; bytes?: number; hold_bytes?: number; disk_share?: number } | null;
-    }
-    interface Retention { time?: string; bytes?: string; hold_bytes?: string; disk_share?: number }
+    type Stream = Schema<'Stream'>;
+    type Retention = Form<'RetentionLimits'>;
+    type TablePage = Schema<'TablePage'>;
+    type TableHistory = Schema<'TableHistory'>;
+    type TableDescription = Schema<'TableDescription'>;
+    type Event = Schema<'Event'>;
+    type Scan = Schema<'Scan'>;
+    type Difference = Schema<'Difference'>;
+    type Version = Schema<'RowVersion'>;
+    type History = Schema<'RowHistory'>;
+    type Fate = Schema<'GroupVerdict'>;
+    type Trace = Schema<'Trace'>;
+    /** The console reads a stream without a transform, and always as a search. */
+    type EventPage = Required<Omit<Schema<'EventPage'>, 'events'>> & {events: Event[]};
+    type Transaction = Omit<Schema<'TransactionPage'>, 'events'> & {events: Event[]};
 
-    interface Event {
-        id: string; offset: string; action: string; record: Row | null; changes: Row; unchanged: string[];
-        metadata: {
-            stream: string; schema: string | null; table: string | null; key: Row | null; commit_lsn: string;
-            commit_timestamp: string; xid: number | null; context?: Row; context_error?: string;
-        };
-        cut?: { bytes: number; columns: string[] }; withheld?: boolean; filter_error?: string;
-    }
-    interface Scan { from: string; to: string; complete: boolean; earliest: string; end: string }
-    interface EventPage { events: Event[]; next: string | null; scan: Scan }
-    interface Transaction extends EventPage { transaction: { events: number; whole: boolean } }
-    interface Difference { column: string; old?: Json; new: Json }
-    interface Version { event: Event; previous_key?: Row; differences?: Difference[]; compared_with?: string }
-    interface History {
-        table: string; key_columns: string[]; versions: Version[]; similar_keys?: Row[]; next: string | null; scan: Scan;
-        revised?: { offset: string; differences: Difference[]; compared_with: string }[];
-    }
-    interface Fate {
-        group: string; state: string; delivery_count?: number; last_delivered_at?: string; ends_at?: string; why?: string;
-        blocked_by?: Message; reason?: string; last_error?: string; filter_error?: string; dead_letter?: string;
-        mismatch?: { kind: string; detail: string; condition?: string }; doubt?: string;
-    }
-    interface Trace { groups: Fate[]; counts?: Record<string, number>; next?: string | null }
-    interface FilterTest extends Warned {
-        matched: number; not_matched: number; failed: number; complete: boolean;
-        matches: { offset: string; filter_error?: string; event: Event }[];
-    }
+    type Filter = Form<'Filter'>;
+    type FilterTest = Schema<'TestedFilter'>;
+    type Transform = Form<'Transform'>;
+    type TransformTest = Schema<'TestedTransform'>;
+    type Start = Extract<Schema<'Start'>, string> | Position;
+    type Settings = Form<'GroupChange'>;
+    type Group = Edited<'DescribedGroup', 'mode' | 'retention' | 'filter'>;
+    type Seek = Schema<'Sought'>;
+    type DeadLetter = Schema<'DeadLetter'>;
+    type Position = Exclude<Form<'Start'>, string>;
+    type NewConsumer = Omit<Form<'NewGroup'>, 'start' | 'transform'> & Settings & {stream: string; start?: string};
+    type GroupPage = Required<Schema<'GroupList'>>;
+    type Warned = Pick<Group, 'warnings' | 'needs_full_identity'>;
+    /** A row in any list of a group's messages. */
+    type Message = Pick<DeadLetter, 'offset' | 'table'> & Partial<Omit<Schema<'Unsettled'> & Schema<'ParkedKey'>, 'state' | 'event'>>
+        & {state?: string; event?: Event | Json};
 
-    interface Transform {
-        include?: Record<string, string[]>; exclude?: Record<string, string[]>; mask?: Record<string, string[]>;
-        rename?: Record<string, Record<string, string>>; format?: string; body?: string; allow_unknown?: boolean;
-        context?: boolean | string[];
-    }
-    interface TransformTest extends Warned { results: { offset: string; input: Json; output?: Json; error?: string }[] }
-
-    interface Settings {
-        transform?: Transform | null; filter?: Filter; mode?: string; visibility_timeout?: string; max_deliveries?: number; retention?: string;
-    }
-    interface NewConsumer extends Settings {
-        name: string; stream: string; start?: string; ordering?: string; backfill?: boolean; exclusive_backfill?: boolean; delivery?: 'pulse';
-    }
-    interface Group extends Warned {
-        name: string; stream: string; sqs_queue?: string; delivery?: 'pull' | 'webhook' | 'sink' | 'pulse'; visibility_timeout: string;
-        delay?: string; max_deliveries: number; dead_letter_group?: string; ordering: string; mode: string; retention: string;
-        filter: Filter; queue?: object; created_at: string; withheld?: string[]; state?: 'active' | 'paused';
-        transform?: Transform | null; start_offset: string; backlog?: number; in_flight?: number; delayed?: number; ready?: number;
-        parked?: number; dead_letters?: number; lost_at_most?: number; oldest_unsettled_age?: number;
-        activity?: { since: string; acknowledged_per_second: number | null; last_receive_at: string | null; waiting_receives: number };
-    }
-    interface GroupPage { groups: Group[]; total: number; next: number | null }
-    interface Message {
-        offset: string; table: string | null; action?: string | null; state?: string; delivery_count?: number; ends_at?: string;
-        last_error?: string; key_hash?: string; blocked_by?: Message; event?: Event | Json;
-    }
-    interface DeadLetter extends Message { dead_letter: string; reason?: string; died_at: string }
-    interface Seek { from: string; to: string; events: number; matching?: { events: number; again: number; skipped: number; exact: boolean } }
-    interface Webhook extends Warned {
-        name: string; url: string; path?: string; method: string; timeout: string; headers: string[]; batch_size: number; concurrency: number;
-        state: 'active' | 'paused' | 'disabled'; reason: string | null; failing_since: string | null; secret?: string;
-    }
-    type SinkValue = Record<string, string | null> | string | number | boolean | string[] | null;
+    type Webhook = Schema<'Webhook'>;
+    type SinkTypes = Schema<'SinkTypes'>;
+    type TestResult = Schema<'TestResult'>;
+    type Attempt = Schema<'SinkAttempt'>;
+    type SinkSetting = Omit<Schema<'SinkSetting'>, 'label' | 'kind'> & {kind: string};
+    type SinkValue = Json;
     type SinkSettings = Record<string, SinkValue>;
-    interface SinkSetting {
-        name: string; description: string; kind: string; words?: string[]; default?: SinkValue; required: boolean; secret: boolean;
-    }
-    interface SinkTypes { types: { name: string; description: string; settings: SinkSetting[] }[]; settings: SinkSetting[] }
-    interface Sink extends Warned {
-        name: string; type: string; destination: string; settings: SinkSettings; state: 'active' | 'paused' | 'disabled';
-        reason: string | null; failure: string | null; failing_since: string | null; gap: { offset: string } | null;
-    }
-    interface Outcome { status: number | null; failure: string | null; took: string; body?: string }
-    interface TestResult extends Outcome { ok: boolean }
-    interface Attempt extends Outcome { at: string; events: string[]; delivery_count: number; failed: number }
-
-    interface Key {
-        id: string; origin: string; state: 'active' | 'rotating' | 'revoked'; scopes: string[]; created_at?: string;
-        last_used_at?: string | null;
-    }
-    interface IssuedKey { id: string; secret: string; token: string }
-    interface AuditEntry {
-        at: string; node: string; outcome: 'allowed' | 'denied'; reason?: string; status: number; key: string; operation: string;
-        object: string; address: string; request_id: string; left_out?: number; changes?: Record<string, string>;
-    }
+    type Sink = Schema<'Sink'>;
 }

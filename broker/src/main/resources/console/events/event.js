@@ -28,13 +28,13 @@ const Row = component(({event}) => {
     const {stream} = event.metadata;
     const differences = useDifferences(event);
     const save = Download({whole: queries.event(stream, event.offset), name: `${stream}-${offset(event.offset)}.json`});
-    const lead = {
+    const lead = /** @type {Record<string, string>} */ ({
         update: differences.length > 0 ? `${counted(differences.length, 'column')} changed.` : 'The event has no old values.',
         delete: 'A delete has the columns of the replica identity.',
         truncate: 'All rows of the table were deleted.',
         read: 'A backfill has read this row.',
         gap: 'The changes in this range are missing from the stream.',
-    }[event.action];
+    })[event.action];
     return card({title: event.metadata.table ? 'Row' : 'Content', lead, actions: !event.cut && save},
         cutNotice(event, save),
         event.record && record(event, differences),

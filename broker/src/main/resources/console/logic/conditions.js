@@ -2,7 +2,7 @@
 import {matches} from './scopes.js';
 
 /** @typedef {{column: string, operator: string, value: string}} Condition */
-/** @typedef {Api.Table['columns'][0]} Column */
+/** @typedef {Omit<Api.Table['columns'][0], 'nullable'>} Column */
 
 /** @type {[operator: string, title: string][]} */
 export const OPERATORS = [

@@ -18,7 +18,7 @@ function exact(value, units) {
     return value > 0 ? `${value / size}${unit}` : '';
 }
 
-/** @param {Api.Stream['retention']} retention @returns {Fields} */
+/** @param {Partial<Api.Stream['retention']>} retention @returns {Fields} */
 export function fieldsOf(retention) {
     const {time = '0s', bytes: size = 0, hold_bytes: hold = 0, disk_share: share} = retention ?? {};
     return {

@@ -4,7 +4,7 @@ import {counted, listed} from './format.js';
 /** @typedef {{kind: 'exclude' | 'mask' | 'rename' | 'include', table: string, column: string, to: string}} Rule */
 /**
  * `format` is `body` if the expression builds the message.
- * @typedef {{rules: Rule[], format: string, body: string, allowsUnknown: boolean, context?: boolean | string[]}} TransformFields
+ * @typedef {{rules: Rule[], format: string, body: string, allowsUnknown: boolean, context?: Api.Transform['context']}} TransformFields
  */
 
 const LISTS = /** @type {const} */ (['exclude', 'mask', 'include']);
@@ -51,7 +51,7 @@ export function transformOf({rules, format, body, allowsUnknown, context}) {
 
 const VERBS = {exclude: 'hides', mask: 'masks', rename: 'renames', include: 'selects'};
 
-/** @param {boolean | string[]} rule */
+/** @param {Api.Transform['context']} rule */
 const contextText = (rule) =>
     (Array.isArray(rule) ? `shows only ${listed(rule)} of the context` : `${rule ? 'shows' : 'hides'} the context`);
 

@@ -22,7 +22,7 @@ const SEVERITIES = {
 /** @param {Api.Alert} alert */
 function subjectLink({subject, subject_kind: kind}) {
     const segments = {
-        node: ['cluster'], source: ['sources', subject], stream: ['sources'],
+        cluster: undefined, node: ['cluster'], source: ['sources', subject], stream: ['sources'],
         group: ['consumers', subject], webhook: ['consumers', subject], sink: ['consumers', subject],
     }[kind];
     return segments && [nameLink(href(segments), `${kind} ${subject}`), ' · '];

@@ -26,6 +26,9 @@ final class NpmProject {
     static final NpmProject PULSE_CLIENT =
             new NpmProject(Path.of("src/test/pulse"), Path.of("target/pulse"), "npm", "run", "generate");
 
+    static final NpmProject GENERATED_CLIENTS =
+            new NpmProject(Path.of("src/test/generated"), Path.of("target/generated-clients"));
+
     private static final Set<String> NOT_SOURCES = Set.of("node_modules", "build", "dist");
     private static final String LOCK = "package-lock.json";
     private static final Duration PATIENCE = Duration.ofMinutes(20);

@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.model.Lsn;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -121,21 +122,29 @@ public final class Schemas {
         return use == Use.VIEW ? member.put(SAFE, Safe.Part.ALL.name()) : member;
     }
 
-    /** Returns the schema of a value that a body gives as a string or as a number. */
+    /**
+     * Returns the schema of a value that a body gives as a string or as a number. OpenAPI Generator ignores an alternative without
+     * a type, so its clients take a plain string, where they would otherwise need a wrapper class.
+     */
     public ObjectNode textOr(String numberType, String name, String description) {
+        String keywords = "type: [string, " + numberType + "], anyOf: [{ type: string }, { minimum: 0 }]";
         return use == Use.PARAMETERS
                 ? type("string")
-                : named(
-                        name,
-                        () -> anyOf(List.of(type("string"), type(numberType))).put("description", description));
+                : named(name, () -> parse(keywords).put("description", description));
     }
 
-    /** Returns the schema of a record in whose place a transform may put any JSON value. */
-    public ObjectNode orTransformed(String name, Class<?> type) {
-        return named(
-                name,
-                () -> anyOf(List.of(of(type), of(JsonNode.class)))
-                        .put("description", "Any JSON value if a transform has a `format` or a `body`."));
+    /**
+     * Returns the schema of a record in whose place a transform may put any JSON value. It lists all types of JSON, because only
+     * then do the clients of OpenAPI Generator accept any value.
+     */
+    public ObjectNode orTransformed(String name, Class<?> record) {
+        return named(name, () -> {
+            ObjectNode object = anyOf(List.of(of(record), of(ObjectNode.class))).put("type", "object");
+            List<ObjectNode> all =
+                    new ArrayList<>(List.of(object, arrayOf(of(JsonNode.class)), nullable(type("string"))));
+            Stream.of("number", "integer", "boolean").map(Schemas::type).forEach(all::add);
+            return anyOf(all).put("description", "Any JSON value if a transform has a `format` or a `body`.");
+        });
     }
 
     /** Returns the schema of a record itself, to which the caller may add members. */

@@ -39,7 +39,7 @@ public final class OpenApi {
 
     private static final Pattern PATH_PARAMETER = Pattern.compile("\\{(\\w+)}");
 
-    private final ObjectNode document = resource("preamble.yaml");
+    private final ObjectNode document = preamble();
     private final Schemas parameters = new Schemas(Schemas.Use.PARAMETERS, INPUTS);
     private final Schemas requests = new Schemas(Schemas.Use.REQUEST, INPUTS);
     private final Schemas responses = new Schemas(Schemas.Use.RESPONSE, SCHEMAS);
@@ -62,43 +62,17 @@ public final class OpenApi {
                 .put("name", name)
                 .put("description", text));
         api.addSchemas();
-        api.addHandWritten();
+        MixedUnions.complete(api.document);
+
         return api.document;
     }
 
-    private static ObjectNode resource(String name) {
-        try (InputStream file = OpenApi.class.getResourceAsStream(name)) {
+    private static ObjectNode preamble() {
+        try (InputStream file = OpenApi.class.getResourceAsStream("preamble.yaml")) {
             return (ObjectNode) new YAMLMapper().readTree(file);
         } catch (IOException e) {
             throw new UncheckedIOException("reading the program's own files", e);
         }
-    }
-
-    /** Adds the routes that have no contract yet. */
-    private void addHandWritten() {
-        ObjectNode old = resource("/dev/penstock/broker/node/api/openapi.yaml");
-        old.findParents("$ref")
-                .forEach(one ->
-                        ((ObjectNode) one).put("$ref", one.get("$ref").asText().replace(SCHEMAS, SCHEMAS + "Old")));
-        old.at("/components/schemas").properties().forEach(one -> {
-            document.withObject("/components/schemas").set("Old" + one.getKey(), one.getValue());
-            document.withObject("/components/schemas").putIfAbsent(one.getKey(), one.getValue());
-        });
-        old.get("components")
-                .properties()
-                .forEach(one -> document.withObjectProperty("components").putIfAbsent(one.getKey(), one.getValue()));
-        old.get("paths")
-                .properties()
-                .forEach(path -> path.getValue().properties().forEach(method -> {
-                    if (method.getValue() instanceof ObjectNode operation) {
-                        ArrayNode all = old.arrayNode();
-                        path.getValue().path("parameters").forEach(all::add);
-                        operation.path("parameters").forEach(all::add);
-                        document.withObjectProperty("paths")
-                                .withObjectProperty(path.getKey())
-                                .putIfAbsent(method.getKey(), operation.set("parameters", all));
-                    }
-                }));
     }
 
     private void add(Route route, Contract contract) {
@@ -120,7 +94,8 @@ public final class OpenApi {
                 .forEach(outcome -> addOutcome(
                         route, contract, outcome, byStatus.withObjectProperty(Integer.toString(outcome.status()))));
         errors(route, contract)
-                .forEach((status, codes) -> byStatus.putIfAbsent(status.toString(), problem(contract.api(), codes)));
+                .forEach((status, codes) ->
+                        byStatus.putIfAbsent(status.toString(), sharedProblem(contract.api(), codes)));
     }
 
     private static void addSecurity(Access access, ArrayNode security) {
@@ -179,10 +154,9 @@ public final class OpenApi {
         response.put("description", (response.path("description").asText() + " " + outcome.description()).strip());
         contract.responseHeaders().forEach((name, text) -> addHeader(response, name, text));
         if (route.placement() != Route.Placement.LOCAL) {
-            addHeader(
-                    response,
-                    "penstock-log-index",
-                    "The index in the cluster's log at which the request was decided, if it has one.");
+            response.withObjectProperty("headers")
+                    .putObject("penstock-log-index")
+                    .put("$ref", "#/components/headers/LogIndex");
         }
         if (outcome.type() != None.class) {
             ObjectNode schema = outcome.type() == byte[].class
@@ -223,6 +197,14 @@ public final class OpenApi {
         return codes.stream().collect(Collectors.groupingBy(ErrorCode::status, TreeMap::new, Collectors.toList()));
     }
 
+    /** Returns a reference to the response with these errors, which many operations share. */
+    private ObjectNode sharedProblem(Api api, List<ErrorCode> codes) {
+        String name = api.problem().getSimpleName()
+                + codes.stream().map(code -> "." + code).collect(Collectors.joining());
+        document.withObject("/components/responses").set(name, problem(api, codes));
+        return document.objectNode().put("$ref", "#/components/responses/" + name);
+    }
+
     private ObjectNode problem(Api api, List<ErrorCode> codes) {
         boolean isNative = api.form() instanceof ProblemForm;
         ObjectNode response = document.objectNode();
@@ -240,13 +222,35 @@ public final class OpenApi {
         return response;
     }
 
-    /** A record of both requests and responses has two schemas, because requests are stricter. That of requests ends in Input. */
+    /** Returns whether requests and responses can share a schema, because it differs only in what they have beside its members. */
+    private boolean isShared(String name) {
+        ObjectNode input = requests.definitions().get(name);
+        ObjectNode output = responses.definitions().get(name);
+        return input != null
+                && output != null
+                && essence(input).equals(essence(output))
+                && input.findValuesAsText("$ref").stream()
+                        .map(target -> target.replace(INPUTS, ""))
+                        .allMatch(inner -> inner.equals(name) || isShared(inner));
+    }
+
+    private static String essence(ObjectNode schema) {
+        ObjectNode copy = schema.deepCopy();
+        copy.remove("additionalProperties");
+        copy.withObjectProperty("properties").remove("withheld");
+        return copy.toString().replace(INPUTS, SCHEMAS);
+    }
+
+    /** If a record has two schemas, the name of that for requests ends in Input. */
     private void addSchemas() {
-        UnaryOperator<String> inputName = name -> responses.definitions().containsKey(name) ? name + "Input" : name;
+        Set<String> different = responses.definitions().keySet().stream()
+                .filter(name -> !isShared(name))
+                .collect(Collectors.toSet());
+        UnaryOperator<String> inputName = name -> different.contains(name) ? name + "Input" : name;
         Map<String, ObjectNode> all = new TreeMap<>(responses.definitions());
         Stream.of(parameters, requests)
                 .forEach(inputs ->
-                        inputs.definitions().forEach((name, schema) -> all.put(inputName.apply(name), schema)));
+                        inputs.definitions().forEach((name, schema) -> all.putIfAbsent(inputName.apply(name), schema)));
         document.withObject("/components/schemas").setAll(all);
         for (JsonNode reference : document.findParents("$ref")) {
             String target = reference.get("$ref").asText();

@@ -11,7 +11,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -21,16 +20,13 @@ import org.jspecify.annotations.Nullable;
  * The members of a JSON value that are declared safe. All others are skipped unread, and their object names them in
  * {@code withheld}. An array has the shape of its items. Immutable.
  *
- * @param unsafe the members that are withheld on purpose, which lets a test find those that nobody has decided on
  * @param exempt tells by the {@code name} of an object whether the key may see all members after that name
  * @param edit changes what is left of an object
  */
-record Shape(Map<String, Shape> safe, Set<String> unsafe, Predicate<String> exempt, Consumer<ObjectNode> edit) {
-
-    static final String WITHHELD = "withheld";
+record Shape(Map<String, Shape> safe, Predicate<String> exempt, Consumer<ObjectNode> edit) {
 
     /** A text, a number or a flag. If an object takes its place, none of its members is safe. */
-    static final Shape SCALAR = new Shape(Map.of(), Set.of(), name -> false, object -> {});
+    static final Shape SCALAR = new Shape(Map.of(), name -> false, object -> {});
 
     static final String ANY_NAME = "*";
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
@@ -52,7 +48,7 @@ record Shape(Map<String, Shape> safe, Set<String> unsafe, Predicate<String> exem
     Shape with(String members, Shape shape) {
         Map<String, Shape> more = new HashMap<>(safe);
         names(members).forEach(name -> more.put(name, shape));
-        return new Shape(Map.copyOf(more), unsafe, exempt, edit);
+        return new Shape(Map.copyOf(more), exempt, edit);
     }
 
     /** Adds texts of which only the part that the function returns is safe. */
@@ -65,16 +61,12 @@ record Shape(Map<String, Shape> safe, Set<String> unsafe, Predicate<String> exem
                                 name, safePart.apply(object.path(name).asText()))));
     }
 
-    Shape without(String members) {
-        return new Shape(safe, Set.copyOf(names(members)), exempt, edit);
-    }
-
     Shape unlessNamed(Predicate<String> seesAll) {
-        return new Shape(safe, unsafe, seesAll, edit);
+        return new Shape(safe, seesAll, edit);
     }
 
     Shape edited(Consumer<ObjectNode> further) {
-        return new Shape(safe, unsafe, exempt, edit.andThen(further));
+        return new Shape(safe, exempt, edit.andThen(further));
     }
 
     /** Returns null if the member is not safe. */
@@ -87,13 +79,6 @@ record Shape(Map<String, Shape> safe, Set<String> unsafe, Predicate<String> exem
     byte[] filter(List<byte[]> json) {
         JsonNode rest = read(new ChunkedJsonCursor(json));
         return Json.bytes(out -> out.writeTree(rest));
-    }
-
-    static void withhold(ObjectNode object, String member) {
-        if (object.hasNonNull(member)) {
-            object.remove(member);
-            object.withArrayProperty(WITHHELD).add(member);
-        }
     }
 
     private JsonNode read(ChunkedJsonCursor in) {
@@ -124,7 +109,7 @@ record Shape(Map<String, Shape> safe, Set<String> unsafe, Predicate<String> exem
                 seesAll = name.equals("name") && exempt.test(object.path(name).asText());
             } else {
                 in.skip();
-                object.withArrayProperty(WITHHELD).add(name);
+                object.withArrayProperty(Withheld.MEMBER).add(name);
             }
         }
         if (!seesAll) {

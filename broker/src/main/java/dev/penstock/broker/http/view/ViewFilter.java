@@ -20,8 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Gives keys with the scope {@code view} or {@code monitor} only the members that are declared safe. A member is safe if it
- * can hold no value or key of a row, no text of Postgres or of a destination, and no secret. Thread-safe.
+ * Gives keys with the scope {@code view} or {@code monitor} only the members that are declared {@code @Safe}. Thread-safe.
  */
 public final class ViewFilter {
 
@@ -33,46 +32,23 @@ public final class ViewFilter {
     private static final Set<String> SAFE_ROUTES =
             Set.of("GET /openapi.yaml", "GET /openapi.json", "GET /v1/sink-types", "GET /metrics");
 
-    static final Map<String, Shape> SHAPES = Map.ofEntries(
-            entry(GROUPS, Shape.of("total next").with("groups", ConsumerShapes.GROUP)),
-            entry(GROUP, ConsumerShapes.GROUP),
-            entry(GROUP + "/messages", ConsumerShapes.MESSAGES),
-            entry(GROUP + "/dead-letters", ConsumerShapes.MESSAGES),
-            entry(GROUP + "/dead-letters/{dead_letter}", ConsumerShapes.MESSAGE),
-            entry("GET /v1/webhooks", Shape.of("webhooks", ConsumerShapes.WEBHOOK)),
-            entry("GET /v1/webhooks/{webhook}", ConsumerShapes.WEBHOOK),
-            entry("GET /v1/webhooks/{webhook}/attempts", Shape.of("attempts", ConsumerShapes.ATTEMPT)),
-            entry("GET /v1/sinks", Shape.of("sinks", ConsumerShapes.SINK)),
-            entry("GET /v1/sinks/{sink}", ConsumerShapes.SINK),
-            entry("GET /v1/streams", Shape.of("streams", ClusterShapes.STREAM)),
-            entry(STREAM, ClusterShapes.STREAM),
-            entry(STREAM + "/events/{event}/trace", ConsumerShapes.TRACE),
-            entry("GET /v1/sources", Shape.of("sources", ClusterShapes.SOURCE)),
-            entry("GET /v1/sources/{source}", ClusterShapes.SOURCE),
-            entry("GET /v1/sources/{source}/tables", ClusterShapes.TABLES),
-            entry("GET /v1/sources/{source}/backfills", Shape.of("backfills", ClusterShapes.BACKFILL)),
-            entry("GET /v1/sources/{source}/backfills/{backfill}", ClusterShapes.BACKFILL),
-            entry("GET /v1/cluster", ClusterShapes.CLUSTER),
-            entry("GET /v1/cluster/nodes", ClusterShapes.MEMBERS),
-            entry("GET /v1/alerts", ClusterShapes.ALERTS),
-            entry("GET /v1/stats", ClusterShapes.STATS),
-            entry("GET /v1/backup", ClusterShapes.BACKUP),
-            entry("GET /v1/me", Shape.of("id scopes")),
-            entry("GET /v1/keys", Shape.of("keys", ClusterShapes.KEY)),
-            entry("GET /v1/audit", ClusterShapes.AUDIT),
-            entry("GET /health/live", Shape.of("status")),
-            entry("GET /health/sources", Shape.of("status").with("sources", ClusterShapes.CHECK)),
+    private static final Shape MOVE_TASK = Shape.of("""
+            TaskHandle Status SourceArn DestinationArn MaxNumberOfMessagesPerSecond ApproximateNumberOfMessagesMoved
+            ApproximateNumberOfMessagesToMove FailureReason StartedTimestamp""");
+
+    /** AWS defines the responses of SQS, so they have no records. */
+    private static final Map<String, Shape> OF_SQS = Map.ofEntries(
             entry("AmazonSQS.ListQueues", Shape.of("QueueUrls NextToken")),
             entry("AmazonSQS.GetQueueUrl", Shape.of("QueueUrl")),
             entry("AmazonSQS.GetQueueAttributes", Shape.of("Attributes", Shape.mapOf(Shape.SCALAR))),
             entry("AmazonSQS.ListQueueTags", Shape.of("Tags", Shape.mapOf(Shape.SCALAR))),
             entry("AmazonSQS.ListDeadLetterSourceQueues", Shape.of("queueUrls NextToken")),
-            entry("AmazonSQS.ListMessageMoveTasks", Shape.of("Results", ConsumerShapes.MOVE_TASK)));
+            entry("AmazonSQS.ListMessageMoveTasks", Shape.of("Results", MOVE_TASK)));
 
     private final WebhookGuard guard;
 
     /** The shape of a route is found when it is first needed. */
-    private final Map<String, Shape> shapes = new ConcurrentHashMap<>();
+    private final Map<String, Shape> shapes = new ConcurrentHashMap<>(OF_SQS);
 
     public ViewFilter(WebhookGuard guard) {
         this.guard = guard;
@@ -84,17 +60,16 @@ public final class ViewFilter {
         if (!letsIn || SAFE_ROUTES.contains(route.name())) {
             return route;
         }
-        if (route.contract().isEmpty() && !SHAPES.containsKey(route.name())) {
+        if (route.contract().isEmpty() && !OF_SQS.containsKey(route.name())) {
             throw new IllegalArgumentException("the route '" + route.name()
-                    + "' lets in the scope view or monitor, so ViewFilter must declare its safe members");
+                    + "' lets in the scope view or monitor, so it must declare its response");
         }
         return route.handledBy(exchange -> {
             if (seesAll(route.name(), exchange)) {
                 return route.handler().handle(exchange);
             }
             Shape declared = shapes.computeIfAbsent(
-                    route.name(),
-                    name -> route.contract().map(DeclaredShapes::of).orElseGet(() -> SHAPES.get(name)));
+                    route.name(), name -> DeclaredShapes.of(route.contract().orElseThrow()));
             Shape shape = route.name().equals(GROUPS) ? withOwnGroups(declared, exchange.identity()) : declared;
             return route.handler()
                     .handle(exchange)

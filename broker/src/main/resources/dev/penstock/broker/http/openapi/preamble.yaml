@@ -37,3 +37,7 @@ components:
       in: query
       name: token
       description: Token from `POST /v1/streams/{stream}/tokens`, for browsers, because `EventSource` cannot send headers.
+  headers:
+    LogIndex:
+      description: The index in the cluster's log at which the request was decided, if it has one.
+      schema: { type: string }

@@ -60,9 +60,7 @@ class ApiDocumentTest {
                 document.operations().stream().map(ApiDocument.Operation::name).toList();
 
         assertThat(table).hasSizeGreaterThan(40);
-        assertThat(described)
-                .as("routes in openapi.yaml: each has an entry, each entry a route")
-                .containsExactlyInAnyOrderElementsOf(table);
+        assertThat(described).as("the routes that are declared through Api").containsExactlyInAnyOrderElementsOf(table);
     }
 
     @Test

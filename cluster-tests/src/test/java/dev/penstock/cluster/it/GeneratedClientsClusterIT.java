@@ -1,0 +1,113 @@
+package dev.penstock.cluster.it;
+
+import dev.penstock.cluster.rig.ClusterRig;
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Generates clients from the document that a node serves, and runs the programs in {@code src/test/generated} with them. */
+@Tag("slow")
+@OnOwnCluster
+class GeneratedClientsClusterIT {
+
+    private static final Path DIRECTORY = NpmProject.GENERATED_CLIENTS.directory();
+
+    /** Maven copies the generator there, and the libraries that its client for Java needs beside Jackson. */
+    private static final Path JARS = Path.of("target/generator").toAbsolutePath();
+
+    private static final String JAVAC = Application.JAVA + "c";
+
+    /** These programs end before the optimizing compiler would pay off. */
+    private static final String QUICK = "-XX:TieredStopAtLevel=1";
+
+    private final TestPostgres postgres;
+    private final ClusterRig rig;
+    private Map<String, String> variables;
+
+    GeneratedClientsClusterIT(TestPostgres postgres, ClusterRig rig) {
+        this.postgres = postgres;
+        this.rig = rig;
+    }
+
+    @BeforeAll
+    void fetchTheDocument() throws Exception {
+        NpmProject.missing().ifPresent(reason -> Assumptions.abort(reason));
+        NpmProject.GENERATED_CLIENTS.install();
+        variables = Application.variables(rig, "admin");
+        String authorization = "Authorization: Bearer " + rig.plan().key().token();
+        run("curl", "-fsSO", "-H", authorization, rig.nodes().get(0).url() + "/openapi.yaml");
+        postgres.execute("insert into orders (customer_id, status, amount, note) values (7, 'new', 1, 'generated')");
+    }
+
+    @Test
+    void shouldWorkInPython() throws Exception {
+        generate("-g python -o python");
+
+        run("env", "PYTHONPATH=python", "python3", "program.py");
+    }
+
+    @Test
+    void shouldWorkInJava() throws Exception {
+        generate("-g java --library native -p openApiNullable=false,containerDefaultToNull=true -o java");
+        String libraries = jars(false) + File.pathSeparator + System.getProperty("java.class.path");
+        try (Stream<Path> files = Files.walk(DIRECTORY.resolve("java/src/main/java"))) {
+            Files.write(
+                    DIRECTORY.resolve("sources"),
+                    files.filter(Files::isRegularFile)
+                            .map(file -> DIRECTORY.relativize(file).toString())
+                            .toList());
+        }
+
+        run(
+                JAVAC,
+                "-J" + QUICK,
+                "-encoding",
+                "UTF-8",
+                "-proc:none",
+                "-cp",
+                libraries,
+                "-d",
+                "classes",
+                "@sources",
+                "Program.java");
+        run(Application.JAVA, QUICK, "-cp", "classes" + File.pathSeparator + libraries, "Program");
+    }
+
+    @Test
+    void shouldWorkInTypeScript() throws Exception {
+        run("node_modules/.bin/openapi-typescript", "openapi.yaml", "-o", "api.d.ts");
+
+        run("node_modules/.bin/tsc", "--strict", "--module", "nodenext", "--target", "es2022", "program.ts");
+        run("node", "program.js");
+    }
+
+    private void generate(String options) throws Exception {
+        String arguments =
+                "generate -i openapi.yaml --global-property apiTests=false,modelTests=false,apiDocs=false,modelDocs=false "
+                        + options;
+        run(Stream.concat(Stream.of(Application.JAVA, QUICK, "-jar", jars(true)), Stream.of(arguments.split(" ", -1)))
+                .toArray(String[]::new));
+    }
+
+    /** Returns the generator's jar, or the class path of all others. */
+    private static String jars(boolean ofGenerator) throws Exception {
+        try (Stream<Path> jars = Files.list(JARS)) {
+            return jars.map(Path::toString)
+                    .filter(jar -> jar.contains("openapi-generator-cli") == ofGenerator)
+                    .collect(Collectors.joining(File.pathSeparator));
+        }
+    }
+
+    private void run(String... command) throws Exception {
+        try (Application program = Application.start(DIRECTORY, variables, command)) {
+            program.awaitExit(0);
+        }
+    }
+}
