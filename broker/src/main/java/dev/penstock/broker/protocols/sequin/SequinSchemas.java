@@ -18,10 +18,10 @@ import org.jspecify.annotations.Nullable;
 /** Describes Sequin's JSON. The handlers read and write it themselves, because it has Sequin's rules and error messages. */
 final class SequinSchemas {
 
-    private static final String BATCH =
+    static final String BATCH =
             "The most messages, from 1 (the default) to 1000. A response has at most 4 MiB of events, or a single larger one.";
-    private static final String OLD_BATCH = "The old name of `max_batch_size`. If both are given, this one is used.";
-    private static final String WAIT =
+    static final String OLD_BATCH = "The old name of `max_batch_size`. If both are given, this one is used.";
+    static final String WAIT =
             "The longest wait for a message, from 0 (the default) to 5 minutes, in milliseconds or as `500ms`, `60s`, `5m`.";
 
     private SequinSchemas() {}
