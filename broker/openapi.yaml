@@ -7630,7 +7630,7 @@ components:
           - object
           - "null"
           additionalProperties: true
-          description: "The published columns of the row. A delete has only those of the replica identity, and a truncate has null. A message has `prefix`, `content` and `transactional`, and a gap `from_lsn`, `to_lsn` and `reason`."
+          description: "The published columns of the row. A delete has only those of the replica identity, and a truncate has null. A message has `prefix`, `content` and `transactional`, and a gap `from_lsn`, `to_lsn` and `reason`. The action `schema` has `version`, `columns`, `key`, `replica_identity` and `changes`."
         changes:
           type: object
           additionalProperties: true

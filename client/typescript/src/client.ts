@@ -1,5 +1,5 @@
 import {consume, messages, type ConsumeOptions, type Handler, type ReceiveOptions} from './consume.js';
-import type {Action, ChangeEvent, EventOf, Row, TablePattern} from './events.js';
+import type {Action, AnyAction, ChangeEvent, EventOf, Row, TablePattern} from './events.js';
 import {ExactlyOnce, type ExactlyOnceOptions, type SqlConnection, type SqlPool} from './exactly-once.js';
 import {follow, type FollowOptions} from './follow.js';
 import {GroupRequests, type Duration, type Filter, type Group, type GroupSettings} from './groups.js';
@@ -20,7 +20,7 @@ export interface ClientOptions {
     token?: string | TokenSource | undefined;
 }
 
-export interface StreamOptions<P extends string, A extends Action> extends FollowOptions {
+export interface StreamOptions<P extends string, A extends AnyAction> extends FollowOptions {
     tables?: readonly P[] | undefined;
     actions?: readonly A[] | undefined;
 }
@@ -77,7 +77,7 @@ export class PenstockClient<T extends object = Record<string, Row>> {
      * Follows a stream. The position is yours to keep: `offset` of the last event is the `from` of the next time.
      * Connections that end are replaced; an error that does not pass, such as `OFFSET_TRIMMED`, is thrown.
      */
-    stream<P extends TablePattern<T> = keyof T & string, A extends Action = Action>(
+    stream<P extends TablePattern<T> = keyof T & string, A extends AnyAction = Action>(
         stream: string,
         options: StreamOptions<P, A> = {},
     ): AsyncGenerator<EventOf<T, P, A>, void, undefined> {
@@ -85,7 +85,7 @@ export class PenstockClient<T extends object = Record<string, Row>> {
     }
 
     /** The stored events of a stream, newest first unless the options say otherwise. */
-    search<P extends TablePattern<T> = keyof T & string, A extends Action = Action>(
+    search<P extends TablePattern<T> = keyof T & string, A extends AnyAction = Action>(
         stream: string,
         options: SearchOptions<P, A> = {},
     ): AsyncGenerator<EventOf<T, P, A> & {filter_error?: string}, void, undefined> {

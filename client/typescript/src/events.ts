@@ -4,6 +4,18 @@ export type Row = Record<string, unknown>;
 /** What happened. `read` is an existing row of a backfill, `gap` marks changes that Postgres could not supply. */
 export type Action = 'insert' | 'update' | 'delete' | 'read' | 'truncate' | 'message' | 'gap';
 
+/** `schema` is a change of a table, which comes only if `actions` names it. */
+export type AnyAction = Action | 'schema';
+
+/** One difference between a table and its previous version. */
+export interface TableChange {
+    /** Such as `column_added` or `table_renamed`. */
+    kind: string;
+    column: string | null;
+    from: string | null;
+    to: string | null;
+}
+
 /** The content of `record` for each action. */
 export interface Records<R> {
     insert: R;
@@ -15,6 +27,13 @@ export interface Records<R> {
     truncate: null;
     message: {prefix: string; content: string; transactional: boolean};
     gap: {from_lsn: string; to_lsn: string; reason: string};
+    schema: {
+        version: number;
+        columns: {name: string; type: string; nullable: boolean}[];
+        key: string[];
+        replica_identity: 'default' | 'nothing' | 'full' | 'index';
+        changes: TableChange[];
+    };
 }
 
 export interface Metadata {
@@ -37,7 +56,7 @@ export interface Metadata {
 }
 
 /** A change, as the HTTP API describes it. Test `action` to know what `record` is. */
-export type ChangeEvent<R = Row, A extends Action = Action> = {
+export type ChangeEvent<R = Row, A extends AnyAction = Action> = {
     [X in A]: {
         /** Never changes, also when the event is delivered again. */
         id: string;
@@ -74,7 +93,7 @@ export interface OfTable<K> {
 type Tableless = 'message' | 'gap';
 
 /** An event of one of the tables, which `isOfTable` tells apart. A gap comes whatever is selected. */
-export type EventOf<T extends object, P extends string = keyof T & string, A extends Action = Action> = {
+export type EventOf<T extends object, P extends string = keyof T & string, A extends AnyAction = Action> = {
     [K in Selected<T, P>]:
         | (ChangeEvent<T[K], Exclude<A, Tableless>> & OfTable<K>)
         | (ChangeEvent<T[K], Extract<A, Tableless> | 'gap'> & OfTable<null>);

@@ -1,5 +1,5 @@
 import {PenstockError} from './errors.js';
-import type {Action, ChangeEvent} from './events.js';
+import type {AnyAction, ChangeEvent} from './events.js';
 import type {RequestSocket} from './socket.js';
 import type {Transform} from './transforms.js';
 import type {RequestOptions, Transport} from './transport.js';
@@ -19,7 +19,7 @@ export type Duration = string | number;
 export interface Filter {
     /** Such as `public.orders` or `audit.*`. */
     tables?: readonly string[];
-    actions?: readonly Action[];
+    actions?: readonly AnyAction[];
     /** An expression such as `record.amount > 100`. */
     where?: string;
 }

@@ -1,7 +1,7 @@
 export {PenstockClient, type ClientOptions, type DeadLetter, type Shaped, type StreamOptions, type StreamToken} from './client.js';
 export type {ConsumeOptions, Handler, ReceiveOptions} from './consume.js';
 export {PenstockError} from './errors.js';
-export type {Action, ChangeEvent, EventOf, Metadata, Records, Row} from './events.js';
+export type {Action, AnyAction, ChangeEvent, EventOf, Metadata, Records, Row, TableChange} from './events.js';
 export type {ExactlyOnce, ExactlyOnceOptions, SqlConnection, SqlPool, TransactionHandler} from './exactly-once.js';
 export type {Duration, Filter, Group, GroupSettings} from './groups.js';
 export type {Message} from './leases.js';

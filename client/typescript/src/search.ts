@@ -1,9 +1,9 @@
-import type {Action, AnyEvent, ChangeEvent, Row} from './events.js';
+import type {Action, AnyAction, AnyEvent, ChangeEvent, Row} from './events.js';
 
 /** Sends a GET request, and resolves to its JSON. */
 export type Get = <R>(path: string) => Promise<R>;
 
-export interface SearchOptions<P extends string = string, A extends Action = Action> {
+export interface SearchOptions<P extends string = string, A extends AnyAction = Action> {
     /** `desc`, the default, begins with the newest event. */
     order?: 'asc' | 'desc' | undefined;
     /** The first event. Default: the newest or the oldest one. */

@@ -24,7 +24,12 @@ test('types of rows follow the tables and actions that are asked for', () => {
             // @ts-expect-error not asked for
             use(event.action === 'update');
         }
+        for await (const event of client.stream('main', {actions: ['schema']})) {
+            use(event.action === 'schema' && event.record.changes[0]?.kind);
+        }
         for await (const event of client.stream('main', {tables: ['public.*']})) {
+            // @ts-expect-error not asked for
+            use(event.action === 'schema');
             if (event.action === 'insert') {
                 const id: number = event.record.id;
                 // @ts-expect-error not in the schema

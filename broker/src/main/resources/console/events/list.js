@@ -56,7 +56,7 @@ const Filters = component(({route, stream, choice}) => {
         Field({label: 'Table', value: fields.tables, onInput: (tables) => set({tables}), placeholder: 'All tables',
             suggestions: useTableNames(stream)}),
         Select({label: 'Action', value: fields.actions, onChange: (actions) => apply({actions}), options: [['', 'All actions'],
-            ...[...new Set([...ACTIONS, 'message', 'gap', fields.actions])].filter(Boolean).map(same)]}),
+            ...[...new Set([...ACTIONS, 'message', 'gap', 'schema', fields.actions])].filter(Boolean).map(same)]}),
         Field({label: 'Expression', value: fields.where, onInput: (where) => set({where}), code: true, placeholder: 'record.amount > 100'}),
         Field({label: 'From', value: fields.from, onInput: (from) => set({from}), placeholder: 'Offset, time or LSN'}),
         button({label: 'Search'}))), fields.invalid && notice('bad', POSITION_FORMS));

@@ -54,7 +54,7 @@ public record Event(ObjectNode json) {
         return json.path("offset").asText();
     }
 
-    /** insert, update, delete, truncate, read, message or gap; or error, if the transform of a reader has failed. */
+    /** insert, update, delete, truncate, read, message or gap; schema, if the filter names it; or error, if the transform of a reader has failed. */
     public String action() {
         return json.path("action").asText();
     }

@@ -77,15 +77,18 @@ class LargestEventsClusterIT {
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
     void shouldServeThemEverywhereWithoutRunningOutOfMemory() throws Exception {
         try (TestPostgres postgres = TestPostgres.embedded(Map.of());
-                TestCluster cluster = TestCluster.start(
+                TestCluster cluster = TestCluster.prepare(
                         postgres,
                         SharedCluster.ALLOW_LOCAL_WEBHOOKS,
                         "timeouts: { election_min: 5s, election_max: 10s, leader_wait: 60s }")) {
+            // A later migration would take the first offset.
+            postgres.execute("alter table orders add doc json, add numbers int[]");
             ClusterRig rig = cluster.rig();
+            rig.start();
             String token = rig.plan().key().token();
             admin = new PatientCalls(rig.cluster().specs(), token);
             routes = new EveryRoute(admin.ok("GET", "/openapi.json", "").json(), ROWS.size());
-            postgres.execute("alter table orders add doc json, add numbers int[]");
+
             PenstockClient client = new PenstockClient(
                     rig.nodes().stream().map(node -> URI.create(node.url())).toList(),
                     token,

@@ -72,7 +72,9 @@ final class ReleasedCluster implements AutoCloseable {
         });
         assertThat(client().cluster().featureLevel()).isEqualTo(releasedLevel);
         upgrade(undecided);
-        return finishUpgrade();
+        int[] level = {0};
+        new Trial(rig(), postgres, Trial.FEW_ROWS_PER_SECOND).run(() -> level[0] = finishUpgrade());
+        return level[0];
     }
 
     /** Upgrades to the checkout, or to the installed program that the property {@code penstock.launcher} names. */

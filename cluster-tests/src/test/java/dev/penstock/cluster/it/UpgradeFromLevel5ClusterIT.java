@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.penstock.client.ClusterInfo;
 import dev.penstock.client.ConsumeOptions;
+import dev.penstock.client.EventQuery;
 import dev.penstock.client.GroupConsumer;
 import dev.penstock.client.GroupSpec;
 import dev.penstock.client.Message;
@@ -62,8 +63,28 @@ class UpgradeFromLevel5ClusterIT {
             assertThat(handledNotes).containsExactly("***");
             assertThat(destination.query("select count(*) || ' ' || count(distinct event_offset) from penstock_audit"))
                     .containsExactly(events + " " + events);
+            assertThatMigrationsAreStored(cluster, events);
             cluster.assertSameState();
         }
+    }
+
+    /** The consumer and the sink from before the upgrade notice nothing. */
+    private void assertThatMigrationsAreStored(ReleasedCluster cluster, long events) throws Exception {
+        cluster.postgres().execute("alter table orders add coupon text");
+        EventQuery query = EventQuery.NEWEST.filteredBy(List.of(), List.of("schema"), "");
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(cluster.client()
+                                .search(ClusterRig.STREAM)
+                                .list(query, 1)
+                                .events())
+                        .extracting(event -> event.row().at("/changes/0/column").asText())
+                        .containsExactly("coupon"));
+
+        insertAndAwaitDelivery(cluster);
+
+        assertThat(cluster.rig().logEnd()).isEqualTo(events + 101);
+        assertThat(handledOffsets).hasSize((int) events + 100);
+        assertThat(handledNotes).containsExactly("***");
     }
 
     private static void createSinkAndGroup(PenstockClient client, TestPostgres destination) {

@@ -41,6 +41,9 @@ final class KnownTables {
     /** The table that took each name last. It may have been renamed or dropped since. */
     private final Map<TableName, Integer> idsByName = new HashMap<>();
 
+    /** The end of the snapshot in which the catalog was last read for a change of each table, by oid. */
+    private final Map<Integer, Long> describedAt = new HashMap<>();
+
     private int lastNumber;
 
     KnownTables(String systemId, StreamTables stored) {
@@ -129,14 +132,19 @@ final class KnownTables {
                 .toList();
     }
 
-    /** Returns whether the stream has announced the table in a transaction that the catalog did not show yet. */
+    void described(int oid, CatalogView view) {
+        describedAt.put(oid, view.snapshot().xmax());
+    }
+
+    /** Returns whether the table's version has something that the view is too old for, from the stream or from a later view. */
     boolean isAheadOf(CatalogView view, int oid) {
-        return at(view, oid)
-                .map(TableVersion::origin)
-                .filter(origin -> origin.xid() != 0
-                        && !view.snapshot().sees(origin.xid())
-                        && view.micros() - origin.micros() < INVISIBLE_MICROS)
-                .isPresent();
+        return describedAt.getOrDefault(oid, 0L) > view.snapshot().xmax()
+                || at(view, oid)
+                        .map(TableVersion::origin)
+                        .filter(origin -> origin.xid() != 0
+                                && !view.snapshot().sees(origin.xid())
+                                && view.micros() - origin.micros() < INVISIBLE_MICROS)
+                        .isPresent();
     }
 
     /**

@@ -27,9 +27,14 @@ record Migration(Optional<TableVersion> before, TableVersion after) {
     }
 
     ChangeEvent event(SourcePosition at, long commitMicros, int xid) {
-        EventSubject subject =
-                EventSubject.table(after.name().schema(), after.name().table(), after.key());
-        return new ChangeEvent.Builder(at, Action.SCHEMA, subject.withVersion(after.number()))
+        EventSubject table = EventSubject.table(
+                        after.name().schema(), after.name().table(), after.key())
+                .withVersion(after.number());
+        EventSubject subject = before.map(TableVersion::name)
+                .filter(name -> !name.equals(after.name()))
+                .map(table::renamedFrom)
+                .orElse(table);
+        return new ChangeEvent.Builder(at, Action.SCHEMA, subject)
                 .commitMicros(commitMicros)
                 .xid(xid)
                 .barrier(true)

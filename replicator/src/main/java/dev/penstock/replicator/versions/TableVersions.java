@@ -83,6 +83,7 @@ public final class TableVersions {
             Migration migration = known.compare(seen);
             table.setVersion(apply(migration, at, commitMicros, xid, nowNanos).number());
             renderers.put(relation.oid(), table);
+            known.described(relation.oid(), view);
             seen.shape().flatMap(shape -> preview(shape, view)).ifPresent(this::add);
             previewRelatives(migration);
         }

@@ -121,7 +121,12 @@ final class FakeRows {
         return new RowReader.Rows(
                 lies ? new Snapshot(nextXid, nextXid, Set.of()) : new Snapshot(xmin, nextXid, running),
                 nextXid,
-                new Relation(1, request.schema(), request.table(), Relation.Identity.DEFAULT, columns),
+                new Relation(
+                        FakeWal.FIRST_OID + Integer.parseInt(request.table().substring(1)),
+                        request.schema(),
+                        request.table(),
+                        Relation.Identity.DEFAULT,
+                        columns),
                 new KeyFacts(List.of("id"), false),
                 Map.of(),
                 "",

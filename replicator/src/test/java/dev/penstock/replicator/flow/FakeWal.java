@@ -1,12 +1,15 @@
 package dev.penstock.replicator.flow;
 
+import dev.penstock.replicator.feed.CatalogView;
 import dev.penstock.replicator.feed.RowReader;
 import dev.penstock.replicator.pgoutput.PgOutputBytes;
 import dev.penstock.replicator.pgoutput.Relation;
+import dev.penstock.storage.model.ColumnType;
 import dev.penstock.storage.model.Lsn;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 
 /** WAL of the fake Postgres, and the expected log. Built from a seed. One thread. */
@@ -18,6 +21,9 @@ final class FakeWal {
             new Relation.Column("id", true, 23),
             new Relation.Column("v", false, 25),
             new Relation.Column("c", false, 25));
+
+    static final Map<CatalogView.TypeUse, ColumnType> TYPES =
+            Map.of(new CatalogView.TypeUse(1043, -1), ColumnType.builtIn(1043, "varchar", "character varying", -1));
 
     /** Items by their ends, from the creation of the slot on. */
     final List<Item> items = new ArrayList<>();
@@ -38,6 +44,14 @@ final class FakeWal {
     FakeWal(SplittableRandom random) {
         this.random = random;
         this.rows = new FakeRows(random.split(), TABLES, COLUMNS);
+    }
+
+    /** The type of one column changes to and fro, also within transactions. The values look the same. */
+    static List<Relation.Column> columnsAt(int item, int message) {
+        return List.of(
+                COLUMNS.get(0),
+                new Relation.Column("v", false, (item / 5 + message / 9) % 2 == 0 ? 25 : 1043),
+                COLUMNS.get(2));
     }
 
     long end() {

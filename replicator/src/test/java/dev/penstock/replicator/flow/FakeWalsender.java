@@ -79,6 +79,7 @@ final class FakeWalsender {
     boolean lacksHistory;
 
     int reconnects;
+    boolean migrates;
     /** Number of waits for the next arrival. */
     int waits;
 
@@ -313,7 +314,7 @@ final class FakeWalsender {
 
         @Override
         public CatalogView describe(Set<Integer> oids, List<Relation.Column> announced) {
-            return new CatalogView(Snapshot.parse("1:1:"), Lsn.ZERO, 0, 1, Map.of(), Map.of());
+            return new CatalogView(Snapshot.parse("1:1:"), Lsn.ZERO, 0, 1, Map.of(), FakeWal.TYPES);
         }
 
         @Override
@@ -350,6 +351,7 @@ final class FakeWalsender {
 
     private final class Feed implements ChangeFeed {
         private final Set<Integer> announced = new HashSet<>();
+        private List<Relation.Column> columns = FakeWal.COLUMNS;
         private int item;
         private int message;
         private long sentTo;
@@ -422,9 +424,13 @@ final class FakeWalsender {
             if ("IUDT".indexOf(next[0]) < 0) {
                 return new byte[0];
             }
+            if (migrates && !columns.equals(FakeWal.columnsAt(item, message))) {
+                columns = FakeWal.columnsAt(item, message);
+                announced.clear();
+            }
             for (int table = 0; table < FakeWal.TABLES; table++) {
                 if (announced.add(FakeWal.FIRST_OID + table)) {
-                    return PgOutputBytes.relation(FakeWal.FIRST_OID + table, "t", "t" + table, 'd', FakeWal.COLUMNS);
+                    return PgOutputBytes.relation(FakeWal.FIRST_OID + table, "t", "t" + table, 'd', columns);
                 }
             }
             if (random.nextInt(50) == 0) {

@@ -4,13 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.log.ReplicatedLog;
+import dev.penstock.storage.model.Action;
+import dev.penstock.storage.model.ChangeEvent;
+import dev.penstock.storage.model.EventSubject;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourceState;
+import dev.penstock.storage.model.TableChange;
+import dev.penstock.storage.model.TableVersion;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
@@ -63,6 +71,7 @@ final class Simulation {
         this.totals = totals;
         this.log = new FakeReplicatedLog("main", new Unreliable(), sabotage != Sabotage.NO_COMPARE);
         this.walsender = new FakeWalsender(random.split(), this::confirmed);
+        walsender.migrates = true;
     }
 
     FakeReplicatedLog log() {
@@ -84,8 +93,24 @@ final class Simulation {
             pending.remove(0).apply();
         }
         assertThat(log.events().stream().map(FakeWalsender::line)).isEqualTo(walsender.expected());
+        checkVersions();
         totals.reconnects += walsender.reconnects;
         totals.idleBounds += log.bounds();
+    }
+
+    /** Each migration has one schema event, and each row the version of its table's last one. */
+    private void checkVersions() {
+        Map<String, TableVersion> versions = new HashMap<>();
+        for (ChangeEvent event : log.allEvents()) {
+            if (event.subject().kind() == EventSubject.Type.TABLE) {
+                TableVersion version =
+                        log.tables().version(event.subject().version()).orElseThrow();
+                TableVersion before =
+                        Objects.requireNonNullElse(versions.put(event.subject().name(), version), version);
+                assertThat(version.name().table()).isEqualTo(event.subject().name());
+                assertThat(TableChange.between(before, version)).hasSize(event.action() == Action.SCHEMA ? 1 : 0);
+            }
+        }
     }
 
     private boolean complete() {

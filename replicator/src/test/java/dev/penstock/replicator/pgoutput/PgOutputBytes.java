@@ -54,7 +54,7 @@ public final class PgOutputBytes {
                 m.u8(column.identity() ? 1 : 0)
                         .string(column.name())
                         .i32(column.type())
-                        .i32(-1);
+                        .i32(column.modifier());
             }
         });
     }

@@ -4,15 +4,20 @@ import dev.penstock.storage.model.BatchHeader;
 import dev.penstock.storage.model.EventSubject;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourcePosition;
+import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TableVersion;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Codec of a batch's header section: positions, end LSN, commit time, names, subject dictionary. */
 final class BatchHeaderCodec {
 
     /** The kind of a subject that is a table, and ends with the number of its version. */
     private static final int VERSIONED_TABLE = 4;
+
+    /** The same, followed by the former name of the table. */
+    private static final int RENAMED_TABLE = 5;
 
     private BatchHeaderCodec() {}
 
@@ -27,7 +32,10 @@ final class BatchHeaderCodec {
         out.varint(header.subjects().size());
         for (EventSubject subject : header.subjects()) {
             boolean hasVersion = subject.version() != TableVersion.NONE;
-            out.u8(hasVersion ? VERSIONED_TABLE : subject.kind().code());
+            out.u8(
+                    subject.formerName().isPresent()
+                            ? RENAMED_TABLE
+                            : hasVersion ? VERSIONED_TABLE : subject.kind().code());
             out.text(subject.schema());
             out.text(subject.name());
             out.varint(subject.keyColumns().size());
@@ -37,6 +45,7 @@ final class BatchHeaderCodec {
             if (hasVersion) {
                 out.varint(subject.version());
             }
+            subject.formerName().ifPresent(former -> out.text(former.schema()).text(former.table()));
         }
         ModelCodec.writeOnlyGroup(out, header.groupId());
     }
@@ -72,7 +81,8 @@ final class BatchHeaderCodec {
         List<EventSubject> subjects = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
             int code = in.u8();
-            EventSubject.Type kind = code == VERSIONED_TABLE ? EventSubject.Type.TABLE : kind(code);
+            boolean hasVersion = code == VERSIONED_TABLE || code == RENAMED_TABLE;
+            EventSubject.Type kind = hasVersion ? EventSubject.Type.TABLE : kind(code);
             String schema = in.text();
             String name = in.text();
             int columns = in.count("key columns", 1);
@@ -80,8 +90,10 @@ final class BatchHeaderCodec {
             for (int c = 0; c < columns; c++) {
                 keyColumns.add(in.text());
             }
-            int version = code == VERSIONED_TABLE ? in.bounded("a version", Integer.MAX_VALUE) : TableVersion.NONE;
-            subjects.add(new EventSubject(kind, schema, name, keyColumns, version));
+            int version = hasVersion ? in.bounded("a version", Integer.MAX_VALUE) : TableVersion.NONE;
+            Optional<TableName> former =
+                    code == RENAMED_TABLE ? Optional.of(new TableName(in.text(), in.text())) : Optional.empty();
+            subjects.add(new EventSubject(kind, schema, name, keyColumns, version, former));
         }
         return subjects;
     }
@@ -92,6 +104,6 @@ final class BatchHeaderCodec {
                 return kind;
             }
         }
-        throw new UnknownFormatException("subject kind", code, "kinds 1 to " + VERSIONED_TABLE);
+        throw new UnknownFormatException("subject kind", code, "kinds 1 to " + RENAMED_TABLE);
     }
 }

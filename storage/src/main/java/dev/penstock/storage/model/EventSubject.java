@@ -1,6 +1,7 @@
 package dev.penstock.storage.model;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Subject of an event, as CloudEvents call it: a table, a logical-message prefix, or the source itself (gaps). Every
@@ -11,8 +12,10 @@ import java.util.List;
  * @param name table name or message prefix; empty for the source
  * @param keyColumns columns of the primary key, else of the identity index, in key order; may be empty
  * @param version number of the table's version, or {@link TableVersion#NONE}
+ * @param formerName only of the schema event of a rename, so that a filter with the old name gets that event
  */
-public record EventSubject(Type kind, String schema, String name, List<String> keyColumns, int version) {
+public record EventSubject(
+        Type kind, String schema, String name, List<String> keyColumns, int version, Optional<TableName> formerName) {
 
     public enum Type implements Coded {
         TABLE(1),
@@ -31,21 +34,26 @@ public record EventSubject(Type kind, String schema, String name, List<String> k
         }
     }
 
-    public static final EventSubject SOURCE = new EventSubject(Type.SOURCE, "", "", List.of(), TableVersion.NONE);
+    public static final EventSubject SOURCE =
+            new EventSubject(Type.SOURCE, "", "", List.of(), TableVersion.NONE, Optional.empty());
 
     public EventSubject {
         keyColumns = List.copyOf(keyColumns);
     }
 
     public static EventSubject table(String schema, String table, List<String> keyColumns) {
-        return new EventSubject(Type.TABLE, schema, table, keyColumns, TableVersion.NONE);
+        return new EventSubject(Type.TABLE, schema, table, keyColumns, TableVersion.NONE, Optional.empty());
     }
 
     public static EventSubject message(String prefix) {
-        return new EventSubject(Type.MESSAGE, "", prefix, List.of(), TableVersion.NONE);
+        return new EventSubject(Type.MESSAGE, "", prefix, List.of(), TableVersion.NONE, Optional.empty());
     }
 
     public EventSubject withVersion(int number) {
-        return new EventSubject(kind, schema, name, keyColumns, number);
+        return new EventSubject(kind, schema, name, keyColumns, number, formerName);
+    }
+
+    public EventSubject renamedFrom(TableName former) {
+        return new EventSubject(kind, schema, name, keyColumns, version, Optional.of(former));
     }
 }

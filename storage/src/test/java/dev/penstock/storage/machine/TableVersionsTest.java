@@ -18,6 +18,7 @@ import dev.penstock.storage.model.EventSubject;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.StoredBatch;
+import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TableVersion;
 import dev.penstock.storage.table.VersionTable;
 import java.util.ArrayList;
@@ -31,6 +32,7 @@ class TableVersionsTest {
 
     private static final SourcePosition ROW = new SourcePosition(1, new Lsn(100), 7);
 
+    private static final TableName CARTS = new TableName("public", "carts");
     private static final List<Command> OPENING = List.of(
             new Command.SourceIntent("main", "shop", "slot", "pub"), new Command.SourceReady(1, "7", 1, new Lsn(5)));
 
@@ -55,6 +57,7 @@ class TableVersionsTest {
             StoredBatch stored = view.batchAt(1, 0).orElseThrow();
             EventBatch batch = BatchCodec.decode(stored.encoded());
             assertThat(batch.event(0).action()).isEqualTo(Action.SCHEMA);
+            assertThat(batch.event(0).subject().formerName()).contains(CARTS);
             assertThat(batch.event(0).position()).isEqualTo(new SourcePosition(1, new Lsn(100), 7, 1));
             assertThat(batch.event(1).position()).isEqualTo(ROW);
             assertThat(stored.tables().version(batch.event(1).subject().version()))
@@ -98,7 +101,7 @@ class TableVersionsTest {
 
     @Test
     void shouldSpendOneByteOfABatchOnAVersion() {
-        assertThat(batch(127)).hasSize(batch(TableVersion.NONE).length + 1);
+        assertThat(batch(127, false)).hasSize(batch(TableVersion.NONE, false).length + 1);
     }
 
     @Test
@@ -126,10 +129,15 @@ class TableVersionsTest {
     }
 
     private static byte[] batch(int version) {
+        return batch(version, true);
+    }
+
+    private static byte[] batch(int version, boolean isRename) {
         EventSubject orders =
                 EventSubject.table("public", "orders", List.of("id")).withVersion(version);
+        EventSubject renamed = isRename ? orders.renamedFrom(CARTS) : orders;
         EventBatch.Builder batch = new EventBatch.Builder("main", "shop", SourcePosition.ORIGIN);
-        batch.add(new ChangeEvent.Builder(ROW.schemaEventAfter(SourcePosition.ORIGIN), Action.SCHEMA, orders)
+        batch.add(new ChangeEvent.Builder(ROW.schemaEventAfter(SourcePosition.ORIGIN), Action.SCHEMA, renamed)
                 .barrier(true)
                 .build());
         batch.add(new ChangeEvent.Builder(ROW, Action.INSERT, orders).build());

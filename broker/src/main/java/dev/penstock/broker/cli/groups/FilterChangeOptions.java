@@ -23,7 +23,7 @@ public final class FilterChangeOptions {
             names = "--action",
             paramLabel = "ACTION",
             split = ",",
-            description = "Only insert, update, delete, truncate, read or message. Replaces the whole filter.")
+            description = "Only insert, update, delete, truncate, read, message or schema. Replaces the whole filter.")
     private List<String> actions = List.of();
 
     @Option(

@@ -19,7 +19,7 @@ public final class EventOptions {
             names = "--action",
             paramLabel = "ACTION",
             split = ",",
-            description = "Only insert, update, delete, truncate, read or message; may be repeated.")
+            description = "Only insert, update, delete, truncate, read, message or schema; may be repeated.")
     private List<String> actions = List.of();
 
     public List<String> tables() {

@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  * decides; an event on which it fails matches. In
  * mode rows no deletion and no truncate is wanted. Messages to queues are their queues' own: a group over changes gets them only
  * if it names the action. A queue that is sent to gets the messages of its own name, and gaps. The rows of
- * a backfill for one group match only the filter {@linkplain #of of} that group.
+ * a backfill for one group match only the filter {@linkplain #of of} that group. A schema event needs its action named, and
+ * passes every expression.
  */
 public final class GroupFilter {
 
@@ -46,6 +47,7 @@ public final class GroupFilter {
     private final TableFilter tables;
     private final Set<Action> actions;
     private final boolean namesMessages;
+    private final boolean namesSchema;
 
     private final @Nullable Where where;
     /** The text of {@link #where}; empty without it. */
@@ -60,6 +62,7 @@ public final class GroupFilter {
             TableFilter tables,
             Set<Action> actions,
             boolean namesMessages,
+            boolean namesSchema,
             @Nullable Where where,
             String expression,
             @Nullable GroupState queue,
@@ -68,6 +71,7 @@ public final class GroupFilter {
         this.tables = tables;
         this.actions = actions;
         this.namesMessages = namesMessages;
+        this.namesSchema = namesSchema;
         this.where = where;
         this.expression = expression;
         this.queue = queue;
@@ -77,7 +81,14 @@ public final class GroupFilter {
     public static GroupFilter of(GroupState group) {
         return group.config().queue().isPresent()
                 ? new GroupFilter(
-                        new TableFilter(List.of()), EnumSet.of(Action.MESSAGE), true, null, "", group, group.id())
+                        new TableFilter(List.of()),
+                        EnumSet.of(Action.MESSAGE),
+                        true,
+                        false,
+                        null,
+                        "",
+                        group,
+                        group.id())
                 : compile(
                         group.config().filter(), group.config().mode(), group.id(), followsMigrations(group.config()));
     }
@@ -94,6 +105,15 @@ public final class GroupFilter {
     /** Throws {@link IllegalArgumentException} saying which part cannot be understood; of an expression, where in it. */
     public static GroupFilter compile(GroupConfig config) {
         return compile(config.filter(), config.mode(), 0, followsMigrations(config));
+    }
+
+    /** Compiles a filter for choosing among messages that a group has got. Without actions and an expression it selects schema events too. */
+    public static GroupFilter amongDelivered(EventFilter filter) {
+        return compile(
+                filter,
+                GroupConfig.Mode.CHANGES,
+                0,
+                filter.actions().isEmpty() && filter.where().isEmpty());
     }
 
     /** Compiles a filter for the mode changes. */
@@ -113,6 +133,7 @@ public final class GroupFilter {
             actions.add(actionOf(word));
         }
         boolean namesMessages = actions.contains(Action.MESSAGE);
+        boolean namesSchema = actions.contains(Action.SCHEMA);
         if (mode == GroupConfig.Mode.ROWS && !Collections.disjoint(actions, NO_ROWS)) {
             throw new IllegalArgumentException(
                     "expected no action delete or truncate in mode rows, which delivers rows as"
@@ -128,7 +149,7 @@ public final class GroupFilter {
             actions.add(Action.SCHEMA);
         }
         Where where = filter.where().isEmpty() ? null : Where.compile(filter.where());
-        return new GroupFilter(tables, actions, namesMessages, where, filter.where(), null, groupId);
+        return new GroupFilter(tables, actions, namesMessages, namesSchema, where, filter.where(), null, groupId);
     }
 
     private static Action actionOf(String word) {
@@ -191,10 +212,14 @@ public final class GroupFilter {
     /** Whether an event of the subject can match at all. */
     boolean wants(EventSubject subject) {
         return switch (subject.kind()) {
-            case TABLE -> queue == null && tables.wants(subject.schema(), subject.name());
+            case TABLE -> queue == null && (tables.wants(subject.schema(), subject.name()) || wantsFormerName(subject));
             case MESSAGE -> queue == null ? wantsPrefix(subject.name()) : isOwn(queue, subject.name());
             case SOURCE -> true;
         };
+    }
+
+    private boolean wantsFormerName(EventSubject table) {
+        return namesSchema && table.formerName().filter(tables::wants).isPresent();
     }
 
     private boolean wantsPrefix(String prefix) {

@@ -34,8 +34,7 @@ public final class PatternLevel {
         if (!filter.tables().equals(before.tables())) {
             require(state, patterns(filter));
         }
-        if (!state.hasFeatureLevel(TableVersion.FEATURE_LEVEL)
-                && filter.actions().contains(Action.SCHEMA.word())) {
+        if (!state.hasFeatureLevel(TableVersion.FEATURE_LEVEL) && namesSchemaEvents(filter)) {
             throw new Refused(
                     ErrorCode.UPGRADE_UNFINISHED,
                     "the action schema can be used when the upgrade of the cluster is finished, because a node of the"
@@ -74,6 +73,12 @@ public final class PatternLevel {
         } catch (ExpressionRefused invalid) {
             return false;
         }
+    }
+
+    private static boolean namesSchemaEvents(EventFilter filter) {
+        String word = Action.SCHEMA.word();
+        return filter.actions().contains(word)
+                || uses(filter.where(), where -> where.askedNames().actions().contains(word));
     }
 
     private static Stream<TablePattern> patterns(EventFilter filter) {

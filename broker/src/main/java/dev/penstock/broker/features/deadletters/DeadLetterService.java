@@ -216,7 +216,7 @@ public final class DeadLetterService {
     private CompletableFuture<Changed> change(Selection selection, Change change) {
         GroupFilter filter;
         try {
-            filter = GroupFilter.compile(selection.filter());
+            filter = GroupFilter.amongDelivered(selection.filter());
         } catch (IllegalArgumentException e) {
             return CompletableFuture.failedFuture(
                     new Refused(ErrorCode.INVALID_REQUEST, String.valueOf(e.getMessage())));

@@ -6,7 +6,10 @@ import static org.awaitility.Awaitility.await;
 import dev.penstock.broker.cli.CliRun;
 import dev.penstock.broker.protocols.sqs.QueueCluster;
 import dev.penstock.client.Event;
+import dev.penstock.client.GroupSpec;
+import dev.penstock.client.Message;
 import dev.penstock.client.PenstockClient;
+import dev.penstock.client.ReceiveOptions;
 import dev.penstock.client.TableVersions;
 import dev.penstock.storage.model.TableName;
 import java.io.ByteArrayOutputStream;
@@ -100,6 +103,54 @@ class TablesIT {
 
     private static Class<? extends Record> record(ClassLoader loader, String name) throws ClassNotFoundException {
         return loader.loadClass("my.shop.Tables$" + name).asSubclass(Record.class);
+    }
+
+    @Test
+    void shouldGiveAMigrationOnlyToThoseWhoAskAndAfterTheRowsOfTheOldName() throws Exception {
+        publish("carts", "id int primary key");
+        client.createGroup(GroupSpec.named("plain").on("main").ofTables(List.of("public.carts", "public.baskets")));
+        client.createGroup(GroupSpec.named("asking")
+                .on("main")
+                .inOrder()
+                .atMostDelivered(1)
+                .visibleAfter(TIMEOUT)
+                .ofTables(List.of("public.carts"))
+                .ofActions(List.of("insert", "schema"))
+                .matching("record.id > 0"));
+
+        cluster.sql(
+                "insert into carts values (1); alter table carts rename to baskets; insert into baskets values (2)");
+
+        Event row = events("baskets", 1).get(0);
+        assertThat(row.metadata().path("commit_ordinal").asInt()).isEqualTo(1);
+        assertThat(client.json("/v1/streams/main/events/" + row.id() + "/transaction"))
+                .contains("\"events\":2");
+        assertThat(receive("plain"))
+                .extracting(message -> message.event().action())
+                .containsExactly("insert", "insert");
+        List<Message> first = receive("asking");
+        assertThat(first).extracting(message -> message.event().action()).containsExactly("insert");
+        client.ack("asking", List.of(first.get(0).receipt()));
+        Message rename = receive("asking").get(0);
+        assertThat(rename.event().row().path("changes").toString())
+                .isEqualTo(
+                        "[{\"kind\":\"table_renamed\",\"column\":null,\"from\":\"public.carts\",\"to\":\"public.baskets\"}]");
+        assertThat(client.search("main").event(rename.event().id()).action()).isEqualTo("schema");
+
+        client.nack("asking", List.of(rename.receipt()), Duration.ZERO);
+        await().atMost(TIMEOUT)
+                .until(() -> client.json("/v1/groups/asking/dead-letters?events=true")
+                        .contains("table_renamed"));
+        assertThat(cluster.send(follower, "POST", "/v1/groups/asking/redrive", "{}")
+                        .statusCode())
+                .isEqualTo(200);
+        assertThat(receive("asking").get(0).event().row())
+                .isEqualTo(rename.event().row());
+    }
+
+    private static List<Message> receive(String group) {
+        return client.receive(group, ReceiveOptions.upTo(10).waiting(Duration.ofSeconds(20)))
+                .messages();
     }
 
     @Test

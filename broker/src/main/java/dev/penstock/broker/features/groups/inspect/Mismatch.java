@@ -83,6 +83,11 @@ public record Mismatch(Kind kind, String detail, Optional<String> condition) {
     }
 
     private static Mismatch ofAction(GroupConfig config, Action action) {
+        if (action == Action.SCHEMA) {
+            return new Mismatch(
+                    Kind.ACTION,
+                    "The event is a change of a table, and the group's filter does not name the action schema.");
+        }
         boolean leavesNoRow = action == Action.DELETE || action == Action.TRUNCATE;
         return config.mode() == GroupConfig.Mode.ROWS && leavesNoRow
                 ? new Mismatch(Kind.MODE, "The group has the mode rows, which delivers no deletes and truncates.")

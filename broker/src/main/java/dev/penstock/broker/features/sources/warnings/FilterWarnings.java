@@ -82,6 +82,7 @@ public final class FilterWarnings {
         return selection.filter.evaluatesValues()
                 && !selection.tables.isEmpty()
                 && !selection.names(Action.GAP)
+                && !selection.namesSchemaEvents()
                 && !selection.mayMatchMessages()
                 && selection.tables.stream().noneMatch(selection::mayMatch);
     }

@@ -56,6 +56,11 @@ final class Selection {
         return actions.contains(action.word()) || asked.actions().contains(action.word());
     }
 
+    /** Only the list of actions can ask for them. */
+    boolean namesSchemaEvents() {
+        return actions.contains(Action.SCHEMA.word());
+    }
+
     /** Whether the filter asks for the table by its name, in whatever schema. */
     boolean names(TableName table) {
         return tableFilter.named().contains(table)

@@ -25,7 +25,7 @@ public record Event(
         Action action,
 
         @Doc(
-                "The published columns of the row. A delete has only those of the replica identity, and a truncate has null. A message has `prefix`, `content` and `transactional`, and a gap `from_lsn`, `to_lsn` and `reason`.")
+                "The published columns of the row. A delete has only those of the replica identity, and a truncate has null. A message has `prefix`, `content` and `transactional`, and a gap `from_lsn`, `to_lsn` and `reason`. The action `schema` has `version`, `columns`, `key`, `replica_identity` and `changes`.")
         @Nullable
         ObjectNode record,
 

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /** Versions of tables and schema events, read by a role without privileges. */
-class MigrationsIT extends PostgresTestBase {
+class MigrationCasesIT extends PostgresTestBase {
 
     private Replicator replicator;
     private int term = 1;
