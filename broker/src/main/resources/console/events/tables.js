@@ -40,7 +40,8 @@ const Tables = component(({route, stream, choice}) => {
     const state = useQuery(queries.streamTables(stream, search.trim(), cursor), {...LIVE, keep: true});
     return card({flush: true},
         h('div.list-head', choice,
-            Field({label: 'Search the tables', type: 'search', value: search, onInput: (text) => amend({search: text, cursor: undefined})})),
+            Field({label: 'Search the tables', type: 'search', value: search,
+                onInput: (text) => amend({search: text, cursor: undefined})})),
         loaded(state, ({tables, next}) => (tables.length === 0
             ? empty('table', 'No table was found', search ? 'Try another name.' : 'The source has not described a table yet.')
             : [tableList(stream, tables), pages(route, next)])));

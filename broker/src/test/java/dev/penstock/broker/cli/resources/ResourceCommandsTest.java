@@ -234,6 +234,16 @@ class ResourceCommandsTest {
     }
 
     @Test
+    void shouldTakeTheRuleForTheContextAsAFlagOrAList() throws IOException {
+        cluster.apply("groups: [{name: a, transform: {context: False}}, {name: b, transform: {context: [job]}}]");
+
+        String exported = cluster.run("export").out();
+
+        assertThat(exported).contains("context: false", "- job");
+        cluster.assertUnchangedBy(exported);
+    }
+
+    @Test
     void shouldReadAFileAsWindowsSavesIt() throws IOException {
         String file =
                 "groups:\n  - name: g\n    filter:\n      where: |\n        record.a == 'Zo\u00eb'\n        or record.b == 1\n";
