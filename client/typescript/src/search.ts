@@ -54,7 +54,7 @@ interface HistoryPage<E extends AnyEvent> {
 type Query = Record<string, string | undefined>;
 
 /** Yields the stored events that the options select. */
-export function search<E extends AnyEvent>(get: Get, stream: string, options: SearchOptions): AsyncGenerator<E, void, undefined> {
+export function search<E extends AnyEvent>(get: Get, stream: string, options: SearchOptions<string, AnyAction>): AsyncGenerator<E, void, undefined> {
     const {order = 'desc', from = {}, tables = [], actions = [], where} = options;
     return pages(get, `${streamPath(stream)}/events`, {order, tables: list(tables), actions: list(actions), where}, from);
 }
