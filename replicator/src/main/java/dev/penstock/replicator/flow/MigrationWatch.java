@@ -42,7 +42,7 @@ final class MigrationWatch {
     private final BackgroundProbe<Boolean> marking;
     private final Interval pace = new Interval();
 
-    private int tables;
+    private Set<Integer> lastAsked = Set.of();
     private boolean isUpToDate;
 
     /** The look that the stream has yet to pass. */
@@ -91,7 +91,7 @@ final class MigrationWatch {
         boolean isFree = !reading.isOpen() && !marking.isOpen() && !requests.areServed();
         if (isFree
                 && (requests.areWaiting()
-                        || pace.isDue(Math.max(INTERVAL_NANOS, tables * NANOS_PER_TABLE), nowNanos))) {
+                        || pace.isDue(Math.max(INTERVAL_NANOS, lastAsked.size() * NANOS_PER_TABLE), nowNanos))) {
             ask();
         }
     }
@@ -99,8 +99,9 @@ final class MigrationWatch {
     private void ask() {
         requests.begin();
         Set<Integer> asked = versions.oids();
-        boolean onlyIfAltered = isUpToDate;
-        tables = asked.size();
+        // A table that has come and gone since the last look has a version, but leaves the catalog as it was.
+        boolean onlyIfAltered = isUpToDate && lastAsked.containsAll(asked);
+        lastAsked = asked;
         isUpToDate = true;
         reading.ask(() -> probe.tables(asked, onlyIfAltered).map(view -> new Look(view, asked)));
     }
