@@ -71,15 +71,23 @@ public final class TableHistories {
             }
         }
         throw new Refused(
-                ErrorCode.NOT_FOUND,
-                "the stream has no version of a table '" + Excerpt.of(text) + "'"
-                        + DidYouMean.nearest(
-                                        Excerpt.of(exact.table()),
-                                        tables.latest(),
-                                        version -> version.name().table())
-                                .map(version ->
-                                        "; did you mean " + version.name().text() + "?")
-                                .orElse(""));
+                ErrorCode.NOT_FOUND, "the stream has no version of a table '" + Excerpt.of(text) + "'" + hint(exact));
+    }
+
+    private String hint(TableName unknown) {
+        return newest("", "")
+                .filter(version -> !version.isDropped()
+                        && version.ancestors().stream()
+                                .anyMatch(ancestor -> ancestor.name().equals(unknown)))
+                .findFirst()
+                .map(child -> "; its changes have the names of its partitions or children, such as "
+                        + child.name().text())
+                .or(() -> DidYouMean.nearest(
+                                Excerpt.of(unknown.table()),
+                                tables.latest(),
+                                version -> version.name().table())
+                        .map(version -> "; did you mean " + version.name().text() + "?"))
+                .orElse("");
     }
 
     private static TableName parse(String text) {
@@ -96,6 +104,12 @@ public final class TableHistories {
         return byName.getOrDefault(name.text(), List.of()).stream()
                 .flatMap(table -> tables.history(table.tableId()).stream())
                 .sorted(Comparator.comparingInt(TableVersion::number).reversed());
+    }
+
+    /** Returns whether the name in this version belongs to another table by now. */
+    public boolean hasSuccessor(TableVersion version) {
+        List<TableVersion> named = byName.get(version.name().text());
+        return named != null && named.get(0).tableId() != version.tableId();
     }
 
     public StreamTables.Stored stored(TableVersion version) {

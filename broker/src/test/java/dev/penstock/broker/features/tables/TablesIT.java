@@ -154,6 +154,35 @@ class TablesIT {
     }
 
     @Test
+    void shouldShowTheDropOfAShortLivedTableAndTellItFromItsSuccessor() throws Exception {
+        cluster.sql("""
+        create table coupons (id int primary key, code text); alter publication penstock add table coupons;
+        insert into coupons values (1, 'a'); drop table coupons""");
+        events("coupons", 1);
+
+        await().atMost(TIMEOUT).until(() -> output("tables", "coupons").contains("The table was dropped."));
+        publish("coupons", "id int primary key, code text");
+        cluster.sql("insert into coupons values (2, 'b')");
+        events("coupons", 2);
+
+        assertThat(output("tables", "coupons"))
+                .contains("An earlier table with this name was dropped.")
+                .doesNotContain("The table was dropped.");
+    }
+
+    @Test
+    void shouldNameAPartitionWhenAskedForItsParent() throws Exception {
+        cluster.sql(
+                "create table visits (id int primary key) partition by range (id)",
+                "create table visits_rest partition of visits default",
+                "alter publication penstock add table visits_rest",
+                "insert into visits values (1)");
+        events("visits_rest", 1);
+
+        assertThat(run("tables", "visits").err()).contains("partitions", "public.visits_rest");
+    }
+
+    @Test
     void shouldWriteRecordsThatTakeEveryEventOfTheirTable() throws Exception {
         cluster.sql(
                 "create type mood as enum ('ok'); create type spot as (x int, at date); create domain price as numeric(7,2)");

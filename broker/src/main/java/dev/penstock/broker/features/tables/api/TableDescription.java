@@ -80,7 +80,7 @@ record TableDescription(
                         .map(ancestor -> ancestor.name().text())
                         .toList(),
                 histories.changes(version).stream()
-                        .map(TableDescription::change)
+                        .map(change -> change(change, histories.hasSuccessor(version)))
                         .toList());
     }
 
@@ -89,23 +89,28 @@ record TableDescription(
         return new ColumnDescription(column.name(), type.declared(), !column.notNull(), type.labels(), doubts);
     }
 
-    private static SchemaChange change(TableChange change) {
+    private static SchemaChange change(TableChange change, boolean hasSuccessor) {
         return new SchemaChange(
-                change.kind(), given(change.column()), given(change.from()), given(change.to()), sentence(change));
+                change.kind(),
+                given(change.column()),
+                given(change.from()),
+                given(change.to()),
+                sentence(change, hasSuccessor));
     }
 
     private static Optional<String> given(String text) {
         return text.isEmpty() ? Optional.empty() : Optional.of(text);
     }
 
-    private static String sentence(TableChange change) {
+    private static String sentence(TableChange change, boolean hasSuccessor) {
         String column = change.column();
         String fromTo = " from " + given(change.from()).orElse("none") + " to "
                 + given(change.to()).orElse("none") + ".";
         return switch (change.kind()) {
             case TABLE_RENAMED -> "The table was renamed" + fromTo;
             case TABLE_REPLACED -> "The table has taken the place of another one with the name " + change.to() + ".";
-            case TABLE_DROPPED -> "The table was dropped.";
+            case TABLE_DROPPED ->
+                hasSuccessor ? "An earlier table with this name was dropped." : "The table was dropped.";
             case TABLE_REWRITTEN -> "The table was rewritten, so values may have changed without events.";
             case ANCESTORS_CHANGED -> "Its parent tables changed" + fromTo;
             case COLUMN_DROPPED -> "The column " + column + " was dropped.";
@@ -115,7 +120,10 @@ record TableDescription(
             case COLUMN_RENAMED -> "The column " + change.from() + " was renamed to " + change.to() + ".";
             case TYPE_CHANGED -> "The type of " + column + " changed" + fromTo;
             case LABELS_CHANGED -> "The labels of " + column + " changed" + fromTo;
-            case NULLABILITY_CHANGED -> "The column " + column + " changed" + fromTo;
+            // The constraint can be older than the version, because the catalog does not tell when it was added.
+            case NULLABILITY_CHANGED ->
+                "From here on, the column " + column
+                        + (change.to().equals("null") ? " may be null." : " is known to be NOT NULL.");
             case KEY_CHANGED -> "The key changed" + fromTo;
             case REPLICA_IDENTITY_CHANGED -> "The replica identity changed" + fromTo;
         };
