@@ -106,10 +106,10 @@
       <groupId>org.postgresql</groupId>
       <artifactId>postgresql</artifactId>
     </dependency>
+    <!-- The driver's annotations. The compiler reads them, and the driver asks for them at run time. -->
     <dependency>
       <groupId>org.checkerframework</groupId>
       <artifactId>checker-qual</artifactId>
-      <scope>provided</scope>
     </dependency>
     <!-- Buckets and web identities. These come last, so that the search for other classes does not open their jars. -->
     <dependency>
