@@ -33,7 +33,9 @@ public record Outcome(Fault fault, String reason, boolean counts, long retryAfte
         /** Either the event or the destination is at fault. The runner slows down after ten such batches in a row. */
         UNKNOWN,
         DESTINATION,
-        CONFIGURATION
+        CONFIGURATION,
+        /** The destination lacks something that this event needs, such as a table. */
+        NEEDS_REPAIR
     }
 
     public static final Outcome ACCEPTED = new Outcome(Fault.NONE, "", false, 0);
@@ -55,6 +57,14 @@ public record Outcome(Fault fault, String reason, boolean counts, long retryAfte
     /** Sending this event again cannot help, so it becomes a dead letter at once. */
     public static Outcome invalid(String reason) {
         return new Outcome(Fault.INVALID_EVENT, reason, true, 0);
+    }
+
+    /**
+     * The destination lacks a table, a column or a privilege that this event needs. The sink is held at the event, and goes on by itself
+     * after the repair. The event never becomes a dead letter.
+     */
+    public static Outcome needsRepair(String reason) {
+        return new Outcome(Fault.NEEDS_REPAIR, reason, false, 0);
     }
 
     /** The events are sent again in smaller batches. If the batch had only one event, that event is invalid. */

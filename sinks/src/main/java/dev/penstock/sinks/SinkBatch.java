@@ -17,7 +17,8 @@ public record SinkBatch(
         Origin origin,
         long lowWatermark,
         BatchMemory memory,
-        SourceTables tables) {
+        SourceTables tables,
+        Sequence sequence) {
 
     /**
      * Says where the events come from. Both texts are opaque, and have at most 200 characters.
@@ -33,6 +34,26 @@ public record SinkBatch(
         public Origin(String stream, String group) {
             this(stream, group, Optional.empty());
         }
+    }
+
+    /** Makes a batch in which each event is a transaction of its own. */
+    public SinkBatch(
+            List<SinkEvent> events,
+            long generation,
+            int deliveries,
+            Origin origin,
+            long lowWatermark,
+            BatchMemory memory,
+            SourceTables tables) {
+        this(
+                events,
+                generation,
+                deliveries,
+                origin,
+                lowWatermark,
+                memory,
+                tables,
+                Sequence.ofSingleEvents(events.size()));
     }
 
     /** Makes a batch for a sink that does not follow migrations. */
@@ -54,5 +75,14 @@ public record SinkBatch(
     /** Makes a batch for a sink that does not store its position. */
     public SinkBatch(List<SinkEvent> events, long generation, int deliveries) {
         this(events, generation, deliveries, Origin.NONE, 0);
+    }
+
+    public SinkBatch with(Sequence other) {
+        return new SinkBatch(events, generation, deliveries, origin, lowWatermark, memory, tables, other);
+    }
+
+    /** Returns false if the transaction of the last event goes on in the next batch. */
+    public boolean endsTransaction() {
+        return sequence.endsTransaction(events.size() - 1);
     }
 }

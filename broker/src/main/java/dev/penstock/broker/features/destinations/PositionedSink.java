@@ -53,7 +53,8 @@ record PositionedSink(
                 origin.get(),
                 lowWatermark.applyAsLong(generation),
                 batch.memory(),
-                tables));
+                tables,
+                batch.sequence()));
         // A record changes the sink's revision, which closes the sink. So it comes after the batch.
         return gap.isEmpty()
                 ? sent

@@ -62,6 +62,22 @@ public interface SinkType {
     }
 
     /**
+     * Returns whether the sink commits only where transactions of the source end. An event that it accepts then counts as written only when
+     * it has accepted the last event of that transaction.
+     */
+    default boolean writesWholeTransactions() {
+        return false;
+    }
+
+    /**
+     * Returns whether a sink with these stored settings keeps each event beside the others, as an audit table or a queue does. Otherwise an
+     * event replaces the earlier ones of its row, and so a redriven dead letter is left out if its row has changed since.
+     */
+    default boolean keepsEveryEvent(TaggedFields settings) {
+        return false;
+    }
+
+    /**
      * Returns whether a sink with these stored settings gets the events with the action schema, whatever its filter says. It can then keep its
      * copies up to date through {@link dev.penstock.sinks.SinkBatch#tables}.
      */
