@@ -72,11 +72,27 @@ final class AttributeMatch {
         for (int i = 0; i < found.size(); i++) {
             found.get(i).or(byTransactions.get(i));
         }
+        allowPresentShape(found);
         return found.stream()
                 .map(indexes -> indexes.stream()
                         .mapToObj(i -> attributes.get(i).number())
                         .toList())
                 .toList();
+    }
+
+    /** Both witnesses can mislead at once. So if the table has the relation's columns today, the renames that led there may have come first. */
+    private void allowPresentShape(List<BitSet> found) {
+        List<Attribute> published = attributes.stream()
+                .filter(attribute -> attribute.presence() == Presence.PUBLISHED)
+                .toList();
+        if (!published.stream().map(Attribute::column).toList().equals(columns)) {
+            return;
+        }
+        for (int i = 0; i < published.size(); i++) {
+            if (wasInLastVersion(published.get(i))) {
+                found.get(i).set(published.get(i).number() - 1);
+            }
+        }
     }
 
     private boolean isSettled(Attribute attribute) {

@@ -73,6 +73,22 @@ class ColumnSimulationTest {
     }
 
     @Test
+    void shouldDoubtWhenNamesAreUsedAgainByAMigrationThatBeganAfterTheWriter() {
+        KnownTables known = new KnownTables("1", StreamTables.EMPTY);
+        TableShape before = shape(List.of(attribute(1, "note", 1), attribute(2, "secret", 1)));
+        TableVersion first = known.compare(Sighting.inCatalog(before, view(before, 1, 1), Lsn.ZERO))
+                .after();
+        known.add(first);
+
+        TableShape now = shape(List.of(attribute(1, "", 6), attribute(2, "note", 6), attribute(3, "secret", 6)));
+        TableVersion second = known.compare(new Sighting(now.relation(), List.of(), view(now, 6, 1), Lsn.ZERO, 0, 5))
+                .after();
+
+        assertThat(second.column("note").orElseThrow())
+                .matches(first.column("secret").orElseThrow()::mayBeSameAs);
+    }
+
+    @Test
     void shouldKeepIdentitiesByNameAfterADumpAndRestore() {
         KnownTables known = new KnownTables("1", StreamTables.EMPTY);
         TableShape before = shape(List.of(attribute(1, "", 1), attribute(2, "a", 1), attribute(3, "b", 1)));
@@ -177,6 +193,7 @@ class ColumnSimulationTest {
                 Relation.Identity.NOTHING,
                 new SourceSession.KeyFacts(List.of(), false),
                 0,
+                List.of(),
                 attributes);
     }
 
