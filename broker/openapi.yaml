@@ -10290,6 +10290,8 @@ components:
           - table_replaced
           - table_dropped
           - table_rewritten
+          - partition_attached
+          - partition_removed
           - ancestors_changed
           - column_dropped
           - column_added

@@ -2,6 +2,7 @@ package dev.penstock.sinks;
 
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.StreamTables;
+import dev.penstock.storage.model.TableOrigin;
 import java.util.Optional;
 
 /**
@@ -53,6 +54,23 @@ public interface SourceTables {
         return event.version()
                 .flatMap(shown -> all.version(shown.number()))
                 .flatMap(after -> all.previous(after).map(before -> new Migration(before, after)));
+    }
+
+    /**
+     * Looks after the rows that have come or gone with a partition. Those that have gone stay in the copy until an operator decides,
+     * because it may be their archive.
+     */
+    default void followPartitions(Migration migration) {
+        TableOrigin.Partitions before = migration.before().origin().partitions();
+        TableOrigin.Partitions after = migration.after().origin().partitions();
+        if (before.removals() != after.removals()) {
+            reportStale(
+                    "a partition of " + migration.after().name().text()
+                            + " was detached or dropped, and its rows stay in the copy; delete them there unless you want to keep them");
+        }
+        if (before.attachments() != after.attachments()) {
+            backfill(migration.after().tableId());
+        }
     }
 
     /** Returns whether a backfill must begin again, because it finds its table and its position by names that have changed. */

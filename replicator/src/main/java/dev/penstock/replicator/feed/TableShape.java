@@ -10,6 +10,7 @@ import java.util.List;
  * A table as the catalog has it, which can be several migrations ahead of the slot.
  *
  * @param files digest of the files of the table or its partitions; 0 while they have their first ones
+ * @param partitions those of all levels, by rising oid
  * @param attributes all that the table ever had, by rising number
  */
 public record TableShape(
@@ -21,7 +22,11 @@ public record TableShape(
         Relation.Identity identity,
         SourceSession.KeyFacts key,
         long files,
+        List<Partition> partitions,
         List<Attribute> attributes) {
+
+    /** @param mayHaveBroughtRows false if it was created as a partition, or attached while it was new and empty */
+    public record Partition(int oid, boolean mayHaveBroughtRows) {}
 
     public enum Presence {
         PUBLISHED,
@@ -51,6 +56,7 @@ public record TableShape(
 
     public TableShape {
         ancestors = List.copyOf(ancestors);
+        partitions = List.copyOf(partitions);
         attributes = List.copyOf(attributes);
     }
 

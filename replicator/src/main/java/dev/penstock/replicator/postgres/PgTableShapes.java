@@ -106,7 +106,15 @@ final class PgTableShapes {
                 identity,
                 new SourceSession.KeyFacts(key, row.getBoolean("is_deferrable"), row.getBoolean("partitioned")),
                 row.getLong("files"),
+                partitions(row),
                 attributes);
+    }
+
+    private static List<TableShape.Partition> partitions(ResultSet row) throws SQLException {
+        Set<Integer> attached = Set.copyOf(numbers(row, "attached"));
+        return numbers(row, "partitions").stream()
+                .map(oid -> new TableShape.Partition(oid, attached.contains(oid)))
+                .toList();
     }
 
     private static List<TableVersion.Ancestor> ancestors(ResultSet row) throws SQLException {

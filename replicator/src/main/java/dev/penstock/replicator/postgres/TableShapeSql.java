@@ -61,7 +61,7 @@ final class TableShapeSql {
 
     /**
      * One row for each table, or one without a table. Partitions have the missing values of their root, which count only if they agree.
-     * The text of money depends on the session.
+     * The text of money depends on the session. A system column keeps the {@code xmin} of the transaction that created its table.
      */
     private static final String SHAPES = """
             select (select cast(pg_current_snapshot() as text)) as snapshot,
@@ -69,7 +69,8 @@ final class TableShapeSql {
                    cast(extract(epoch from statement_timestamp()) * 1000000 as bigint) as micros,
                    (select cast(oid as bigint) from pg_database where datname = current_database()) as database, shape.*
             from (select) once left join wanted on true left join lateral (
-                select cast(c.oid as bigint) as oid, wanted.published, c.relreplident, c.relkind = 'p' as partitioned, leaves.files,
+                select cast(c.oid as bigint) as oid, wanted.published, c.relreplident, c.relkind = 'p' as partitioned,
+                       leaves.files, leaves.partitions, leaves.attached,
                        (select bytes{nspname} from pg_namespace where oid = c.relnamespace) as schema, bytes{c.relname} as name,
                        array(select cast(unnest((cast(indkey as int2[]))[0 : indnkeyatts - 1]) as bigint)
                              from pg_index where indrelid = c.oid and indisprimary) as primary_key,
@@ -88,7 +89,12 @@ final class TableShapeSql {
                         select c.oid
                         union all
                         select unnest(array(select inhrelid from pg_inherits where inhparent = down.oid)) from down where c.relkind = 'p')
-                    select array_agg(oid) as oids, cast(sum(cast(file as bigint) - cast(oid as bigint)) as bigint) as files
+                    select array_agg(oid) as oids, cast(sum(cast(file as bigint) - cast(oid as bigint)) as bigint) as files,
+                           array(select cast(oid as bigint) from down where oid <> c.oid order by 1) as partitions,
+                           array(select cast(oid as bigint) from down where oid <> c.oid and (
+                               (select xmin from pg_inherits where inhrelid = down.oid)
+                                   <> (select xmin from pg_attribute where attrelid = down.oid and attname = 'tableoid')
+                               or (select reltuples > 0 from pg_class where oid = down.oid))) as attached
                     from (select oid, (select relfilenode from pg_class where oid = down.oid) as file from down) leaf
                     where file <> 0) leaves
                 cross join lateral (

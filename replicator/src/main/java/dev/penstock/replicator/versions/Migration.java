@@ -22,6 +22,7 @@ record Migration(Optional<TableVersion> before, TableVersion after) {
     boolean needsVersion() {
         return before.filter(was -> was.origin().catalog() == after.origin().catalog()
                         && was.origin().attributes().equals(after.origin().attributes())
+                        && was.origin().partitions().equals(after.origin().partitions())
                         && was.equals(NextVersion.copy(after, was.number(), after.state(), was.origin())))
                 .isEmpty();
     }

@@ -9,6 +9,7 @@ import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.TableColumn;
 import dev.penstock.storage.model.TableColumn.OldRows;
 import dev.penstock.storage.model.TableOrigin;
+import dev.penstock.storage.model.TableOrigin.Partitions;
 import dev.penstock.storage.model.TableVersion;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -54,7 +55,8 @@ final class NextVersion {
                 was.mayLackColumns(),
                 was.idBase(),
                 was.files(),
-                was.alterations());
+                was.alterations(),
+                was.partitions());
         return copy(last, number, TableVersion.State.DROPPED, origin);
     }
 
@@ -244,6 +246,24 @@ final class NextVersion {
                 mayLackColumns || (settled.isEmpty() && lastOrigin.mayLackColumns()),
                 idBase,
                 settled.map(TableShape::files).orElse(lastOrigin.files()),
-                settled.map(shape -> shape.alterations(lastAttribute)).orElse(lastOrigin.alterations()));
+                settled.map(shape -> shape.alterations(lastAttribute)).orElse(lastOrigin.alterations()),
+                partitions());
+    }
+
+    private Partitions partitions() {
+        Partitions was = last.map(version -> version.origin().partitions()).orElse(Partitions.NONE);
+        List<TableShape.Partition> now = seen.catalog()
+                .table(seen.relation().oid())
+                .map(TableShape::partitions)
+                .orElse(null);
+        if (now == null) {
+            return was;
+        }
+        Set<Integer> known = Set.copyOf(lastOrigin.partitions().oids());
+        List<Integer> oids = now.stream().map(TableShape.Partition::oid).toList();
+        boolean attached = comparable.isPresent()
+                && now.stream().anyMatch(one -> one.mayHaveBroughtRows() && !known.contains(one.oid()));
+        boolean removed = !Set.copyOf(oids).containsAll(known);
+        return new Partitions(oids, was.attachments() + (attached ? 1 : 0), was.removals() + (removed ? 1 : 0));
     }
 }

@@ -167,6 +167,41 @@ class MigrationCasesIT extends PostgresTestBase {
     }
 
     @Test
+    void shouldTellOfPartitionsThatBringOrTakeRowsButNotOfNewOnes() throws SQLException {
+        source.sql(
+                "create table r (id int primary key) partition by list (id)",
+                "create table one partition of r for values in (1)",
+                "create table two (id int primary key)",
+                "insert into two values (2)");
+        replicator = source.publish("for table r with (publish_via_partition_root)");
+        awaitCatalog(() -> !source.log.tables().latest().isEmpty());
+        String attached = "r: partition_attached";
+        String removed = "r: partition_removed";
+
+        source.sql(
+                "create table three partition of r for values in (3)",
+                "begin",
+                "create table four (like r including all)",
+                "alter table r attach partition four for values in (4)",
+                "commit");
+        awaitCatalog(() -> latest("r").origin().partitions().oids().size() == 3);
+        expect();
+        source.sql("alter table r attach partition two for values in (2)");
+        expect(attached);
+        whileAway("drop table three");
+        expect(attached, removed);
+        source.sql("alter table r detach partition one concurrently");
+        expect(attached, removed, removed);
+        source.sql(
+                "begin",
+                "create table five (like r)",
+                "insert into five values (5)",
+                "alter table r attach partition five for values in (5)",
+                "commit");
+        expect(attached, removed, removed, attached);
+    }
+
+    @Test
     void shouldFollowTheColumnListOfThePublication() throws SQLException {
         source.needs(15, "column lists");
         source.sql("create table t (id int primary key, a text, b text)");

@@ -90,6 +90,8 @@ public final class TableVersionCodec {
         writeList(out, origin.attributes(), numbers -> writeList(out, numbers, number -> out.varint(number)));
         out.varint(origin.lastAttribute()).flag(origin.mayLackColumns()).varint(origin.idBase());
         out.i64(origin.files()).i64(origin.alterations());
+        writeList(out, origin.partitions().oids(), out::i32);
+        out.varint(origin.partitions().attachments()).varint(origin.partitions().removals());
     }
 
     private static TableOrigin readOrigin(ByteReader in) {
@@ -104,7 +106,8 @@ public final class TableVersionCodec {
                 in.flag("lack of columns"),
                 in.varint(),
                 in.i64(),
-                in.i64());
+                in.i64(),
+                new TableOrigin.Partitions(in.list("partitions", 4, in::i32), readNumber(in), readNumber(in)));
     }
 
     private static void writeName(ByteWriter out, TableName name) {

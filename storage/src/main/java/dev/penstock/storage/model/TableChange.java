@@ -21,6 +21,10 @@ public record TableChange(Kind kind, String column, String from, String to) {
         TABLE_DROPPED,
         /** Values may have changed without events. */
         TABLE_REWRITTEN,
+        /** Rows may have come without events. */
+        PARTITION_ATTACHED,
+        /** A partition was detached or dropped, so rows may have gone without events. */
+        PARTITION_REMOVED,
         ANCESTORS_CHANGED,
         /** Its type is in {@code from}. */
         COLUMN_DROPPED,
@@ -72,7 +76,18 @@ public record TableChange(Kind kind, String column, String from, String to) {
         if (before.rewrites() != after.rewrites()) {
             changes.add(new TableChange(Kind.TABLE_REWRITTEN, "", "", ""));
         }
+        comparePartitions(changes, before.origin().partitions(), after.origin().partitions());
         return changes;
+    }
+
+    private static void comparePartitions(
+            List<TableChange> changes, TableOrigin.Partitions before, TableOrigin.Partitions after) {
+        if (before.attachments() != after.attachments()) {
+            changes.add(new TableChange(Kind.PARTITION_ATTACHED, "", "", ""));
+        }
+        if (before.removals() != after.removals()) {
+            changes.add(new TableChange(Kind.PARTITION_REMOVED, "", "", ""));
+        }
     }
 
     private static void compareColumn(List<TableChange> changes, TableVersion before, TableColumn now) {

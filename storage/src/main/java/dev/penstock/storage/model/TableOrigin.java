@@ -3,7 +3,8 @@ package dev.penstock.storage.model;
 import java.util.List;
 
 /**
- * Where a version of a table stands in Postgres. The replicator needs it to make the next version. Others use only the LSN and time.
+ * Where a version of a table stands in Postgres. The replicator needs it to make the next version. Others use only the LSN, the time and
+ * the counts of the partitions.
  *
  * @param lsn from which on the version applies
  * @param micros when the source noticed it, by the database's clock, since 1970 UTC
@@ -27,9 +28,27 @@ public record TableOrigin(
         boolean mayLackColumns,
         long idBase,
         long files,
-        long alterations) {
+        long alterations,
+        Partitions partitions) {
 
-    public static final TableOrigin NONE = new TableOrigin(Lsn.ZERO, 0, 0, 0, 0, List.of(), 0, false, 0, 0, 0);
+    public static final TableOrigin NONE =
+            new TableOrigin(Lsn.ZERO, 0, 0, 0, 0, List.of(), 0, false, 0, 0, 0, Partitions.NONE);
+
+    /**
+     * The partitions of a table whose events have the name of the root. Their rows come and go with them, without events.
+     *
+     * @param oids those of all levels
+     * @param attachments rises whenever a table that may have rows becomes a partition
+     * @param removals rises whenever a partition is detached or dropped
+     */
+    public record Partitions(List<Integer> oids, int attachments, int removals) {
+
+        public static final Partitions NONE = new Partitions(List.of(), 0, 0);
+
+        public Partitions {
+            oids = List.copyOf(oids);
+        }
+    }
 
     public TableOrigin {
         attributes = attributes.stream().map(List::copyOf).toList();

@@ -54,6 +54,7 @@ public final class GoldenVersions {
                         true,
                         6,
                         12,
-                        -13));
+                        -13,
+                        new TableOrigin.Partitions(List.of(16_401, -4), 1, 2)));
     }
 }

@@ -92,6 +92,7 @@ final class CopyChanges {
             case MESSAGE, GAP -> Optional.empty();
             case SCHEMA -> {
                 routes.migrate(event, batch);
+                batch.tables().migration(event).ifPresent(batch.tables()::followPartitions);
                 yield Optional.empty();
             }
         };

@@ -32,6 +32,7 @@ record Migrations(SearchServer server, EventChanges mapper, SourceTables tables)
                     shown.name().text() + " has replaced another table, whose documents stay in the index" + REBUILD);
             tables.backfill(shown.tableId());
         } else if (migration.isPresent()) {
+            tables.followPartitions(migration.get());
             follow(event, shown, migration.get());
         }
     }

@@ -121,6 +121,24 @@ class MigratedCopiesIT {
     }
 
     @Test
+    void shouldFetchTheRowsOfAnAttachedPartitionAndSayWhenOneHasGone() throws Exception {
+        start("parts", "");
+        run(
+                "parts",
+                "create table t (id int primary key) partition by list (id); create table public.one partition of t for values in (1); create table public.two (like t); insert into public.two values (2);"
+                        + " alter publication penstock set (publish_via_partition_root); alter publication penstock add table t; insert into t values (1)");
+        awaitEqual("parts");
+
+        run("parts", "alter table t attach partition public.two for values in (2)");
+        awaitEqual("parts");
+        run("parts", "drop table public.one");
+
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(alerts()).contains("sink_stale", "a partition of parts.t"));
+        post("/v1/sinks/parts/accept-gap", "");
+    }
+
+    @Test
     void shouldDropWhatTheSourceHasDroppedOnRequest() throws Exception {
         // A sink that exists already begins to get the changes of tables, as it does after an upgrade.
         start("tidy", ",'apply_drops':true,'write_mode':'audit'");
