@@ -140,7 +140,7 @@ final class NodeServices {
                 groups,
                 endpoints,
                 sources,
-                logins,
+                aws,
                 metrics,
                 network.counters().responseMemory());
         status = open.add("status", openStatus(config, disk, network));

@@ -1,6 +1,8 @@
 package dev.penstock.broker.node;
 
+import dev.penstock.broker.base.aws.AwsIdentity;
 import dev.penstock.broker.base.aws.RdsLogins;
+import dev.penstock.broker.base.aws.SinkCredentials;
 import dev.penstock.broker.base.config.DatabaseUrl;
 import dev.penstock.broker.base.config.NodeConfig;
 import dev.penstock.broker.base.httpclient.AddressRule;
@@ -27,6 +29,7 @@ import dev.penstock.storage.command.Reply;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 
@@ -39,10 +42,11 @@ record NodeSinks(SinkService service, StoredSinks stored, SinkTask task) {
             GroupService groups,
             EndpointClient client,
             ClusterSources sources,
-            RdsLogins logins,
+            Optional<AwsIdentity> aws,
             NodeMetrics metrics,
             ResponseMemory memory) {
         AddressRule rule = AddressRule.allowing(config.allowedNetworks());
+        RdsLogins logins = new RdsLogins(aws, Clock.systemUTC());
         SinkPorts sinkPorts = new SinkPorts(
                 rule::allows,
                 client,
@@ -50,7 +54,8 @@ record NodeSinks(SinkService service, StoredSinks stored, SinkTask task) {
                 Clock.systemUTC(),
                 ports,
                 sources::all,
-                (url, given) -> logins.password(DatabaseUrl.parse(url), given));
+                (url, given) -> logins.password(DatabaseUrl.parse(url), given),
+                new SinkCredentials(aws));
         SettingCodec codec = new SettingCodec(ports::hasFeatureLevel, NodeSettings.masterKey(config));
         SinkService service = new SinkService(
                 groups,

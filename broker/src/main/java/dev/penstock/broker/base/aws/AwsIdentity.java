@@ -71,6 +71,10 @@ public final class AwsIdentity {
         }
     }
 
+    synchronized void forget() {
+        kept = null;
+    }
+
     private boolean isDue(AwsKeys keys, Instant now) {
         return now.isAfter(keys.expiry().minus(ASK_AGAIN_AFTER))
                 || (now.isAfter(keys.expiry().minus(RENEW_BEFORE)) && now.isAfter(asked.plus(ASK_AGAIN_AFTER)));

@@ -69,7 +69,15 @@ public record AwsSettings(
                 doc = "Sources and Postgres sinks [log in with IAM](../production/aws.md#rds-and-aurora) as these.",
                 pattern = "[^:/]+@(\\*\\.)?[A-Za-z0-9_.-]+(:[0-9]{1,5})?",
                 patternInWords = "ROLE@HOST or ROLE@HOST:PORT, where the host may begin with *.")
-        List<String> rdsLogins) {
+        List<String> rdsLogins,
+
+        @ConfigKey(
+                key = "sinks",
+                doc = "The destinations for which [sinks may use these credentials](../production/aws.md#sinks).",
+                pattern = "(\\*\\.)?[A-Za-z0-9_.-]+(:[0-9]{1,5})?(/[A-Za-z0-9_./-]*\\*?)?",
+                patternInWords =
+                        "HOST, HOST:PORT or HOST/ACCOUNT/NAME, where the host may begin and the name may end with an asterisk")
+        List<String> sinks) {
 
     public enum Provider {
         STATIC,
@@ -85,5 +93,6 @@ public record AwsSettings(
 
     public AwsSettings {
         rdsLogins = List.copyOf(rdsLogins);
+        sinks = List.copyOf(sinks);
     }
 }

@@ -129,6 +129,7 @@ class SettingsMappingTest {
               proxy: http://127.0.0.1:2
               ca_file: ca.pem
               rds_logins: [reader@db.example]
+              sinks: [sqs.example/1/orders-*]
               # These belong to other providers.
               access_key_id:
               secret_access_key:
@@ -255,7 +256,8 @@ class SettingsMappingTest {
                                 Optional.of("http://127.0.0.1:1/sts"),
                                 Optional.of(new Secret.Inline("http://127.0.0.1:2")),
                                 Optional.of(directory.resolve("ca.pem")),
-                                List.of("reader@db.example"))),
+                                List.of("reader@db.example"),
+                                List.of("sqs.example/1/orders-*"))),
                         new TimeoutSettings(1_000, 2_000, 3_000, 3_000, 20_000),
                         new LogSettings(
                                 LogSettings.Level.DEBUG,

@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.destinations;
 
+import dev.penstock.broker.base.aws.SinkCredentials;
 import dev.penstock.broker.base.httpclient.EndpointClient;
 import dev.penstock.broker.base.httpclient.EndpointResponse;
 import dev.penstock.broker.base.ports.AppliedState;
@@ -65,7 +66,8 @@ public final class MemorySinkType implements SinkType {
                 clock,
                 state,
                 List::of,
-                (url, password) -> password);
+                (url, password) -> password,
+                SinkCredentials.NONE);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.destinations.types;
 
+import dev.penstock.broker.base.aws.SinkCredentials;
 import dev.penstock.broker.base.httpclient.EndpointClient;
 import dev.penstock.broker.base.ports.AppliedState;
 import dev.penstock.broker.features.sources.ClusterSources;
@@ -20,6 +21,7 @@ import java.util.function.Supplier;
  * @param confirmLeader completes once a majority has confirmed that this node leads in the given term, or else fails
  * @param sources returns the databases that the cluster reads
  * @param databasePassword takes a database's URL and its stored password, and returns that password or a fresh token of IAM; may block
+ * @param aws has the node's credentials, for the destinations that its configuration lists
  */
 public record SinkPorts(
         Predicate<InetAddress> addresses,
@@ -28,4 +30,5 @@ public record SinkPorts(
         Clock wallClock,
         AppliedState state,
         Supplier<List<ClusterSources.ConfiguredSource>> sources,
-        BinaryOperator<String> databasePassword) {}
+        BinaryOperator<String> databasePassword,
+        SinkCredentials aws) {}
