@@ -19,6 +19,9 @@ final class BatchHeaderCodec {
     /** The same, followed by the former name of the table. */
     private static final int RENAMED_TABLE = 5;
 
+    /** A table of documents, which ends with the number of its version. */
+    private static final int DERIVED_TABLE = 6;
+
     private BatchHeaderCodec() {}
 
     static void write(ByteWriter out, BatchHeader header) {
@@ -32,10 +35,7 @@ final class BatchHeaderCodec {
         out.varint(header.subjects().size());
         for (EventSubject subject : header.subjects()) {
             boolean hasVersion = subject.version() != TableVersion.NONE;
-            out.u8(
-                    subject.formerName().isPresent()
-                            ? RENAMED_TABLE
-                            : hasVersion ? VERSIONED_TABLE : subject.kind().code());
+            out.u8(code(subject));
             out.text(subject.schema());
             out.text(subject.name());
             out.varint(subject.keyColumns().size());
@@ -48,6 +48,16 @@ final class BatchHeaderCodec {
             subject.formerName().ifPresent(former -> out.text(former.schema()).text(former.table()));
         }
         ModelCodec.writeOnlyGroup(out, header.groupId());
+    }
+
+    private static int code(EventSubject subject) {
+        if (subject.formerName().isPresent()) {
+            return RENAMED_TABLE;
+        }
+        if (subject.version() == TableVersion.NONE) {
+            return subject.kind().code();
+        }
+        return subject.derived() ? DERIVED_TABLE : VERSIONED_TABLE;
     }
 
     static BatchHeader read(ByteReader in, boolean endsTransaction, int eventCount) {
@@ -81,7 +91,7 @@ final class BatchHeaderCodec {
         List<EventSubject> subjects = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
             int code = in.u8();
-            boolean hasVersion = code == VERSIONED_TABLE || code == RENAMED_TABLE;
+            boolean hasVersion = code == VERSIONED_TABLE || code == DERIVED_TABLE || code == RENAMED_TABLE;
             EventSubject.Type kind = hasVersion ? EventSubject.Type.TABLE : kind(code);
             String schema = in.text();
             String name = in.text();
@@ -93,7 +103,7 @@ final class BatchHeaderCodec {
             int version = hasVersion ? in.bounded("a version", Integer.MAX_VALUE) : TableVersion.NONE;
             Optional<TableName> former =
                     code == RENAMED_TABLE ? Optional.of(new TableName(in.text(), in.text())) : Optional.empty();
-            subjects.add(new EventSubject(kind, schema, name, keyColumns, version, former));
+            subjects.add(new EventSubject(kind, schema, name, keyColumns, version, former, code == DERIVED_TABLE));
         }
         return subjects;
     }
@@ -104,6 +114,6 @@ final class BatchHeaderCodec {
                 return kind;
             }
         }
-        throw new UnknownFormatException("subject kind", code, "kinds 1 to " + RENAMED_TABLE);
+        throw new UnknownFormatException("subject kind", code, "kinds 1 to " + DERIVED_TABLE);
     }
 }

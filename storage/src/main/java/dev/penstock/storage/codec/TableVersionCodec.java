@@ -12,6 +12,12 @@ import java.util.function.Consumer;
 /** Codec of a table's version, in commands and rows. */
 public final class TableVersionCodec {
 
+    /** The forms of a type. */
+    private static final int PLAIN = 0;
+
+    private static final int ARRAY = 1;
+    private static final int JOINED = 2;
+
     private TableVersionCodec() {}
 
     public static ByteWriter write(ByteWriter out, TableVersion version) {
@@ -51,8 +57,12 @@ public final class TableVersionCodec {
         out.varint(column.id()).text(column.name());
         out.i32(type.oid()).zigzag(type.declaredModifier()).text(type.declared());
         out.text(type.sql()).text(type.name()).zigzag(type.modifier());
-        out.flag(type.array()).u8(type.kind().code());
+        int form = type.array() ? ARRAY : type.members().isEmpty() ? PLAIN : JOINED;
+        out.varint(form).u8(type.kind().code());
         ModelCodec.writeTexts(out, type.labels());
+        if (form == JOINED) {
+            writeList(out, type.members(), member -> writeColumn(out, member));
+        }
         out.flag(column.notNull());
         writeList(out, column.mayBe(), out::varint);
         out.u8(column.oldRows().kind().code()).text(column.oldRows().value());
@@ -69,16 +79,24 @@ public final class TableVersionCodec {
     }
 
     private static ColumnType readType(ByteReader in) {
+        int oid = in.i32();
+        int declaredModifier = in.integer();
+        String declared = in.text();
+        String sql = in.text();
+        String name = in.text();
+        int modifier = in.integer();
+        int form = in.bounded("a form of a type", JOINED);
         return new ColumnType(
-                in.i32(),
-                in.integer(),
-                in.text(),
-                in.text(),
-                in.text(),
-                in.integer(),
-                in.flag("array"),
+                oid,
+                declaredModifier,
+                declared,
+                sql,
+                name,
+                modifier,
+                form == ARRAY,
                 in.coded("kind of a type", ColumnType.Kind.values()),
-                ModelCodec.readTexts(in));
+                ModelCodec.readTexts(in),
+                form == JOINED ? in.list("members", 16, () -> readColumn(in)) : List.of());
     }
 
     private static void writeOrigin(ByteWriter out, TableOrigin origin) {

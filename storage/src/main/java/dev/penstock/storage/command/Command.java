@@ -26,6 +26,7 @@ import java.util.List;
 public sealed interface Command
         permits BackfillCommand,
                 DeadLetterCommand,
+                DocumentCommand,
                 GroupCommand,
                 HistoryCommand,
                 KeyCommand,
@@ -69,6 +70,7 @@ public sealed interface Command
     sealed interface InStreamOrder extends Command
             permits HistoryCommand.Diverge,
                     VersionCommand.AppendVersions,
+                    DocumentCommand.AppendDocuments,
                     Append,
                     SourceBound,
                     StopSource,

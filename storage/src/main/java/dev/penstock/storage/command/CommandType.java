@@ -88,26 +88,7 @@ public enum CommandType {
                     out.zigzag(c.streamId()).zigzag(c.id()).u8(c.to().code()).text(c.reason()),
             in -> new BackfillCommand.ChangeBackfill(
                     in.integer(), in.zigzag(), in.coded("backfill phase", BackfillState.Phase.values()), in.text())),
-    BACKFILL_CHUNK(
-            10,
-            BackfillCommand.BackfillChunk.class,
-            (out, c) -> out.zigzag(c.streamId())
-                    .zigzag(c.id())
-                    .zigzag(c.chunk())
-                    .sized(c.cursor())
-                    .zigzag(c.rows())
-                    .zigzag(c.estimate())
-                    .flag(c.last())
-                    .raw(c.batch()),
-            in -> new BackfillCommand.BackfillChunk(
-                    in.integer(),
-                    in.zigzag(),
-                    in.zigzag(),
-                    in.sized(),
-                    in.zigzag(),
-                    in.zigzag(),
-                    in.flag("end of a backfill"),
-                    in.rest())),
+    BACKFILL_CHUNK(10, BackfillCommand.BackfillChunk.class, ChunkCodec::write, ChunkCodec::read),
     PUT_SOURCE(
             11,
             Command.PutSource.class,
@@ -354,6 +335,20 @@ public enum CommandType {
     RECORD_BACKUP(80, 6, Command.RecordBackup.class, BackupCodec::write, BackupCodec::read),
     APPEND_VERSIONS(81, 6, VersionCommand.AppendVersions.class, VersionCodec::writeAppend, VersionCodec::readAppend),
     TRIM_VERSIONS(82, 6, VersionCommand.TrimVersions.class, VersionCodec::writeTrim, VersionCodec::readTrim),
+    PUT_DOCUMENTS(
+            83, 6, DocumentCommand.PutDocuments.class, DocumentCommandCodec::writePut, DocumentCommandCodec::readPut),
+    REMOVE_DOCUMENTS(
+            84,
+            6,
+            DocumentCommand.RemoveDocuments.class,
+            DocumentCommandCodec::writeRemove,
+            DocumentCommandCodec::readRemove),
+    APPEND_DOCUMENTS(
+            85,
+            6,
+            DocumentCommand.AppendDocuments.class,
+            DocumentCommandCodec::writeAppend,
+            DocumentCommandCodec::readAppend),
     RAISE_FEATURE_LEVEL(
             52,
             Command.RaiseFeatureLevel.class,

@@ -6,6 +6,7 @@ import dev.penstock.storage.model.DiskShare;
 import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.table.BatchMetadata;
 import dev.penstock.storage.table.DiskShareTable;
+import dev.penstock.storage.table.DocumentTable;
 import dev.penstock.storage.table.StreamTable;
 import java.util.List;
 import java.util.Map;
@@ -84,7 +85,7 @@ final class DiskShareHandler {
     private static long settledTo(ApplyContext entry, List<Group> groups, RetentionCommand.TrimAcknowledged c) {
         Map<Integer, RetentionCommand.Unmatched> unmatched = new TreeMap<>();
         c.unmatched().forEach(claim -> unmatched.put(claim.groupId(), claim));
-        long to = c.to();
+        long to = Math.min(c.to(), DocumentTable.lowestHeld(entry.tx, c.streamId()));
         for (Group group : groups) {
             MachineState.updateLowWatermark(entry.tx, group);
             RetentionCommand.Unmatched claim = unmatched.get(group.id);

@@ -6,6 +6,7 @@ import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.CommandBatch;
 import dev.penstock.storage.command.CommandCodec;
 import dev.penstock.storage.command.DeadLetterCommand;
+import dev.penstock.storage.command.DocumentCommand;
 import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.HistoryCommand;
 import dev.penstock.storage.command.KeyCommand;
@@ -47,6 +48,7 @@ public final class Machine {
     private final AppendHandler appends;
     private final VersionHandler versions;
     private final BackfillHandler backfills;
+    private final DocumentHandler documents;
     private final ExclusiveBackfillHandler exclusiveBackfills;
     private final GroupHandler groups;
     private final UpdateHandler updates;
@@ -96,6 +98,7 @@ public final class Machine {
         appends = new AppendHandler(state, new Deduplication(state, recent), histories);
         versions = new VersionHandler(state, appends);
         backfills = new BackfillHandler(state, appends, histories);
+        documents = new DocumentHandler(state, appends, histories);
         exclusiveBackfills = new ExclusiveBackfillHandler(state);
         groups = new GroupHandler(state);
         updates = new UpdateHandler(state);
@@ -285,6 +288,9 @@ public final class Machine {
             case DIVERGE -> histories.diverge(entry, (HistoryCommand.Diverge) command);
             case APPEND_VERSIONS -> versions.append(entry, (VersionCommand.AppendVersions) command);
             case TRIM_VERSIONS -> versions.trim(entry, (VersionCommand.TrimVersions) command);
+            case PUT_DOCUMENTS -> documents.put(entry, (DocumentCommand.PutDocuments) command);
+            case REMOVE_DOCUMENTS -> documents.remove(entry, (DocumentCommand.RemoveDocuments) command);
+            case APPEND_DOCUMENTS -> documents.append(entry, (DocumentCommand.AppendDocuments) command);
             case MARK -> mark(entry);
             case RECORD_BACKUP -> recordBackup(entry, (Command.RecordBackup) command);
             case RAISE_FEATURE_LEVEL -> raise((Command.RaiseFeatureLevel) command);

@@ -13,6 +13,7 @@ import dev.penstock.storage.model.BlockedKey;
 import dev.penstock.storage.model.ClusterHistory;
 import dev.penstock.storage.model.DeadLetter;
 import dev.penstock.storage.model.DiskShare;
+import dev.penstock.storage.model.DocumentState;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupPast;
 import dev.penstock.storage.model.GroupState;
@@ -38,12 +39,14 @@ import dev.penstock.storage.table.BatchMetadata;
 import dev.penstock.storage.table.BlockedKeyTable;
 import dev.penstock.storage.table.DeadLetterTable;
 import dev.penstock.storage.table.DiskShareTable;
+import dev.penstock.storage.table.DocumentTable;
 import dev.penstock.storage.table.ErrorTable;
 import dev.penstock.storage.table.ExhaustedTable;
 import dev.penstock.storage.table.GroupPastTable;
 import dev.penstock.storage.table.GroupTable;
 import dev.penstock.storage.table.HistoryTable;
 import dev.penstock.storage.table.KnownBackupTable;
+import dev.penstock.storage.table.LinkTable;
 import dev.penstock.storage.table.MetaTable;
 import dev.penstock.storage.table.MoveTable;
 import dev.penstock.storage.table.PassedGroupsTable;
@@ -93,12 +96,10 @@ public final class MachineView implements AutoCloseable {
     }
 
     private MetaTable.Progress progress() {
-        MetaTable.Progress read = progress;
-        if (read == null) {
-            read = MetaTable.progress(view);
-            progress = read;
+        if (progress == null) {
+            progress = MetaTable.progress(view);
         }
-        return read;
+        return progress;
     }
 
     public long appliedIndex() {
@@ -258,6 +259,19 @@ public final class MachineView implements AutoCloseable {
         return BackfillTable.get(view, streamId, id);
     }
 
+    /** Returns the stream's definitions of documents, by name. */
+    public List<DocumentState> documents(int streamId) {
+        return DocumentTable.all(view, streamId);
+    }
+
+    public Optional<DocumentState> documents(int streamId, String name) {
+        return DocumentTable.get(view, streamId, name);
+    }
+
+    public byte[] links(long linkSet, long page) {
+        return LinkTable.get(view, linkSet, page);
+    }
+
     /** Keys of the HTTP API by id, revoked ones included. */
     public List<ApiKeyState> apiKeys() {
         return ApiKeyTable.all(view);
@@ -285,10 +299,9 @@ public final class MachineView implements AutoCloseable {
     }
 
     public Optional<UnsettledMessage> unsettled(GroupState group, long offset) {
-        if (offset < 0) {
-            return Optional.empty();
-        }
-        return Optional.ofNullable(unsettledOf(group).get(offset));
+        return offset < 0
+                ? Optional.empty()
+                : Optional.ofNullable(unsettledOf(group).get(offset));
     }
 
     private UnsettledReader unsettledOf(GroupState group) {

@@ -12,6 +12,7 @@ import dev.penstock.storage.table.AddedSourceTable;
 import dev.penstock.storage.table.BackfillTable;
 import dev.penstock.storage.table.BatchMetadata;
 import dev.penstock.storage.table.DiskShareTable;
+import dev.penstock.storage.table.DocumentTable;
 import dev.penstock.storage.table.LogTable;
 import dev.penstock.storage.table.PausedSourceTable;
 import dev.penstock.storage.table.PublishedTable;
@@ -61,6 +62,7 @@ final class StreamHandler {
             state.put(stream.trimmed(to, bytes));
         } else {
             BackfillTable.all(entry.tx, stream.id()).forEach(backfill -> BackfillTable.delete(entry.tx, backfill));
+            DocumentTable.all(entry.tx, stream.id()).forEach(documents -> DocumentHandler.delete(entry, documents));
             PublishedTable.put(entry.tx, stream.id(), List.of());
             PausedSourceTable.set(entry.tx, stream.name(), false);
             TakeoverTable.setClaim(entry.tx, stream.name(), SlotClaim.NONE);

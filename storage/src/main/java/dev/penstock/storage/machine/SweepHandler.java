@@ -6,6 +6,7 @@ import dev.penstock.storage.kv.ColumnFamily;
 import dev.penstock.storage.kv.Cursor;
 import dev.penstock.storage.model.DeadLetter;
 import dev.penstock.storage.table.DeadLetterTable;
+import dev.penstock.storage.table.LinkTable;
 import dev.penstock.storage.table.SweepTable;
 import dev.penstock.storage.table.UnsettledTable;
 import dev.penstock.storage.table.UnsettledTable.Stored;
@@ -13,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Removes rows of ended generations, and dead letters of deleted groups. Touches at most nine rows per message,
+ * Removes rows of ended generations, dead letters of deleted groups, and unused links. Touches at most nine rows per message,
  * {@link ExpiryHandler#MAX_ROWS} of them, and splits ranges with as many messages and one block more.
  */
 final class SweepHandler {
@@ -39,8 +40,9 @@ final class SweepHandler {
         int swept = 0;
         SweepTable.EndedGeneration ended = SweepTable.first(entry.tx);
         while (ended != null && left > 0) {
-            if (ended.generation() == SweepTable.DEAD_LETTERS) {
-                int dropped = sweepDeadLetters(entry, ended, left);
+            boolean isOfLinks = ended.groupId() == SweepTable.LINKS;
+            if (isOfLinks || ended.generation() == SweepTable.DEAD_LETTERS) {
+                int dropped = isOfLinks ? sweepLinks(entry, ended, left) : sweepDeadLetters(entry, ended, left);
                 swept += dropped;
                 left -= Math.max(1, dropped);
                 ended = SweepTable.first(entry.tx);
@@ -67,6 +69,16 @@ final class SweepHandler {
             ended = SweepTable.first(entry.tx);
         }
         return new Reply.Swept(swept, ended != null);
+    }
+
+    private static int sweepLinks(ApplyContext entry, SweepTable.EndedGeneration ended, int max) {
+        List<Long> pages = LinkTable.deleteSome(entry.tx, ended.generation(), ended.fromOffset(), max);
+        if (pages.size() == max) {
+            SweepTable.advance(entry.tx, ended, pages.get(max - 1));
+        } else {
+            SweepTable.delete(entry.tx, ended);
+        }
+        return pages.size();
     }
 
     private int sweepDeadLetters(ApplyContext entry, SweepTable.EndedGeneration ended, int max) {

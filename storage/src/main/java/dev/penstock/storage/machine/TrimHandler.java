@@ -8,6 +8,7 @@ import dev.penstock.storage.model.Retention;
 import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.table.BatchMetadata;
 import dev.penstock.storage.table.DiskShareTable;
+import dev.penstock.storage.table.DocumentTable;
 import dev.penstock.storage.table.ExhaustedTable;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,7 +73,7 @@ final class TrimHandler {
         }
         int max = Math.min(c.max(), MAX_BATCHES);
         List<Group> groups = state.groupsOf(stream.id());
-        List<BatchMetadata> due = TrimRule.due(entry.tx, stream, kept(entry, groups), entry.clockMillis, max);
+        List<BatchMetadata> due = TrimRule.due(entry.tx, stream, kept(entry, stream, groups), entry.clockMillis, max);
         if (due.isEmpty()) {
             return new Reply.Trimmed(stream.earliest(), 0, List.of(), false);
         }
@@ -144,8 +145,8 @@ final class TrimHandler {
                 .isPresent();
     }
 
-    private static TrimRule.Kept kept(ApplyContext entry, List<Group> groups) {
-        long held = Long.MAX_VALUE;
+    private static TrimRule.Kept kept(ApplyContext entry, StreamState stream, List<Group> groups) {
+        long held = DocumentTable.lowestHeld(entry.tx, stream.id());
         long exhausted = Long.MAX_VALUE;
         for (Group group : groups) {
             if (group.config.hold()) {

@@ -4,6 +4,7 @@ import dev.penstock.storage.kv.KeyReader;
 import dev.penstock.storage.model.BatchExtent;
 import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.table.BatchMetadata;
+import dev.penstock.storage.table.DocumentTable;
 import dev.penstock.storage.table.ExhaustedTable;
 import dev.penstock.storage.table.GroupTable;
 import dev.penstock.storage.table.StreamTable;
@@ -37,7 +38,7 @@ public final class TrimView {
         if (stream == null || stream.retention().isUnlimited()) {
             return false;
         }
-        long held = GroupTable.lowestHeld(view, streamId);
+        long held = Math.min(GroupTable.lowestHeld(view, streamId), DocumentTable.lowestHeld(view, streamId));
         TrimRule.Kept kept = new TrimRule.Kept(held, lowestExhausted(streamId).orElse(Long.MAX_VALUE));
         return !TrimRule.due(view, stream, kept, clockMillis, 1).isEmpty();
     }

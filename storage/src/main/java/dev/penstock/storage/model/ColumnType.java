@@ -12,6 +12,7 @@ import java.util.List;
  * @param name {@code typname} of the base type, or of the elements of an array, such as {@code numeric} or {@code int4}
  * @param modifier of that type, in Postgres' encoding; -1 if there is none
  * @param labels of an enum, in their order
+ * @param members only for a joined table in a document, whose type is {@code jsonb}: the members of its objects
  */
 public record ColumnType(
         int oid,
@@ -22,7 +23,8 @@ public record ColumnType(
         int modifier,
         boolean array,
         Kind kind,
-        List<String> labels) {
+        List<String> labels,
+        List<TableColumn> members) {
 
     public static final ColumnType TEXT = builtIn(25, "text", "text", -1);
 
@@ -51,6 +53,25 @@ public record ColumnType(
 
     public ColumnType {
         labels = List.copyOf(labels);
+        members = List.copyOf(members);
+    }
+
+    public ColumnType(
+            int oid,
+            int declaredModifier,
+            String declared,
+            String sql,
+            String name,
+            int modifier,
+            boolean array,
+            Kind kind,
+            List<String> labels) {
+        this(oid, declaredModifier, declared, sql, name, modifier, array, kind, labels, List.of());
+    }
+
+    /** Returns the type of a joined table in a document. Its column has an array of objects if it is not null, and else one object. */
+    public static ColumnType joined(List<TableColumn> members) {
+        return new ColumnType(3802, -1, "jsonb", "jsonb", "jsonb", -1, false, Kind.BUILT_IN, List.of(), members);
     }
 
     public static ColumnType builtIn(int oid, String name, String sql, int modifier) {

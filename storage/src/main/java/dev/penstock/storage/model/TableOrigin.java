@@ -50,7 +50,15 @@ public record TableOrigin(
         }
     }
 
+    /** Stands in place of the catalog for a table of documents. */
+    static final long DERIVED = -1;
+
     public TableOrigin {
         attributes = attributes.stream().map(List::copyOf).toList();
+    }
+
+    /** @param root oid of the table that gives the documents their keys and the ids of their columns */
+    public static TableOrigin derived(Lsn lsn, long micros, long root) {
+        return new TableOrigin(lsn, micros, 0, DERIVED, 0, List.of(), 0, false, root, 0, 0, Partitions.NONE);
     }
 }

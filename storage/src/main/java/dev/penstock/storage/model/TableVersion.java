@@ -135,6 +135,11 @@ public record TableVersion(
         return hasSameIdentity && one.name().equals(other.name()) && one.mayBe().equals(other.mayBe());
     }
 
+    /** Returns whether this is a table of documents, which Postgres does not have. */
+    public boolean isDerived() {
+        return origin.catalog() == TableOrigin.DERIVED && origin.oid() == 0;
+    }
+
     public boolean isDropped() {
         return state == State.DROPPED;
     }

@@ -49,6 +49,8 @@ final class RowKey {
     static final int TAKEOVER = 0x29;
     static final int TABLE_VERSION = 0x2a;
     static final int TABLE_VERSIONS_HEAD = 0x2b;
+    static final int DOCUMENTS = 0x2c;
+    static final int DOCUMENT_LINKS = 0x2d;
     static final int KNOWN_BACKUP = 0x2f;
 
     /** Value of a row whose key says everything. */

@@ -19,6 +19,9 @@ public final class SweepTable {
     /** No generation: no entry of the machine has Raft index 0. */
     public static final long DEAD_LETTERS = 0;
 
+    /** No group has this id. With it, the generation is a set of links of documents, and the offset is a page of that set. */
+    public static final int LINKS = 0;
+
     private SweepTable() {}
 
     private static byte[] key(int groupId, long generation) {
@@ -52,5 +55,12 @@ public final class SweepTable {
 
     public static void delete(Transaction tx, EndedGeneration ended) {
         tx.deleteKnown(ColumnFamily.STATE, key(ended.groupId, ended.generation), ended.value);
+    }
+
+    /** @param linkSet 0 for none */
+    public static void endLinks(Transaction tx, long linkSet) {
+        if (linkSet != 0) {
+            tx.upsert(ColumnFamily.STATE, key(LINKS, linkSet), encode(0));
+        }
     }
 }

@@ -38,6 +38,7 @@ class CommandCodecTest {
                     GoldenCommands.ofTakeovers(),
                     GoldenCommands.ofBackups(),
                     GoldenVersions.commands(),
+                    GoldenDocuments.commands(),
                     GoldenCommands.ofWebhooks())
             .flatMap(List::stream)
             .toList();

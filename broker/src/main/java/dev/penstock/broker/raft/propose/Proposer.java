@@ -7,6 +7,7 @@ import dev.penstock.broker.raft.propose.ProposedEntry.Lane;
 import dev.penstock.storage.command.BackfillCommand;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.DeadLetterCommand;
+import dev.penstock.storage.command.DocumentCommand;
 import dev.penstock.storage.command.VersionCommand;
 import dev.penstock.storage.machine.ApplyResult;
 import java.util.ArrayList;
@@ -135,6 +136,7 @@ public final class Proposer implements CommandSubmitter, AutoCloseable {
         return command instanceof Command.Append
                 || command instanceof BackfillCommand.BackfillChunk
                 || command instanceof VersionCommand.AppendVersions
+                || command instanceof DocumentCommand.AppendDocuments
                 || command instanceof Command.StopSource
                 || command instanceof DeadLetterCommand.DeadLetter;
     }

@@ -1,0 +1,100 @@
+package dev.penstock.storage.codec;
+
+import dev.penstock.storage.model.DocumentDefinition;
+import dev.penstock.storage.model.DocumentProgress;
+import dev.penstock.storage.model.DocumentScan;
+import dev.penstock.storage.model.DocumentShape;
+import dev.penstock.storage.model.DocumentTree;
+import dev.penstock.storage.model.TableName;
+import java.util.Optional;
+
+/** Codec of the definitions of documents and of their progress, in commands and rows. */
+public final class DocumentCodec {
+
+    private DocumentCodec() {}
+
+    public static ByteWriter write(ByteWriter out, DocumentDefinition definition) {
+        writeTree(out.text(definition.name()), definition.root());
+        return out.zigzag(definition.rate()).text(definition.request());
+    }
+
+    public static DocumentDefinition readDefinition(ByteReader in) {
+        return new DocumentDefinition(in.text(), readTree(in, 0), in.integer(), in.text());
+    }
+
+    private static void writeTree(ByteWriter out, DocumentTree tree) {
+        out.text(tree.name()).text(tree.table().schema()).text(tree.table().table());
+        ModelCodec.writeTexts(out, tree.columns())
+                .flag(tree.many())
+                .varint(tree.on().size());
+        tree.on().forEach(join -> out.text(join.column()).text(join.parentColumn()));
+        out.varint(tree.with().size());
+        tree.with().forEach(joined -> writeTree(out, joined));
+    }
+
+    private static DocumentTree readTree(ByteReader in, int depth) {
+        if (depth > DocumentTree.MAX_DEPTH) {
+            throw in.failure("expected at most " + DocumentTree.MAX_DEPTH + " levels of joins");
+        }
+        return new DocumentTree(
+                in.text(),
+                new TableName(in.text(), in.text()),
+                ModelCodec.readTexts(in),
+                in.flag("many"),
+                in.list("join columns", 2, () -> new DocumentTree.Join(in.text(), in.text())),
+                in.list("joined tables", 7, () -> readTree(in, depth + 1)));
+    }
+
+    public static ByteWriter write(ByteWriter out, DocumentProgress progress) {
+        out.i64(progress.token()).varint(progress.revision());
+        out.varint(progress.position()).i64(progress.linkSet());
+        DocumentShape shape = progress.shape();
+        out.i64(shape.root())
+                .i64(shape.content())
+                .varint(shape.lastPartition())
+                .varint(shape.links().size());
+        shape.links().forEach(out::i64);
+        out.flag(progress.mustTruncate()).varint(progress.scans().size());
+        progress.scans().forEach(scan -> writeScan(out, scan));
+        ModelCodec.writeTexts(out, progress.oversized().keys())
+                .flag(progress.oversized().more());
+        out.flag(progress.problem().isPresent());
+        progress.problem()
+                .ifPresent(problem ->
+                        out.flag(problem.broken()).text(problem.text()).i64(problem.sinceWallMillis()));
+        return out;
+    }
+
+    public static DocumentProgress readProgress(ByteReader in) {
+        return new DocumentProgress(
+                in.i64(),
+                in.varint(),
+                in.varint(),
+                in.i64(),
+                new DocumentShape(in.i64(), in.i64(), in.varint(), in.list("digests of links", 8, in::i64)),
+                in.flag("truncate"),
+                in.list("scans", 7, () -> readScan(in)),
+                new DocumentProgress.Oversized(ModelCodec.readTexts(in), in.flag("more oversized documents")),
+                in.flag("problem")
+                        ? Optional.of(new DocumentProgress.Problem(in.flag("broken"), in.text(), in.i64()))
+                        : Optional.empty());
+    }
+
+    private static void writeScan(ByteWriter out, DocumentScan scan) {
+        out.u8(scan.kind().code()).varint(scan.table()).varint(scan.values().size());
+        scan.values().forEach(values -> ModelCodec.writeTexts(out, values));
+        out.varint(scan.since()).varint(scan.estimate());
+        ModelCodec.writeTexts(out, scan.cursor()).varint(scan.done());
+    }
+
+    private static DocumentScan readScan(ByteReader in) {
+        return new DocumentScan(
+                in.coded("kind of a scan", DocumentScan.Kind.values()),
+                in.bounded("a table", Integer.MAX_VALUE),
+                in.list("values", 1, () -> ModelCodec.readTexts(in)),
+                in.varint(),
+                in.varint(),
+                ModelCodec.readTexts(in),
+                in.varint());
+    }
+}

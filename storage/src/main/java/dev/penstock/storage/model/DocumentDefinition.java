@@ -1,0 +1,28 @@
+package dev.penstock.storage.model;
+
+/**
+ * What the rows of a derived table are made of.
+ *
+ * @param rate documents a second for builds and large changes. With 0 a build has no limit, and a change has {@link #DEFAULT_RATE}.
+ * @param request the definition as its user wrote it, which only the API interprets
+ */
+public record DocumentDefinition(String name, DocumentTree root, int rate, String request) {
+
+    public static final String SCHEMA = "documents";
+    public static final int FEATURE_LEVEL = 6;
+    public static final int DEFAULT_RATE = 10_000;
+
+    /** Each definition takes a thread of the leader and a connection to Postgres. */
+    public static final int MAX_PER_SOURCE = 32;
+
+    public DocumentDefinition {
+        if (root.depth() > DocumentTree.MAX_DEPTH) {
+            throw new IllegalArgumentException("expected at most " + DocumentTree.MAX_DEPTH + " levels of joins");
+        }
+    }
+
+    /** Returns the name of the derived table. */
+    public TableName table() {
+        return new TableName(SCHEMA, name);
+    }
+}
