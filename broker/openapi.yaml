@@ -4386,13 +4386,6 @@ paths:
         schema:
           type: string
         required: true
-      requestBody:
-        required: false
-        content:
-          application/json:
-            schema:
-              type: object
-              maxProperties: 0
       responses:
         "200":
           description: Its settings and state.
@@ -4430,13 +4423,6 @@ paths:
         schema:
           type: string
         required: true
-      requestBody:
-        required: false
-        content:
-          application/json:
-            schema:
-              type: object
-              maxProperties: 0
       responses:
         "200":
           description: Its settings and state.

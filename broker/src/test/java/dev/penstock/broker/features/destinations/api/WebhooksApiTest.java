@@ -137,8 +137,8 @@ class WebhooksApiTest {
         call(200, "PATCH", "/hook", certificate(both, both));
 
         // when
-        call(200, "POST", "/hook/pause", "{}");
-        call(200, "POST", "/hook/resume", "{}");
+        call(200, "POST", "/hook/pause", "{\"reason\":1}");
+        call(200, "POST", "/hook/resume", "null");
         call(200, "POST", "/hook/rotate-secret", "{}");
         JsonNode kept = call(200, "PATCH", "/hook", "{\"batch_size\":5}");
         call(200, "POST", "/hook/test", "{}");
