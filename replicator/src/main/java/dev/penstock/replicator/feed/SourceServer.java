@@ -1,5 +1,7 @@
 package dev.penstock.replicator.feed;
 
+import dev.penstock.replicator.render.NumberForms;
+
 /** Server of a source's database. */
 public interface SourceServer {
 
@@ -8,6 +10,9 @@ public interface SourceServer {
 
     /** Reader of rows, which connects at its first use. */
     RowReader rows();
+
+    /** Returns a reader of documents, which connects at its first use. */
+    DocumentSource documents(NumberForms forms, int maxEventBytes);
 
     /** Probe, which connects at its first use. */
     SourceProbe probe();

@@ -91,6 +91,12 @@ final class PendingFrame {
      * notice would hide it: servers hardly send any here, and the next read finds it.
      */
     int oversizedLength() throws IOException {
+        int length = nextLength();
+        return length > MAX_BYTES ? length : 0;
+    }
+
+    /** Waits for the next message, and returns its size if it is copy data, or else 0. */
+    int nextLength() throws IOException {
         if (!input.ensureBytes(HEADER)) {
             return 0; // the stream ended: the driver reports it
         }
@@ -98,8 +104,7 @@ final class PendingFrame {
         if (header.get() != 'd') {
             return 0;
         }
-        int length = header.getInt() - Integer.BYTES;
-        return length > MAX_BYTES ? length : 0;
+        return header.getInt() - Integer.BYTES;
     }
 
     /** First bytes of the content. */

@@ -261,7 +261,7 @@ final class PgRowReader implements RowReader {
      * that the backfill never ends, and the publication's filter. In brackets such a text is a syntax error; they are
      * parsed, but not evaluated.
      */
-    private static String condition(String where) {
+    static String condition(String where) {
         return "(" + where + "\n) and (true or cast(array[" + where + "\n] as boolean[]) is null)";
     }
 
@@ -279,7 +279,7 @@ final class PgRowReader implements RowReader {
      * Encoding of the copy: unconverted for a database without an encoding, whose bytes may be invalid UTF-8. The
      * stream reads it alike.
      */
-    private static String encoding(Connection connection) throws SQLException {
+    static String encoding(Connection connection) throws SQLException {
         boolean none = KeyOrderSql.NO_ENCODING.equals(
                 connection.unwrap(PGConnection.class).getParameterStatus("server_encoding"));
         return none ? " with (encoding '" + KeyOrderSql.NO_ENCODING + "')" : "";
@@ -365,7 +365,7 @@ final class PgRowReader implements RowReader {
         }
     }
 
-    private static void emit(Connection connection, String content) throws SQLException {
+    static void emit(Connection connection, String content) throws SQLException {
         try (PreparedStatement statement =
                 connection.prepareStatement("select pg_catalog.pg_logical_emit_message(true, ?, ?)")) {
             statement.setString(1, MARKER_PREFIX);

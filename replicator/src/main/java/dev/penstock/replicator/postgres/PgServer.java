@@ -1,10 +1,12 @@
 package dev.penstock.replicator.postgres;
 
+import dev.penstock.replicator.feed.DocumentSource;
 import dev.penstock.replicator.feed.RowReader;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.feed.SourceProbe;
 import dev.penstock.replicator.feed.SourceServer;
 import dev.penstock.replicator.feed.SourceSession;
+import dev.penstock.replicator.render.NumberForms;
 import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,6 +40,11 @@ public final class PgServer implements SourceServer {
     @Override
     public RowReader rows() {
         return new PgRowReader(settings, () -> kept(PgConnections.rows(settings)), this::forget);
+    }
+
+    @Override
+    public DocumentSource documents(NumberForms forms, int maxEventBytes) {
+        return new PgDocuments(settings, forms, maxEventBytes, () -> kept(PgConnections.rows(settings)), this::forget);
     }
 
     @Override

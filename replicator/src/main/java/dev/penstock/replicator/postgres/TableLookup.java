@@ -166,6 +166,20 @@ final class TableLookup {
         }
     }
 
+    /** Returns the publication's filter on the table's rows, which may be empty, or nothing if the table is not published. */
+    Optional<String> rowFilter(TableName table) throws SQLException {
+        return published(table.schema(), table.table()).map(Published::rowFilter);
+    }
+
+    /** @param key the columns of the primary key or of the identity's index */
+    KeyOrderSql order(int oid, List<String> key) throws SQLException {
+        return new KeyOrderSql(columns(oid).stream()
+                .map(Column::sql)
+                .filter(column -> key.contains(column.name()))
+                .sorted(Comparator.comparingInt(column -> key.indexOf(column.name())))
+                .toList());
+    }
+
     private BackfillRefused unpublished(String schema, String table, char kind) {
         if (kind != 'r' && kind != 'p') {
             return new BackfillRefused(schema + "." + table + " is no table: only tables have changes that follow");

@@ -102,6 +102,11 @@ public final class TypeRenderers {
 
     private TypeRenderers() {}
 
+    /** Returns the renderer for values that a query has just read, whose types are as the catalog shows them. */
+    public static ValueRenderer ofPresent(int oid, Map<Integer, TypeDefinition> types, NumberForms forms) {
+        return of(oid, types, forms, xid -> false);
+    }
+
     /** @param later true for a transaction that may have altered a type after the current value was written */
     static ValueRenderer of(int oid, Map<Integer, TypeDefinition> types, NumberForms forms, IntPredicate later) {
         return of(oid, types, forms, later, 0);

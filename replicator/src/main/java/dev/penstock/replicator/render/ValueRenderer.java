@@ -4,7 +4,7 @@ import dev.penstock.storage.json.EventTooLargeException;
 import dev.penstock.storage.json.JsonBytes;
 
 /** Writes a value of one type from Postgres' text as one JSON value. Stateless. */
-interface ValueRenderer {
+public interface ValueRenderer {
 
     /** Never fails for a value: text that does not parse as the type becomes a counted JSON string. */
     void render(byte[] text, int from, int to, JsonBytes out) throws EventTooLargeException;

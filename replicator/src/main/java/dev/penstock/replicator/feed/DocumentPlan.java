@@ -1,0 +1,64 @@
+package dev.penstock.replicator.feed;
+
+import dev.penstock.replicator.pgoutput.TypeDefinition;
+import dev.penstock.storage.model.ColumnType;
+import dev.penstock.storage.model.KeyHash;
+import dev.penstock.storage.model.TableColumn;
+import dev.penstock.storage.model.TableName;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * The tree of a definition with what the catalog says of its tables.
+ *
+ * @param name of the derived table
+ * @param tables in the order of {@link DocumentTree#all()}
+ * @param types those that are not built in
+ */
+public record DocumentPlan(TableName name, List<JoinedTable> tables, Map<Integer, TypeDefinition> types) {
+
+    /** Above all attribute numbers. */
+    private static final long FIRST_ID_OF_JOINS = 1L << 16;
+
+    public JoinedTable root() {
+        return tables.get(0);
+    }
+
+    public JoinedTable parentOf(JoinedTable table) {
+        return tables.get(table.parent());
+    }
+
+    public List<JoinedTable> joinedTo(JoinedTable table) {
+        return tables.stream().filter(other -> other.parent() == table.index()).toList();
+    }
+
+    /** Returns the tables whose links are stored. */
+    public List<JoinedTable> linked() {
+        return tables.stream()
+                .filter(table -> table.oldRows() == JoinedTable.OldRows.LINKS)
+                .toList();
+    }
+
+    /** Returns the columns of the derived table. */
+    public List<TableColumn> columns() {
+        return members(root());
+    }
+
+    private List<TableColumn> members(JoinedTable table) {
+        return Stream.concat(table.shown().stream(), joinedTo(table).stream().map(this::member))
+                .toList();
+    }
+
+    private TableColumn member(JoinedTable joined) {
+        String member = joined.tree().name();
+        long id = FIRST_ID_OF_JOINS + (new KeyHash("", member).of(new byte[0], 0, 0) >>> Short.SIZE);
+        return new TableColumn(
+                id,
+                member,
+                ColumnType.joined(members(joined)),
+                joined.tree().many(),
+                List.of(),
+                TableColumn.OldRows.NULL);
+    }
+}

@@ -1,0 +1,80 @@
+package dev.penstock.replicator.feed;
+
+import dev.penstock.storage.model.ChangeEvent;
+import dev.penstock.storage.model.DocumentDefinition;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntConsumer;
+
+/**
+ * Reads the documents of one definition, on a connection of its own. Keys and the values of joins are lists of texts, each as an event
+ * has it. A method throws {@link BackfillRefused} if the definition or the database must be changed. One thread; calls block.
+ */
+public interface DocumentSource extends AutoCloseable {
+
+    /**
+     * @param plan the same object as long as the catalog is unchanged
+     * @param snapshot every later read sees at least these transactions
+     */
+    record Look(DocumentPlan plan, Snapshot snapshot) {}
+
+    /**
+     * Some rows of the root.
+     *
+     * @param values only those that are joined to a row of the table with such values in its join columns; empty for all
+     * @param where only those for which this SQL is true; empty for all
+     */
+    record Roots(int table, List<List<String>> values, String where) {
+        public static final Roots ALL = new Roots(0, List.of(), "");
+
+        public static Roots joinedTo(int table, List<List<String>> values) {
+            return new Roots(table, values, "");
+        }
+    }
+
+    /**
+     * What Postgres has under one key. Neither event has a position yet.
+     *
+     * @param absence the delete for that key
+     * @param found a read, whose key may be an equal one in another spelling; empty if there is none, or if it is too large
+     */
+    record Document(ChangeEvent absence, Optional<ChangeEvent> found, boolean oversized) {}
+
+    /** Begins a read-only transaction, during which the tables cannot be altered. */
+    Look begin(DocumentDefinition definition) throws SourceFault, BackfillRefused;
+
+    void end() throws SourceFault, BackfillRefused;
+
+    /** Returns an id above those of all transactions that have begun, or 0 if no commit waits for a standby. */
+    long nextXid() throws SourceFault, BackfillRefused;
+
+    /** Returns the keys after a cursor, in their order. An empty cursor is the start. */
+    List<List<String>> keysAfter(Roots roots, List<String> cursor, int limit) throws SourceFault, BackfillRefused;
+
+    /** Returns keys in any order. */
+    List<List<String>> keys(Roots roots, int limit) throws SourceFault, BackfillRefused;
+
+    /** Returns those of the values that may each lead to more than this many documents. */
+    List<List<String>> frequentValues(Roots roots, int documents) throws SourceFault, BackfillRefused;
+
+    /** Returns how many rows the planner expects. */
+    long estimate(Roots roots) throws SourceFault, BackfillRefused;
+
+    /** Returns the key and then the join columns of the table's rows after a cursor, without the rows that have a null in these. */
+    List<List<String>> linksAfter(JoinedTable table, List<String> cursor, int limit)
+            throws SourceFault, BackfillRefused;
+
+    /**
+     * Returns the documents of the first keys, as many as fit into a few megabytes. It is the last read of its transaction.
+     *
+     * @param beforeRead gets the size of each document before that takes memory
+     */
+    List<Document> read(List<List<String>> keys, IntConsumer beforeRead) throws SourceFault, BackfillRefused;
+
+    /** Commits a transaction with only this {@linkplain RowReader#MARKER_PREFIX marker}. */
+    void mark(String content) throws SourceFault, BackfillRefused;
+
+    /** Cuts the connection. It never blocks, and any thread may call it. */
+    @Override
+    void close();
+}

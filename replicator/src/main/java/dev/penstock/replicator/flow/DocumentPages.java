@@ -1,0 +1,83 @@
+package dev.penstock.replicator.flow;
+
+import dev.penstock.replicator.SourceConfig;
+import dev.penstock.replicator.feed.BackfillRefused;
+import dev.penstock.replicator.feed.DocumentSource;
+import dev.penstock.replicator.feed.Snapshot;
+import dev.penstock.replicator.feed.SourceFault;
+import dev.penstock.replicator.postgres.PgServer;
+import dev.penstock.storage.model.ChangeEvent;
+import dev.penstock.storage.model.DocumentDefinition;
+import java.util.List;
+
+/** Reads documents as the log would get them, for a preview or a comparison. It writes nothing. One thread; calls block. */
+public final class DocumentPages implements AutoCloseable {
+
+    /**
+     * @param snapshot the documents show at least these transactions
+     * @param documents with the action read, and without a position or a table version
+     * @param oversized events with only the key, of the documents that are too large for the log
+     * @param cursor the last key that was read
+     */
+    public record Page(
+            Snapshot snapshot,
+            List<ChangeEvent> documents,
+            List<ChangeEvent> oversized,
+            List<String> cursor,
+            boolean complete) {}
+
+    private final DocumentSource source;
+    private final DocumentDefinition definition;
+
+    private DocumentPages(DocumentSource source, DocumentDefinition definition) {
+        this.source = source;
+        this.definition = definition;
+    }
+
+    /** Connects at the first read. */
+    public static DocumentPages open(SourceConfig config, DocumentDefinition definition) {
+        return new DocumentPages(
+                new PgServer(Replicator.settings(config, 0))
+                        .documents(config.numbers(), config.limits().maxEventBytes()),
+                definition);
+    }
+
+    /** Returns the next documents in the order of their keys. An empty cursor is the start. */
+    public Page after(List<String> cursor, int maxRows) throws SourceFault, BackfillRefused {
+        Snapshot snapshot = source.begin(definition).snapshot();
+        List<List<String>> keys = source.keysAfter(DocumentSource.Roots.ALL, cursor, maxRows);
+        return read(snapshot, keys, cursor, keys.size() < maxRows);
+    }
+
+    /** @param key the text of each column, in the key's order */
+    public Page at(List<String> key) throws SourceFault, BackfillRefused {
+        DocumentSource.Look look = source.begin(definition);
+        List<String> columns = look.plan().root().key();
+        if (key.size() != columns.size() || key.stream().anyMatch(text -> text.contains("\0"))) {
+            source.end();
+            throw new BackfillRefused("expected one value for each column of the key: " + String.join(", ", columns));
+        }
+        return read(look.snapshot(), List.of(key), key, true);
+    }
+
+    private Page read(Snapshot snapshot, List<List<String>> keys, List<String> cursor, boolean areLast)
+            throws SourceFault, BackfillRefused {
+        List<DocumentSource.Document> read = source.read(keys, bytes -> {});
+        source.end();
+        return new Page(
+                snapshot,
+                read.stream().flatMap(document -> document.found().stream()).toList(),
+                read.stream()
+                        .filter(DocumentSource.Document::oversized)
+                        .map(DocumentSource.Document::absence)
+                        .toList(),
+                read.isEmpty() ? cursor : keys.get(read.size() - 1),
+                areLast && read.size() == keys.size());
+    }
+
+    /** Any thread may call it, to end a read. */
+    @Override
+    public void close() {
+        source.close();
+    }
+}
