@@ -29,6 +29,11 @@ public interface Sink {
         return check();
     }
 
+    /** Returns what the last check has found that does not stop the sink but may hurt. Each warning names its fix. */
+    default List<String> warnings() {
+        return List.of();
+    }
+
     /**
      * Writes the events in their order, and returns an outcome for each. The list may end with the first event that is not
      * accepted, and the rest are then sent again. Only an event that the destination has confirmed may be accepted.

@@ -77,6 +77,10 @@ public record SinkBatch(
         this(events, generation, deliveries, Origin.NONE, 0);
     }
 
+    public SinkBatch with(SourceTables other) {
+        return new SinkBatch(events, generation, deliveries, origin, lowWatermark, memory, other, sequence);
+    }
+
     public SinkBatch with(Sequence other) {
         return new SinkBatch(events, generation, deliveries, origin, lowWatermark, memory, tables, other);
     }

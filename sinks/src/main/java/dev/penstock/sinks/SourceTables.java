@@ -2,8 +2,11 @@ package dev.penstock.sinks;
 
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.StreamTables;
+import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TableOrigin;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * What a sink that keeps copies can ask of its cluster. The calls block. What they ask for is stored when they return, so a sink makes
@@ -44,6 +47,21 @@ public interface SourceTables {
 
     /** Raises the alert {@code sink_stale} until an operator ends it. The reason names the table and the fix, and has no values. */
     void reportStale(String reason);
+
+    /**
+     * Has the copy of a table compared with its source when the sink's backfills are done.
+     *
+     * @param repair true to correct a difference, false to raise an alert for it
+     */
+    default void verify(int tableId, boolean repair) {}
+
+    /** Returns the tables of which a backfill may still bring rows to this sink, at this offset or after it. */
+    default Set<TableName> backfilling(long offset) {
+        return Set.of();
+    }
+
+    /** Shows these warnings with the sink, in place of the earlier ones. The leader keeps them in memory. */
+    default void warn(List<String> warnings) {}
 
     /** Returns what an event with the action schema stands for. It is empty for any other event, and for a table's first version. */
     default Optional<Migration> migration(SinkEvent event) {
