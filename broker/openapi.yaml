@@ -1974,6 +1974,50 @@ paths:
           $ref: "#/components/responses/Problem.NOT_FOUND.UNKNOWN_STREAM"
         "503":
           $ref: "#/components/responses/Problem.OVERLOADED"
+  /v1/groups/{group}/wait:
+    post:
+      operationId: waitForGroup
+      tags:
+      - groups
+      summary: "Wait until a group, a webhook or a sink has finished everything that was committed before this request."
+      security:
+      - bearer:
+        - consume
+      parameters:
+      - name: group
+        in: path
+        schema:
+          type: string
+          pattern: "^([A-Za-z0-9_-]{1,80}|[A-Za-z0-9_-]{1,75}[.](fifo|standard))$"
+        required: true
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/WaitRequest"
+      responses:
+        "200":
+          description: The group has finished.
+          headers:
+            penstock-log-index:
+              $ref: "#/components/headers/LogIndex"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Waited"
+        "400":
+          $ref: "#/components/responses/Problem.INVALID_REQUEST"
+        "401":
+          $ref: "#/components/responses/Problem.UNAUTHENTICATED"
+        "403":
+          $ref: "#/components/responses/Problem.FORBIDDEN"
+        "404":
+          $ref: "#/components/responses/Problem.UNKNOWN_GROUP"
+        "409":
+          $ref: "#/components/responses/Problem.WAIT_TIMEOUT.WAIT_FAILED"
+        "503":
+          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
   /v1/streams/{stream}/tables:
     get:
       operationId: listStreamTables
@@ -5928,6 +5972,12 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
+    Problem.WAIT_TIMEOUT.WAIT_FAILED:
+      description: The group has not finished in time (`WAIT_TIMEOUT`). The group has given up or lost a message (`WAIT_FAILED`).
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
     Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED.SOURCE_UNAVAILABLE:
       description: The cluster has no leader at the moment (`NO_LEADER`). The request may or may not have been applied (`OUTCOME_UNKNOWN`). The node is overloaded (`OVERLOADED`). The source database does not answer (`SOURCE_UNAVAILABLE`).
       headers:
@@ -9770,6 +9820,8 @@ components:
           - UPGRADE_UNFINISHED
           - MEMBER_CHANGE_REFUSED
           - MEMBER_CHANGE_RUNNING
+          - WAIT_TIMEOUT
+          - WAIT_FAILED
           - OFFSET_ABANDONED
           - OFFSET_TRIMMED
           - PRECONDITION_FAILED
@@ -9804,6 +9856,9 @@ components:
           type: string
           pattern: "^[0-9]{16,19}$"
           description: Only with OFFSET_TRIMMED and OFFSET_ABANDONED.
+        cursor:
+          type: string
+          description: Only with WAIT_TIMEOUT. A request with it continues the wait.
       required:
       - type
       - title
@@ -12155,6 +12210,37 @@ components:
           - type: "null"
           description: It must be given. Null keeps all events.
       additionalProperties: false
+    WaitRequest:
+      type: object
+      properties:
+        timeout:
+          $ref: "#/components/schemas/DurationInput"
+          description: "How long the request waits, at most 1h. Proxies often allow only a minute. The default is `30s`."
+        lsn:
+          type: string
+          pattern: "^[0-9A-Fa-f]{1,8}/[0-9A-Fa-f]{1,8}$"
+          description: "For a source on a standby: the position of the primary's WAL after your commit."
+        cursor:
+          type: string
+          description: "From the error WAIT_TIMEOUT. It continues that wait, so that later commits do not count."
+      additionalProperties: false
+    Waited:
+      type: object
+      properties:
+        group:
+          type: string
+        offset:
+          type: string
+          pattern: "^[0-9]{16,19}$"
+          description: The group has finished all events below this offset.
+        warnings:
+          type: array
+          items:
+            type: string
+      required:
+      - group
+      - offset
+      - warnings
     Webhook:
       type: object
       properties:

@@ -9,6 +9,7 @@ import {createQueue, send, type SendOptions} from './queues.js';
 import {eventPath, history, search, transaction, type Get, type GroupTrace, type SearchOptions, type Version} from './search.js';
 import type {Transform} from './transforms.js';
 import {Transport, type Call, type TokenSource} from './transport.js';
+import {waitFor, type Waited, type WaitOptions} from './wait.js';
 
 /** For single requests: repeated for longer than an election or the restart of a node takes. */
 const RETRY = {retryMillis: 10_000};
@@ -154,6 +155,14 @@ export class PenstockClient<T extends object = Record<string, Row>> {
     /** Creates a group. If it exists with the same settings, nothing changes. */
     createGroup(settings: GroupSettings): Promise<Group> {
         return this.#json({method: 'POST', path: '/v1/groups', body: settings});
+    }
+
+    /**
+     * Resolves when a group, a webhook or a sink has finished everything that was committed before this call. It fails with the code
+     * `WAIT_TIMEOUT` when the time is over, and with `WAIT_FAILED` if one of the events is a dead letter.
+     */
+    waitFor(group: string, options: WaitOptions = {}): Promise<Waited> {
+        return waitFor(this.#transport, group, options);
     }
 
     /** Creates a queue for messages of your own, which is also a group. If it exists, nothing changes. */

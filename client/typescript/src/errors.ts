@@ -5,6 +5,7 @@ interface Problem {
     request_id?: string;
     earliest?: string;
     latest?: string;
+    cursor?: string;
 }
 
 /** Conflicts with a change at the same moment: nothing was applied, and the same request works next time. */
@@ -43,6 +44,9 @@ export class PenstockError extends Error {
     /** Of the same codes: the end of the stream. */
     readonly latest: string | undefined;
 
+    /** Of `WAIT_TIMEOUT`: the value with which a request of the HTTP API continues the wait. */
+    readonly cursor: string | undefined;
+
     /** How long the server asks to wait. */
     readonly retryAfterMillis: number;
 
@@ -53,6 +57,7 @@ export class PenstockError extends Error {
         this.requestId = problem.request_id;
         this.earliest = problem.earliest;
         this.latest = problem.latest;
+        this.cursor = problem.cursor;
         this.retryAfterMillis = options.retryAfterMillis ?? 0;
     }
 

@@ -10,3 +10,4 @@ export type {GroupTrace, SearchOptions, Version} from './search.js';
 export {isOfTable} from './tables.js';
 export {isTransformError, type Transform, type TransformError} from './transforms.js';
 export type {OnRetry, TokenSource} from './transport.js';
+export type {Waited, WaitOptions} from './wait.js';

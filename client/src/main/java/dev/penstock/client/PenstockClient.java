@@ -135,6 +135,19 @@ public final class PenstockClient {
         return Retried.request(requests, groupPath(group, "/retry-now"), offset);
     }
 
+    /**
+     * Returns when a group, a webhook or a sink has finished everything that was committed before this call. It throws with the code {@code
+     * WAIT_TIMEOUT} when the time is over, and with {@code WAIT_FAILED} if one of the events is a dead letter.
+     */
+    public Waited waitFor(String group, Duration timeout) {
+        return waitFor(group, timeout, null);
+    }
+
+    /** @param lsn for a source on a standby: {@code pg_current_wal_lsn()} of the primary after your commit */
+    public Waited waitFor(String group, Duration timeout, @Nullable String lsn) {
+        return new GroupWait(transport, group, lsn).run(timeout);
+    }
+
     public void deleteGroup(String group) {
         requests.delete(groupPath(group, ""));
     }

@@ -17,6 +17,7 @@ import dev.penstock.broker.cli.groups.ReceiveCommand;
 import dev.penstock.broker.cli.groups.ReplayCommand;
 import dev.penstock.broker.cli.groups.StatsCommand;
 import dev.penstock.broker.cli.groups.TraceCommand;
+import dev.penstock.broker.cli.groups.WaitCommand;
 import dev.penstock.broker.cli.health.StatusCommand;
 import dev.penstock.broker.cli.history.HistoryCommand;
 import dev.penstock.broker.cli.keys.AuditCommand;
@@ -138,6 +139,7 @@ public final class PenstockCommand extends ParentCommand implements CliEnvironme
         commands.put("replay", ReplayCommand::new);
         commands.put("trace", TraceCommand::new);
         commands.put("receive", ReceiveCommand::new);
+        commands.put("wait", WaitCommand::new);
         commands.put("export", ResourceCommands.Export::new);
         commands.put("plan", ResourceCommands.ShowPlan::new);
         commands.put("apply", ResourceCommands.Apply::new);

@@ -15,6 +15,7 @@ import dev.penstock.broker.features.groups.api.FollowerReads;
 import dev.penstock.broker.features.groups.api.GroupCache;
 import dev.penstock.broker.features.groups.api.ReceiveResponses;
 import dev.penstock.broker.features.groups.api.StatsApi;
+import dev.penstock.broker.features.groups.api.WaitApi;
 import dev.penstock.broker.features.health.api.HealthRoutes;
 import dev.penstock.broker.features.keys.api.AuditApi;
 import dev.penstock.broker.features.keys.api.ClusterKeyUses;
@@ -179,6 +180,7 @@ final class NodeHttp implements AutoCloseable {
                         stream),
                 readers,
                 responses));
+        routes.add(new WaitApi(services.waits).route());
         routes.addAll(SourceRoutes.of(
                 services.ports,
                 services.report,

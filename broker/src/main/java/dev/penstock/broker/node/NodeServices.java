@@ -17,6 +17,7 @@ import dev.penstock.broker.features.groups.GroupLimits;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.features.groups.stats.DeadLetterCounter;
 import dev.penstock.broker.features.groups.stats.Sampler;
+import dev.penstock.broker.features.groups.waits.GroupWaits;
 import dev.penstock.broker.features.health.StateSurveyor;
 import dev.penstock.broker.features.keys.KeyService;
 import dev.penstock.broker.features.members.MemberChanges;
@@ -24,6 +25,7 @@ import dev.penstock.broker.features.members.UpgradeTask;
 import dev.penstock.broker.features.sources.BackfillService;
 import dev.penstock.broker.features.sources.ClusterSources;
 import dev.penstock.broker.features.sources.PostgresDatabases;
+import dev.penstock.broker.features.sources.ReplicatedCommits;
 import dev.penstock.broker.features.sources.SourceReaders;
 import dev.penstock.broker.features.sources.SourceService;
 import dev.penstock.broker.features.streams.FilterTrial;
@@ -89,6 +91,7 @@ final class NodeServices {
             System::nanoTime,
             MemberChanges.WAIT_MILLIS);
     final GroupService groups;
+    final GroupWaits waits;
     final Sampler sampler;
     final NodeSinks sinks;
 
@@ -116,6 +119,14 @@ final class NodeServices {
         groups = openGroups(config, submitter, batches, network, open);
         backups = new NodeBackups(config, ports, this::sourceStatus, aws, open);
         readers = new SourceReaders(groups.delivery().sourceLog(), ports, sources, backups.guard());
+        waits = open.add(
+                "waits",
+                new GroupWaits(
+                        ports,
+                        ports,
+                        new ReplicatedCommits(sources, readers),
+                        batches,
+                        network.counters().responseMemory().turn()));
         backfills = new BackfillService(submitter, ports, ports, readers, SinkTypes::expressions);
 
         Optional<MasterKey> masterKey = NodeSettings.masterKey(config);

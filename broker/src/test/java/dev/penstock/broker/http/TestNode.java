@@ -4,6 +4,7 @@ import dev.penstock.broker.base.net.EventLoops;
 import dev.penstock.broker.base.net.Ignored;
 import dev.penstock.broker.base.ports.CommandExecutor;
 import dev.penstock.broker.base.ports.DefaultStream;
+import dev.penstock.broker.base.ports.InMemoryCommits;
 import dev.penstock.broker.base.ports.LocalLog;
 import dev.penstock.broker.base.ports.SourceView;
 import dev.penstock.broker.base.secrets.MasterKey;
@@ -26,7 +27,9 @@ import dev.penstock.broker.features.groups.api.FollowerReads;
 import dev.penstock.broker.features.groups.api.GroupCache;
 import dev.penstock.broker.features.groups.api.ReceiveResponses;
 import dev.penstock.broker.features.groups.api.StatsApi;
+import dev.penstock.broker.features.groups.api.WaitApi;
 import dev.penstock.broker.features.groups.stats.Sampler;
+import dev.penstock.broker.features.groups.waits.GroupWaits;
 import dev.penstock.broker.features.health.api.HealthRoutes;
 import dev.penstock.broker.features.keys.KeyService;
 import dev.penstock.broker.features.keys.api.AuditApi;
@@ -190,6 +193,8 @@ public final class TestNode implements AutoCloseable {
     /** Whether reads without a filter also come from {@link #stored}, instead of {@link #log}. */
     public volatile boolean readsStored;
 
+    public final InMemoryCommits commits = new InMemoryCommits();
+    public final GroupWaits waits;
     public final FakeDatabases databases = new FakeDatabases();
 
     /** Applied index of the keys' log that other nodes report. */
@@ -300,6 +305,13 @@ public final class TestNode implements AutoCloseable {
                 main);
         List<Route> routes = new ArrayList<>(ApiRoutes.of(ports, readers, responses));
 
+        waits = new GroupWaits(
+                stored,
+                stored,
+                commits,
+                new BatchCache(1 << 20),
+                counters.responseMemory().turn());
+        routes.add(new WaitApi(waits).route());
         SourceService sources = sourceService(masterKey);
         routes.addAll(new TableApi(stored, sources.doctor(), readers).routes());
         routes.addAll(
@@ -448,6 +460,7 @@ public final class TestNode implements AutoCloseable {
     public void close() {
         peerClient.close();
         server.close();
+        waits.close();
         groups.close();
         loops.close();
         readers.close();

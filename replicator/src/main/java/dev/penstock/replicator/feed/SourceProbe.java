@@ -13,6 +13,9 @@ import java.util.Set;
  */
 public interface SourceProbe extends AutoCloseable {
 
+    /** The content of a marker that only makes Postgres flush its WAL. */
+    String FLUSH_MARKER = "flush";
+
     Health health() throws SourceFault;
 
     /**
@@ -32,8 +35,14 @@ public interface SourceProbe extends AutoCloseable {
     /** Commits a message with {@link RowReader#MARKER_PREFIX}. Returns false on a standby, or if the role may not. */
     boolean mark(String content) throws SourceFault;
 
+    /** Returns a position after all transactions that are committed, and makes sure that the stream reaches it soon. */
+    CommitsEnd commitsEnd() throws SourceFault;
+
     @Override
     void close();
+
+    /** @param standby true if the server is a standby, which knows only of the commits that it has received */
+    record CommitsEnd(Lsn lsn, boolean standby) {}
 
     /**
      * @param standby in recovery: the primary may have what is missing here

@@ -2,6 +2,7 @@ package dev.penstock.replicator.flow;
 
 import dev.penstock.replicator.backfill.Backfills;
 import dev.penstock.replicator.feed.SourceFault;
+import dev.penstock.replicator.feed.SourceProbe;
 import dev.penstock.replicator.log.BatchAssembler;
 import dev.penstock.replicator.log.PendingAppends;
 import dev.penstock.replicator.log.ReplicatedLog;
@@ -52,6 +53,9 @@ final class Markers {
 
     /** Takes note of a marker beyond the end of the log, before its commit. */
     void announced(String content, long nowNanos) {
+        if (content.equals(SourceProbe.FLUSH_MARKER)) {
+            return;
+        }
         if (content.startsWith(MigrationWatch.QUIET_MARKER)) {
             mayLackVersions = true;
         } else if (!backfills.awaits(content) && !migrations.awaits(content) && log.retraces()) {

@@ -103,6 +103,10 @@ public final class Replicator implements AutoCloseable {
         return loop.refreshTables();
     }
 
+    public CommitWatch commits() {
+        return loop.commits();
+    }
+
     /** Causes of unusually long waits, by number of the backfill. From any thread. */
     public Map<Long, String> backfillWaits() {
         return loop.backfillWaits();

@@ -110,7 +110,8 @@ final class SourceLoop {
                 new HealthWatch(probe, asking, wake),
                 new CoverageWatch(probe, asking, config, log, wake),
                 new MigrationWatch.Probing(probe, asking, new CoverageRequests()),
-                new SilenceLimit());
+                new SilenceLimit(),
+                new CommitWatch(probe, asking, wake));
         this.takeoverCheck =
                 new TakeoverCheck(config, log, ReaderName.of(config.clusterId(), config.nodeId(), term, log.history()));
         this.clock = clock;
@@ -123,6 +124,10 @@ final class SourceLoop {
 
     SourceStatus status() {
         return board.status();
+    }
+
+    CommitWatch commits() {
+        return watches.commits();
     }
 
     CompletableFuture<Void> refreshCoverage() {

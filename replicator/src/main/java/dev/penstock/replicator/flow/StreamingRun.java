@@ -159,7 +159,9 @@ final class StreamingRun {
         if (!readable) {
             lastMessageNanos = nowNanos; // while nothing is read, silence means nothing
         }
-        boolean answered = reporter.report(written(), replyRequested, lastMessageNanos, seen, nowNanos);
+        watches.commits().storedUpTo(nothingPending() ? written() : flushed.durable());
+        boolean wanted = watches.commits().takeAwaited() || replyRequested;
+        boolean answered = reporter.report(written(), wanted, lastMessageNanos, seen, nowNanos);
         // A server that shuts down asks until its whole WAL is confirmed: the idle bound must not wait then.
         replyRequested = replyRequested && !(answered && flushed.durable().compareTo(keepaliveEnd) >= 0);
         String stall = stall(seen, !readable || gotData, nowNanos);
@@ -219,13 +221,18 @@ final class StreamingRun {
 
     /** Watches that outlive a connection. */
     record Watches(
-            HealthWatch health, CoverageWatch coverage, MigrationWatch.Probing migrations, SilenceLimit silence) {}
+            HealthWatch health,
+            CoverageWatch coverage,
+            MigrationWatch.Probing migrations,
+            SilenceLimit silence,
+            CommitWatch commits) {}
 
     /** Server and thread for the rows of backfills. */
     record RowReading(SourceServer server, Executor executor) {}
 
     /** Closes the server's connection for rows, if there is one. */
     void close() {
+        watches.commits().storedUpTo(Lsn.ZERO);
         board.backfillWaits(Map.of());
         backfills.close();
     }

@@ -11,6 +11,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -46,6 +47,15 @@ final class PgProbe implements SourceProbe {
     private static final String MARK = """
             select pg_catalog.set_config('synchronous_commit', 'local', true), pg_catalog.pg_logical_emit_message(true, ?, ?)
             where not pg_catalog.pg_is_in_recovery()
+            """;
+
+    /** With {@code synchronous_commit = off} only the insert position is after a commit. Any role may see whether WAL is received. */
+    private static final String COMMITS_END = """
+            select cast(pg_catalog.pg_current_wal_insert_lsn() as text), cast(pg_catalog.pg_current_wal_flush_lsn() as text)
+            where not pg_catalog.pg_is_in_recovery()
+            union all
+            select cast(greatest(pg_catalog.pg_last_wal_receive_lsn(), pg_catalog.pg_last_wal_replay_lsn()) as text), null
+            where pg_catalog.pg_is_in_recovery() and exists (select from pg_catalog.pg_stat_wal_receiver)
             """;
 
     interface Opening {
@@ -133,6 +143,28 @@ final class PgProbe implements SourceProbe {
             }
             close();
             throw SqlFaults.of(e, settings, "marking a migration in the stream");
+        }
+    }
+
+    @Override
+    public CommitsEnd commitsEnd() throws SourceFault {
+        try (Statement statement = connection().createStatement();
+                ResultSet row = statement.executeQuery(COMMITS_END)) {
+            if (!row.next()) {
+                throw new SourceFault.Retry(
+                        "standby_detached", "the server is a standby that receives no WAL from its primary");
+            }
+            Lsn end = Lsn.parse(row.getString(1));
+            String flushed = row.getString(2);
+            // The walsender reads only flushed WAL, and without a commit the rest can stay unflushed for 15 seconds.
+            if (flushed != null && end.isAfter(Lsn.parse(flushed)) && !mark(FLUSH_MARKER)) {
+                // This commit needs no privilege, but it is flushed only after wal_writer_delay.
+                statement.execute("select pg_catalog.pg_current_xact_id()");
+            }
+            return new CommitsEnd(end, flushed == null);
+        } catch (SQLException e) {
+            close();
+            throw SqlFaults.of(e, settings, "looking up the end of the WAL");
         }
     }
 

@@ -209,6 +209,11 @@ final class FakeWalsender {
         }
 
         @Override
+        public CommitsEnd commitsEnd() {
+            return new CommitsEnd(new Lsn(wal.end()), standby);
+        }
+
+        @Override
         public boolean mark(String content) {
             return false;
         }

@@ -41,6 +41,9 @@ public enum ErrorCode {
     UPGRADE_UNFINISHED(409, "The cluster's upgrade is not finished"),
     MEMBER_CHANGE_REFUSED(409, "The members cannot be changed in this way"),
     MEMBER_CHANGE_RUNNING(409, "Another change of members is running"),
+    /** Not 408 or 504, which clients and proxies would repeat by themselves. */
+    WAIT_TIMEOUT(409, "The group has not finished in time"),
+    WAIT_FAILED(409, "The group has given up or lost a message"),
     OFFSET_ABANDONED(410, "The offset is of a history that a restore has abandoned"),
     OFFSET_TRIMMED(410, "The offset is no longer stored"),
     PRECONDITION_FAILED(412, "The condition of the request is false"),

@@ -104,6 +104,9 @@ public final class Failures {
     }
 
     public static int exitCodeOf(PenstockException e) {
+        if (e.code().equals("WAIT_TIMEOUT")) {
+            return ExitCode.UNAVAILABLE;
+        }
         return switch (e.status()) {
             case 0, 429, 503, 504 -> ExitCode.UNAVAILABLE;
             case 400, 422 -> ExitCode.USAGE;

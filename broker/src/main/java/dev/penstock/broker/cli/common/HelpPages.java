@@ -31,6 +31,7 @@ public final class HelpPages {
                             "filters",
                             "transforms",
                             "receive",
+                            "wait",
                             "replay",
                             "webhooks",
                             "sinks",

@@ -9,6 +9,7 @@ import dev.penstock.storage.model.BatchTimes;
 import dev.penstock.storage.model.EventBatch;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourcePosition;
+import dev.penstock.storage.model.SourceState;
 import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.StreamState;
 import java.util.function.LongPredicate;
@@ -69,6 +70,24 @@ public final class StartLookup {
         int epoch =
                 view.source(stream.name()).map(source -> source.last().epoch()).orElse(0);
         return ofPosition(view, stream, SourcePosition.firstOf(epoch, lsn));
+    }
+
+    /** Returns the offset after the stored events whose WAL ends at or before this position of the source's present server. */
+    public long afterLsn(MachineView view, StreamState stream, Lsn end) {
+        SourceState source = view.source(stream.id()).orElseThrow();
+        SourcePosition next = SourcePosition.firstOf(source.epoch(), end);
+        long offset = next.isAfter(source.last()) ? stream.end() : ofPosition(view, stream, next);
+        if (offset == stream.end()) {
+            return offset;
+        }
+        // A transaction has the position at which its commit begins, but a message outside of transactions has that of
+        // its end.
+        LogBatch batch = batch(view, stream, offset);
+        int i = Math.toIntExact(offset - batch.baseOffset());
+        return batch.columns().xid(i) == 0
+                        && batch.columns().position(i).commitLsn().equals(end)
+                ? offset + 1
+                : offset;
     }
 
     /** Returns the offset of the first event at or after the position, or the end of the stream. */

@@ -39,7 +39,10 @@ public final class ProblemForm implements ErrorForm {
             Optional<Long> earliest,
 
             @Doc("Only with OFFSET_TRIMMED and OFFSET_ABANDONED.") @As(Codecs.Offset.class)
-            Optional<Long> latest) {}
+            Optional<Long> latest,
+
+            @Doc("Only with WAIT_TIMEOUT. A request with it continues the wait.")
+            Optional<String> cursor) {}
 
     static final class Code implements Codec<ErrorCode> {
         @Override

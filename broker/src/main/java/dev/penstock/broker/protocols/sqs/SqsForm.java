@@ -65,6 +65,8 @@ public final class SqsForm implements ErrorForm {
                     KEY_REVOKED,
                     KEY_CHANGED,
                     KEY_LIMIT,
+                    WAIT_TIMEOUT,
+                    WAIT_FAILED,
                     UNKNOWN_NODE,
                     MEMBER_CHANGE_REFUSED,
                     MEMBER_CHANGE_RUNNING,

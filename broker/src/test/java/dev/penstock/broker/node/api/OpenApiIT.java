@@ -240,6 +240,16 @@ class OpenApiIT {
         if (dead) {
             awaitDeadLetter();
         }
+        if (path.endsWith("/wait") && example.status() == 200) {
+            expect(
+                    201,
+                    send(
+                            "POST",
+                            "/v1/groups",
+                            ADMIN,
+                            "{\"name\":\"new-orders\",\"stream\":\"main\",\"filter\":{\"actions\":[\"truncate\"]}}"));
+            live.put("orders-worker", "new-orders");
+        }
         if (example.name().equals("parked")) {
             parkAKey();
         }

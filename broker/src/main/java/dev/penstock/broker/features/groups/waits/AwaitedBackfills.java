@@ -1,0 +1,70 @@
+package dev.penstock.broker.features.groups.waits;
+
+import dev.penstock.broker.base.ports.ErrorCode;
+import dev.penstock.broker.base.ports.Refused;
+import dev.penstock.broker.engine.planning.GroupFilter;
+import dev.penstock.broker.engine.settings.MigrationField;
+import dev.penstock.broker.expressions.EventShape;
+import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.Action;
+import dev.penstock.storage.model.BackfillState;
+import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.TableName;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The backfills that a wait includes, because their rows were committed before it began. Stateless. */
+final class AwaitedBackfills {
+
+    private AwaitedBackfills() {}
+
+    static long newest(MachineView view, GroupState group) {
+        return view.backfills(group.streamId()).stream()
+                .mapToLong(BackfillState::id)
+                .max()
+                .orElse(0);
+    }
+
+    static boolean hasOwnAfter(MachineView view, GroupState group, long id) {
+        return view.backfills(group.streamId()).stream().anyMatch(one -> one.id() > id && one.groupId() == group.id());
+    }
+
+    /**
+     * Names a backfill up to {@code lastId} that still has rows for the group. Throws {@link Refused} if the newest backfill of a table has
+     * failed, unless that was before the group was created or before an operator accepted the state of its copy.
+     */
+    static Optional<String> unfinished(MachineView view, GroupState group, GroupFilter filter, long lastId) {
+        List<BackfillState> wanted = view.backfills(group.streamId()).stream()
+                .filter(one -> !one.isExclusive() || one.groupId() == group.id())
+                .filter(one -> filter.mayMatch(EventShape.of(Optional.of(table(one)), Action.READ)))
+                .toList();
+        long sinceMillis = MigrationField.of(group.config())
+                .map(MigrationField::acceptedWallMillis)
+                .orElse(group.createdWallMillis());
+        Map<TableName, BackfillState> newest = new LinkedHashMap<>();
+        wanted.forEach(one -> newest.put(table(one), one));
+        for (BackfillState one : newest.values()) {
+            if (one.phase() == BackfillState.Phase.FAILED && one.changedWallMillis() >= sinceMillis) {
+                throw new Refused(
+                        ErrorCode.WAIT_FAILED,
+                        "group '" + group.name() + "' lacks rows, because " + named(one)
+                                + " has failed; penstock backfill ls says why, and a new backfill of the table replaces it");
+            }
+        }
+        return wanted.stream()
+                .filter(one -> one.id() <= lastId && !one.phase().isOver())
+                .findFirst()
+                .map(one -> named(one) + (one.phase() == BackfillState.Phase.PAUSED ? " is paused" : " is running")
+                        + ", and has read " + one.rows() + " rows");
+    }
+
+    private static TableName table(BackfillState backfill) {
+        return new TableName(backfill.schema(), backfill.table());
+    }
+
+    private static String named(BackfillState backfill) {
+        return "backfill " + backfill.id() + " of " + table(backfill).text();
+    }
+}

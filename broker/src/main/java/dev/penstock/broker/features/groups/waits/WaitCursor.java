@@ -1,0 +1,70 @@
+package dev.penstock.broker.features.groups.waits;
+
+import dev.penstock.broker.base.ports.ErrorCode;
+import dev.penstock.broker.base.ports.Refused;
+import dev.penstock.storage.model.Lsn;
+
+/**
+ * What a wait has found out about its goal. A long wait consists of several requests, because proxies end silent ones. Without the cursor
+ * each would get a later goal, which a group with a steady backlog would never reach.
+ *
+ * @param lastBackfill the newest backfill of the stream when the wait began
+ * @param failedEnd see {@link dev.penstock.storage.model.GroupPast#failedEnd}; as it was when the wait began
+ * @param lsn the end of the WAL, or 0/0 while it is not known
+ * @param end the stored offset after the awaited events, as far as the stage has found them
+ */
+public record WaitCursor(
+        int groupId, Stage stage, long lastBackfill, long failedEnd, Lsn lsn, boolean standby, long end) {
+
+    /** What is awaited, in this order. */
+    enum Stage {
+        BACKFILLS,
+        DATABASE,
+        SOURCE,
+        OFFSET,
+        GROUP,
+        NEWER_VERSIONS
+    }
+
+    /** Throws {@link Refused} for anything but a {@link #text}. */
+    public static WaitCursor parse(String text) {
+        String[] parts = text.split("-", -1);
+        try {
+            if (parts.length == 7) {
+                return new WaitCursor(
+                        Integer.parseInt(parts[0]),
+                        Stage.valueOf(parts[1]),
+                        Long.parseLong(parts[2]),
+                        Long.parseLong(parts[3]),
+                        Lsn.parse(parts[4]),
+                        Boolean.parseBoolean(parts[5]),
+                        Long.parseLong(parts[6]));
+            }
+        } catch (IllegalArgumentException e) {
+            throw invalid();
+        }
+        throw invalid();
+    }
+
+    static Refused invalid() {
+        return new Refused(
+                ErrorCode.INVALID_REQUEST,
+                "expected as 'cursor' what a wait for this group has returned with WAIT_TIMEOUT");
+    }
+
+    public String text() {
+        return groupId + "-" + stage + "-" + lastBackfill + "-" + failedEnd + "-" + lsn + "-" + standby + "-" + end;
+    }
+
+    WaitCursor forBackfillsUpTo(long id) {
+        return new WaitCursor(groupId, Stage.BACKFILLS, id, failedEnd, lsn, standby, end);
+    }
+
+    WaitCursor forSource(Lsn walEnd, boolean ofStandby) {
+        return new WaitCursor(groupId, Stage.SOURCE, lastBackfill, failedEnd, walEnd, ofStandby, end);
+    }
+
+    WaitCursor at(Stage next, long offset) {
+        return new WaitCursor(groupId, next, lastBackfill, failedEnd, lsn, standby, offset);
+    }
+}
