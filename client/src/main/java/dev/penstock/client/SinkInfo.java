@@ -49,6 +49,11 @@ public record SinkInfo(@JsonValue ObjectNode json) {
         return json.path("failure").asText("");
     }
 
+    /** The offset, id, action, table and key of the event that the destination refuses; a missing node unless the sink is held. */
+    public JsonNode held() {
+        return json.path("held");
+    }
+
     /** Time since which the destination has failed, ISO 8601; empty unless that is more than a minute. */
     public String failingSince() {
         return json.path("failing_since").asText("");

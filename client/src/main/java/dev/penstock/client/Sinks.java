@@ -1,5 +1,6 @@
 package dev.penstock.client;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -105,6 +106,19 @@ public final class Sinks {
      */
     public long retryNow(String sink, OptionalLong offset) {
         return Retried.request(requests, path(sink, "/retry-now"), offset);
+    }
+
+    /**
+     * Leaves out the event at which the sink is held, so that the destination lacks it. The client does not repeat this request.
+     *
+     * @param offset of that event, as {@link SinkInfo#held} has it; the request fails if the sink is not held there
+     * @param wholeTransaction also leaves out all events of its transaction that are not written yet
+     * @return the event, as {@link SinkInfo#held} describes it
+     */
+    public JsonNode skip(String sink, long offset, boolean wholeTransaction) {
+        byte[] body = Json.write(Map.of("offset", Long.toString(offset), "transaction", wholeTransaction));
+        return requests.call("POST", path(sink, "/skip"), body, false, JsonNode.class)
+                .path("skipped");
     }
 
     /** Redrives all dead letters since a time, and returns their number. */

@@ -61,6 +61,11 @@ public final class SinkCalls {
         return List.copyOf(all);
     }
 
+    /** Returns false if the next batch would open a new sink. */
+    public boolean isOpen() {
+        return sink != null && !broken;
+    }
+
     public void close() {
         try {
             if (sink != null) {

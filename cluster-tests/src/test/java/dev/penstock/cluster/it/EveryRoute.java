@@ -36,7 +36,7 @@ final class EveryRoute {
             "(DELETE|PATCH) .*",
             "POST /v1/(keys|sources|databases|backfills|cluster|resources|backup)(/.*)?",
             "POST /v1/(groups|(sinks|webhooks)(/test|/\\{\\w+}/test)?)",
-            "POST .*/(pause|resume|ack|nack|release|extend|discard|wait|retry-now|accept-loss|accept-gap|rotate-secret|recover|tokens)",
+            "POST .*/(pause|resume|ack|nack|release|extend|discard|wait|retry-now|skip|accept-loss|accept-gap|rotate-secret|recover|tokens)",
             "GET /v1/streams/\\{stream}/(tables.*|row-types)",
             "GET /v1/sources/\\{source}/backfills/\\{backfill}"));
 

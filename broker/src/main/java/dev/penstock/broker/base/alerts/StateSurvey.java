@@ -94,7 +94,15 @@ public record StateSurvey(
     }
 
     /**
-     * The texts have neither secrets nor values of rows. Those of a webhook have no words of its endpoint either.
+     * The event at which a sink is held.
+     *
+     * @param event its action, table and offset in words
+     * @param key has values, and may be empty
+     */
+    public record HeldRow(String event, String key) {}
+
+    /**
+     * The texts have no secrets, and but for the key of a held row no values. Those of a webhook have no words of its endpoint either.
      *
      * @param disabled why the cluster has disabled the sink; empty if it has not
      * @param failure why its messages are not delivered now; empty if they are
@@ -106,6 +114,7 @@ public record StateSurvey(
             boolean isWebhook,
             String disabled,
             String failure,
+            Optional<HeldRow> held,
             long sinceWallMillis,
             boolean hangs,
             OptionalLong gapWallMillis,

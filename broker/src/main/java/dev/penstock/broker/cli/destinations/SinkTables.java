@@ -1,5 +1,6 @@
 package dev.penstock.broker.cli.destinations;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.penstock.broker.cli.common.Session;
 import dev.penstock.broker.cli.common.TextTable;
 import dev.penstock.client.SinkInfo;
@@ -78,6 +79,9 @@ final class SinkTables {
             say(session, "  when " + command + "test " + name + " succeeds: " + command + "resume " + name);
         } else if (!sink.reason().isEmpty()) {
             say(session, name + " gets no events: " + sink.reason());
+        } else if (!sink.held().isMissingNode()) {
+            say(session, name + " is held at " + heldEvent(sink.held()) + ": " + sink.failure());
+            say(session, "  it goes on after the repair, or after: penstock sinks skip " + name);
         } else if (!sink.failure().isEmpty()) {
             say(session, name + " fails: " + sink.failure());
         } else if (!sink.failingSince().isEmpty()) {
@@ -91,6 +95,12 @@ final class SinkTables {
             say(session, name + " may lack changes, because a gap in the source has reached it");
             say(session, "  after a backfill: penstock sinks accept-gap " + name);
         }
+    }
+
+    static String heldEvent(JsonNode held) {
+        String row = (held.path("table").asText("") + " " + held.path("key").asText("")).strip();
+        return "offset " + held.path("offset").asLong() + " ("
+                + held.path("action").asText() + (row.isEmpty() ? "" : " of " + row) + ")";
     }
 
     /** A destination has written a part of the text, so it must not control the terminal. */

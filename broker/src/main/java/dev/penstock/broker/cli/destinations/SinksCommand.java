@@ -1,7 +1,9 @@
 package dev.penstock.broker.cli.destinations;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.penstock.broker.cli.common.ClientCommand;
 import dev.penstock.broker.cli.common.CommandFailed;
+import dev.penstock.broker.cli.common.ConfirmOption;
 import dev.penstock.broker.cli.common.ExitCode;
 import dev.penstock.broker.cli.common.ParentCommand;
 import dev.penstock.broker.cli.common.Session;
@@ -31,6 +33,7 @@ import picocli.CommandLine.Option;
             SharedCommands.Pause.class,
             SharedCommands.Resume.class,
             SharedCommands.RetryNow.class,
+            SinksCommand.Skip.class,
             SharedCommands.Recover.class,
             SinksCommand.AcceptGap.class,
             SharedCommands.Delete.class
@@ -108,6 +111,44 @@ public final class SinksCommand extends ParentCommand {
         @Override
         public void run() {
             SinkTables.show(session, session.client().sinks().acceptGap(name));
+        }
+    }
+
+    @Command(
+            name = "skip",
+            description = "Leaves out the event at which a sink is held. The destination then lacks it.",
+            footer = {"", "Example: penstock sinks skip orders --offset 4711"})
+    static final class Skip extends SharedCommands.OfOne implements Runnable {
+
+        @Option(
+                names = "--offset",
+                paramLabel = "OFFSET",
+                description = "Skip only if the sink is held at this offset.")
+        private @Nullable Long offset;
+
+        @Option(
+                names = "--transaction",
+                description = "Also skip all events of its transaction that are not written yet.")
+        private boolean transaction;
+
+        @Mixin
+        private final ConfirmOption consent = new ConfirmOption();
+
+        @Override
+        public void run() {
+            JsonNode held = sinks().show(name).held();
+            if (held.isMissingNode()) {
+                throw new CommandFailed(
+                        ExitCode.FAILURE,
+                        "sink '" + name + "' is not held at any event",
+                        "see: penstock sinks show " + name);
+            }
+            String what = (transaction ? "the transaction of " : "") + SinkTables.heldEvent(held);
+            consent.ask("the destination of '" + name + "' would never get " + what);
+            JsonNode skipped =
+                    sinks().skip(name, offset == null ? held.path("offset").asLong() : offset, transaction);
+            session.out()
+                    .println(session.isJson() ? "{\"skipped\":" + skipped + "}" : SinkTables.plain("skipped " + what));
         }
     }
 

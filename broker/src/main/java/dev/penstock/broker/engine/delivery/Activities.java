@@ -66,6 +66,17 @@ public final class Activities {
         }
     }
 
+    /**
+     * Counts a batch of a sink that follows the log.
+     *
+     * @param repeated how many of the events had been refused before
+     * @param commitMicros the commit times of the events that the destination has accepted
+     */
+    public void written(String group, int events, int repeated, long[] commitMicros) {
+        counted(group)
+                .written(events, repeated, commitMicros, ChronoUnit.MICROS.between(Instant.EPOCH, wallClock.instant()));
+    }
+
     public void deadLettered(String group, int messages) {
         counted(group).deadLettered(messages);
     }

@@ -13,7 +13,7 @@ public final class FilterFailures {
 
     private final Map<Integer, LongAdder> byGroup = new ConcurrentHashMap<>();
 
-    void count(int groupId) {
+    public void count(int groupId) {
         byGroup.computeIfAbsent(groupId, unused -> new LongAdder()).increment();
     }
 

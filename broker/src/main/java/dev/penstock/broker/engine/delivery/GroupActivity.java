@@ -53,6 +53,17 @@ public final class GroupActivity {
         counts = null;
     }
 
+    synchronized void written(int events, int repeated, long[] commitMicros, long wallMicros) {
+        lastReceiveWallMillis = wallMicros / 1_000;
+        delivered += events;
+        redelivered += repeated;
+        acknowledged += commitMicros.length;
+        for (long micros : commitMicros) {
+            latencies.add(wallMicros - micros);
+        }
+        counts = null;
+    }
+
     synchronized void deadLettered(int messages) {
         dead += messages;
         counts = null;

@@ -40,6 +40,8 @@ public final class MessageDelivery implements AutoCloseable {
     private final ReceiveAttempts attempts;
     private final CommandSubmitter sourceLog;
     private final RetryService retries;
+    private final HeldEvents holds = new HeldEvents();
+    private final LogAccess log;
     private final LongSupplier nanoTime;
 
     /** Starts no thread: {@link #start()} does, or the caller runs each {@link #round()}. */
@@ -68,7 +70,12 @@ public final class MessageDelivery implements AutoCloseable {
                 new DeliveryEngine(leader, state, batches, maxInFlightPerGroup, policies, nanoTime.getAsLong());
         this.receives = new ReceiveService(engine, submitter, leader, state, responder, nanoTime);
         this.sourceLog = policies.grantsWithAppends() ? new SourceLog(submitter, receives) : submitter;
-        this.retries = new RetryService(commands, state, new Readers(readers));
+        this.retries = new RetryService(commands, state, new Readers(readers), holds);
+        this.log = new LogAccess(
+                state,
+                batches,
+                submitter,
+                new Readers(task -> readers.execute(() -> memory.turn().run(() -> {}, task))));
         this.nanoTime = nanoTime;
         this.attempts = new ReceiveAttempts(commands, receives, responder, nanoTime);
     }
@@ -90,6 +97,14 @@ public final class MessageDelivery implements AutoCloseable {
     /** Returns the clock of {@link ReceiveResult#plannedNanos}. */
     public LongSupplier clock() {
         return nanoTime;
+    }
+
+    public LogAccess log() {
+        return log;
+    }
+
+    public HeldEvents holds() {
+        return holds;
     }
 
     public RetryService retries() {

@@ -38,9 +38,11 @@ public final class RetryService {
     private final GroupCommandExecutor commands;
     private final AppliedState state;
     private final Readers readers;
+    private final HeldEvents holds;
     private final List<Consumer<String>> listeners = new CopyOnWriteArrayList<>();
 
-    RetryService(GroupCommandExecutor commands, AppliedState state, Readers readers) {
+    RetryService(GroupCommandExecutor commands, AppliedState state, Readers readers, HeldEvents holds) {
+        this.holds = holds;
         this.commands = commands;
         this.state = state;
         this.readers = readers;
@@ -57,10 +59,11 @@ public final class RetryService {
             return CompletableFuture.failedFuture(new Refused(
                     ErrorCode.UPGRADE_UNFINISHED, "retry-now can be used when the upgrade of the cluster is finished"));
         }
-        return retryFrom(group, offset, 0, 0).thenApply(retried -> {
-            listeners.forEach(listener -> listener.accept(group));
-            return retried;
-        });
+        return retryFrom(group, offset, 0, holds.isHeldAt(group, offset) ? 1 : 0)
+                .thenApply(retried -> {
+                    listeners.forEach(listener -> listener.accept(group));
+                    return retried;
+                });
     }
 
     /** Retries all messages of a webhook whose endpoint may work again. Until an upgrade is finished, they keep their delays. */

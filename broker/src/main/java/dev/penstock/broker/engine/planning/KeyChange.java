@@ -9,12 +9,12 @@ import dev.penstock.storage.model.KeyHash;
  * Decides whether an event changes the key of its row. The second hash alone does not say so: where equal keys can be
  * written differently, it is that of the event's own key as it is written. Stateless.
  */
-final class KeyChange {
+public final class KeyChange {
 
     private KeyChange() {}
 
     /** Reads the body only of an update with a second hash. */
-    static boolean isIn(LogBatch batch, int i) {
+    public static boolean isIn(LogBatch batch, int i) {
         long second = batch.columns().oldKeyHash(i);
         if (second == 0 || batch.columns().action(i) != Action.UPDATE) {
             return false;

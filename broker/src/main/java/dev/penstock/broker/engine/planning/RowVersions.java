@@ -15,7 +15,7 @@ import java.util.Map;
  * candidates. A deletion supersedes nothing: it is not delivered. Nor does a version that does not have all that the older one
  * has: a consumer's copy would never get it. One thread; for one plan after the other of a round.
  */
-final class RowVersions {
+public final class RowVersions {
 
     /** Events read ahead of the one that is evaluated: as many as one receive may ask for. */
     static final int LOOK_AHEAD = 1_000;
@@ -58,8 +58,14 @@ final class RowVersions {
         this.end = end;
     }
 
+    /** For a reader that limits its work by itself. */
+    public RowVersions(
+            MachineView view, GroupState group, GroupFilter filter, BatchCache batches, long end, long nowMillis) {
+        this(view, group, filter, new ValueFilter(filter, ValueFilter.BUDGET), batches, end, nowMillis);
+    }
+
     /** Events must be asked for in rising order. */
-    boolean isSuperseded(LogBatch batch, int i) {
+    public boolean isSuperseded(LogBatch batch, int i) {
         long key = batch.columns().keyHash(i);
         if (key == 0 || !isVersion(batch, i)) {
             return false;

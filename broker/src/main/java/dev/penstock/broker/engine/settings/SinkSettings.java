@@ -9,8 +9,8 @@ public final class SinkSettings {
     /** The feature level from which a group can be a sink's. */
     public static final int LEVEL = 5;
 
-    /** Only the faults of an event count. This many deliveries take some six minutes. */
-    public static final int DEFAULT_MAX_DELIVERIES = 10;
+    /** Version 0.2.0 gave each sink this {@code max_deliveries} unless its request had another. */
+    public static final int RELEASED_MAX_DELIVERIES = 10;
 
     private static final long MAX_TIMEOUT_MILLIS = TimeUnit.HOURS.toMillis(1);
 
@@ -28,12 +28,9 @@ public final class SinkSettings {
 
     public static final List<Setting<?>> SHARED = List.of(TIMEOUT, BATCH_SIZE);
 
-    /** The settings of a group that a new sink takes, with the defaults that they have there. */
+    /** The settings of a group that a new sink takes. */
     public static final List<Setting<?>> OF_GROUP = GroupSettings.ALL.stream()
             .filter(setting -> !setting.equals(GroupSettings.VISIBILITY_TIMEOUT))
-            .<Setting<?>>map(setting -> setting.equals(GroupSettings.MAX_DELIVERIES)
-                    ? GroupSettings.MAX_DELIVERIES.byDefault(DEFAULT_MAX_DELIVERIES)
-                    : setting)
             .toList();
 
     private SinkSettings() {}

@@ -6,7 +6,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Limits the batches in flight of all sinks together, and with them their connections. If the sinks ask for more, those
+ * Limits the batches in flight of all webhooks together, and with them their connections. If they ask for more, those
  * with the highest concurrency get less, so that slow destinations cannot take the connections of others.
  */
 final class ConnectionLimit {

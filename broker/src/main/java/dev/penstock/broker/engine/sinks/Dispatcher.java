@@ -14,15 +14,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Makes all decisions for one sink: what to lease, what to send and when, and what becomes of each message. It does no IO
+ * Makes all decisions for one webhook: what to lease, what to send and when, and what becomes of each message. It does no IO
  * and reads no clock. Its runner tells it what has happened, and then calls {@link #step} to get the effects.
  */
 final class Dispatcher {
 
     private static final long BACK_OFF_MILLIS = 500;
-
-    /** @param millis by the clock that measures the age of leases */
-    record Now(long millis, long wallMillis) {}
 
     private record Retry(long delayMillis, String error) {}
 
@@ -49,11 +46,7 @@ final class Dispatcher {
 
     /** Begins, or goes on with changed settings. Any change but a record of its health may have repaired the sink. */
     void open(SinkSpec changed, Now now) {
-        boolean resumed = changed.failingSinceWallMillis() == 0 && pace.isPaused(now.millis);
-        boolean onlyRecorded = changed.failingSinceWallMillis() != spec.failingSinceWallMillis()
-                && changed.destination().equals(spec.destination())
-                && !resumed;
-        if (!open || !onlyRecorded) {
+        if (!open || !changed.onlyRecordsHealth(spec, pace.isPaused(now.millis()))) {
             health.reset(changed);
             setPace(Pace.full(changed.limits().concurrency()), now);
             limit = BatchLimit.full(changed.limits().bytes());
@@ -93,11 +86,6 @@ final class Dispatcher {
         }
     }
 
-    /** A batch that never ends has no outcome, so its failure is recorded here. */
-    void overdue(Now now) {
-        health.failed(spec, Outcome.unavailable(""), now.wallMillis);
-    }
-
     /** @param random a number from 0 to 1, for the jitter of retries */
     void sent(Leases batch, List<Outcome> outcomes, long sentMillis, Now now, double random) {
         inFlight--;
@@ -108,11 +96,7 @@ final class Dispatcher {
         settle(batch, all, random);
         // An outcome for an earlier revision says nothing about the present destination.
         if (isCurrent(batch.spec)) {
-            judge(batch, Collections.max(all, Comparator.comparing(Outcome::fault)), now.millis - sentMillis, now);
-            batch.memory
-                    .refusal
-                    .filter(refusal -> all.stream().anyMatch(one -> one.fault() == Fault.EVENT && !one.counts()))
-                    .ifPresent(refusal -> intake.awaitMemory(refusal.bytes()));
+            judge(batch, Collections.max(all, Comparator.comparing(Outcome::fault)), now.millis() - sentMillis, now);
         }
     }
 
@@ -157,15 +141,15 @@ final class Dispatcher {
 
     private void judge(Leases batch, Outcome gravest, long tookMillis, Now now) {
         if (gravest.fault() == Fault.BATCH_SIZE) {
-            limit = limit.refused(batch.batchBytes, now.millis);
+            limit = limit.refused(batch.batchBytes, now.millis());
         } else if (gravest.fault().compareTo(Fault.INVALID_EVENT) <= 0) {
             intake.batchTook(tookMillis);
-            limit = limit.accepted(now.millis);
+            limit = limit.accepted(now.millis());
             setPace(pace.succeeded(spec.limits().concurrency()), now);
             health.works(spec);
         } else {
-            setPace(pace.failed(gravest.fault() == Fault.DESTINATION, gravest.retryAfterMillis(), now.millis), now);
-            if (health.failed(spec, gravest, now.wallMillis)) {
+            setPace(pace.failed(gravest.fault() == Fault.DESTINATION, gravest.retryAfterMillis(), now.millis()), now);
+            if (health.failed(spec, gravest, now.wallMillis())) {
                 backOff(now);
                 intake.release();
             }
@@ -180,12 +164,12 @@ final class Dispatcher {
     List<Effect> step(Now now, Optional<GroupState> group, boolean lostLeasesCount) {
         group.ifPresent(lastDeliveries::follow);
         if (open) {
-            health.look(spec, now.wallMillis);
-            if (pace.isPaused(now.millis)) {
+            health.look(spec, now.wallMillis());
+            if (pace.isPaused(now.millis())) {
                 intake.release();
                 effects.add(new Effect.StepAt(pace.pausedUntilMillis()));
             } else {
-                intake.releaseStale(group, now.millis);
+                intake.releaseStale(group, now.millis());
                 boolean hasNoLimit = group.filter(found -> found.config().maxDeliveries() == 0)
                         .isPresent();
                 sendAndReceive(now, pace.failures() == 0 && (hasNoLimit || !lostLeasesCount));
@@ -202,7 +186,7 @@ final class Dispatcher {
             inFlight++;
             connections.add(1);
         }
-        if (now.millis < receiveAgainMillis) {
+        if (now.millis() < receiveAgainMillis) {
             effects.add(new Effect.StepAt(receiveAgainMillis));
         } else {
             intake.receive(spec, window, inFlight, limit.bytes(), mayLeaseAhead);
@@ -210,14 +194,13 @@ final class Dispatcher {
     }
 
     private void backOff(Now now) {
-        receiveAgainMillis = now.millis + BACK_OFF_MILLIS;
+        receiveAgainMillis = now.millis() + BACK_OFF_MILLIS;
         memory.stopWaiting();
     }
 
     private void setPace(Pace changed, Now now) {
         if (changed.pausedUntilMillis() != pace.pausedUntilMillis()) {
-            effects.add(new Effect.ShowPause(
-                    changed.isPaused(now.millis) ? now.wallMillis + changed.pausedUntilMillis() - now.millis : 0));
+            effects.add(new Effect.ShowPause(changed.pausedUntilWallMillis(now)));
         }
         pace = changed;
     }

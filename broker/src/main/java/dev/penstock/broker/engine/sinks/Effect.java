@@ -1,11 +1,26 @@
 package dev.penstock.broker.engine.sinks;
 
 import dev.penstock.broker.engine.delivery.ReceiveResult;
+import dev.penstock.broker.engine.sinks.log.Checkpoint;
 import dev.penstock.sinks.SinkBatch;
 import java.util.List;
 
-/** Something that a {@link Dispatcher} wants its runner to do. */
+/** Something that a {@link Follower} or a {@link Dispatcher} wants its runner to do. */
 sealed interface Effect {
+
+    record Read(Run run, BatchClaim claim) implements Effect {}
+
+    record Write(Run run, Run.Batch batch) implements Effect {}
+
+    /** Shows the end of a batch among the attempts and in the metrics. */
+    record Report(Run.Batch batch, Verdict verdict) implements Effect {}
+
+    record Store(Checkpoint checkpoint) implements Effect {}
+
+    /** Makes the destination roll back a transaction whose rest will not be sent. */
+    record CloseSink() implements Effect {}
+
+    record ShowCaughtUp() implements Effect {}
 
     record Receive(SinkSpec spec, PushMemory.Claim memory, int events, long bytes, long waitMillis) implements Effect {}
 

@@ -55,12 +55,6 @@ final class Intake {
         ready.clear();
     }
 
-    /** Makes the next receive wait for the memory that the sink has asked for in vain. */
-    void awaitMemory(long bytes) {
-        release();
-        wantedBytes = bytes;
-    }
-
     private boolean release(Leases leases) {
         return effects.add(new Effect.Release(leases.end(leases.messages)));
     }
@@ -137,13 +131,13 @@ final class Intake {
     private void receive(SinkSpec spec, long events, long bytes, long waitMillis) {
         long half = memory.room() / 2;
         long fitting = Math.max(1, Math.min(MAX_RECEIVED, half / PushMemory.EVENT_OVERHEAD_BYTES));
-        int copies = spec.limits().copies();
+
         receives++;
         effects.add(new Effect.Receive(
                 spec,
-                memory.newClaim(copies, wantedBytes),
+                memory.newClaim(wantedBytes),
                 (int) Math.min(events, fitting),
-                Math.min(bytes, half / copies / growth),
+                Math.min(bytes, half / growth),
                 waitMillis));
     }
 

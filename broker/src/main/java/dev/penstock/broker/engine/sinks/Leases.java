@@ -2,7 +2,7 @@ package dev.penstock.broker.engine.sinks;
 
 import dev.penstock.broker.engine.delivery.DeliveredMessage;
 import dev.penstock.broker.engine.delivery.ReceiveResult;
-import dev.penstock.broker.engine.events.RenderedEvent;
+import dev.penstock.broker.engine.sinks.log.SinkReader;
 import dev.penstock.sinks.SinkBatch;
 import dev.penstock.sinks.SinkEvent;
 import java.util.ArrayDeque;
@@ -78,14 +78,7 @@ final class Leases {
         messages.clear();
         all.forEach(message -> messages.add(message.withoutJson()));
         List<SinkEvent> events = all.stream().map(Leases::sinkEvent).toList();
-        long held = jsonBytes;
-        return new SinkBatch(
-                events,
-                all.get(0).lease().generation(),
-                all.get(0).deliveryCount(),
-                SinkBatch.Origin.NONE,
-                0,
-                more -> memory.growTo(1, held + more));
+        return new SinkBatch(events, all.get(0).lease().generation(), all.get(0).deliveryCount());
     }
 
     private boolean goTogether(DeliveredMessage first, DeliveredMessage next, LastDeliveries last) {
@@ -102,18 +95,7 @@ final class Leases {
     }
 
     private static SinkEvent sinkEvent(DeliveredMessage message) {
-        RenderedEvent event = message.event();
-        return new SinkEvent(
-                event.offset(),
-                event.ulid(),
-                event.action(),
-                event.schema(),
-                event.table(),
-                event.commitMicros(),
-                event.key(),
-                event.json(),
-                event.body(),
-                event.version());
+        return SinkReader.sinkEvent(message.event());
     }
 
     /** Gives back all the memory, and returns the receive with only the given messages, so that they can be released. */
@@ -123,9 +105,7 @@ final class Leases {
                 receive.logIndex(), receive.plannedNanos(), receive.deadlineMillis(), List.copyOf(some));
     }
 
-    /** Returns the size of their JSON, and of the copies that the sink makes of it. */
-    private long jsonBytes(List<DeliveredMessage> messages) {
-        return messages.stream().mapToLong(one -> one.event().bytes()).sum()
-                + (spec.limits().copies() - 1) * PushMemory.valueBytes(messages);
+    private static long jsonBytes(List<DeliveredMessage> messages) {
+        return messages.stream().mapToLong(one -> one.event().bytes()).sum();
     }
 }

@@ -35,6 +35,11 @@ record Pace(int window, int failures, int pauses, long pausedUntilMillis) {
         return nowMillis < pausedUntilMillis;
     }
 
+    /** Returns 0 if there is no pause. */
+    long pausedUntilWallMillis(Now now) {
+        return isPaused(now.millis()) ? now.wallMillis() + pausedUntilMillis - now.millis() : 0;
+    }
+
     /** Keeps the window, because the destination has not yet shown that it works. */
     Pace unpaused() {
         return new Pace(window, failures, 0, Long.MIN_VALUE);

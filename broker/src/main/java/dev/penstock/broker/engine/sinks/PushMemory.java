@@ -47,7 +47,7 @@ final class PushMemory {
     }
 
     /** Returns the size of rendered events without their envelopes. */
-    static long valueBytes(List<DeliveredMessage> messages) {
+    private static long valueBytes(List<DeliveredMessage> messages) {
         return messages.stream()
                 .mapToLong(one -> Math.max(0, one.event().bytes() - ENVELOPE_BYTES))
                 .sum();
@@ -90,6 +90,13 @@ final class PushMemory {
             }
         }
 
+        /** Returns the room for a batch that leaves as much for the next one, which is prepared while it is written. */
+        long roomForOneOfTwo() {
+            synchronized (PushMemory.this) {
+                return Math.min(room(), (room() + common) / 2);
+            }
+        }
+
         /** Returns true if the sink should wait for its own batches to end, because further ones would be tiny. */
         boolean isFull() {
             synchronized (PushMemory.this) {
@@ -98,8 +105,8 @@ final class PushMemory {
         }
 
         /** @param minBytes what the event is known to need from an earlier attempt, or 0 */
-        Claim newClaim(int copies, long minBytes) {
-            return new Claim(this, copies, minBytes);
+        Claim newClaim(long minBytes) {
+            return new Claim(this, minBytes);
         }
 
         /**
@@ -156,15 +163,15 @@ final class PushMemory {
         long growth;
 
         private final Account account;
-        private final int copies;
+
         private final long minBytes;
         private long storedBytes;
         private boolean isLarge;
         private boolean givenBack;
 
-        private Claim(Account account, int copies, long minBytes) {
+        private Claim(Account account, long minBytes) {
             this.account = account;
-            this.copies = copies;
+
             this.minBytes = minBytes;
         }
 
@@ -193,7 +200,7 @@ final class PushMemory {
         }
 
         private boolean growFor(int events, long valueBytes) {
-            return growTo(events, Math.max(minBytes, copies * valueBytes + (long) events * EVENT_OVERHEAD_BYTES));
+            return growTo(events, Math.max(minBytes, valueBytes + (long) events * EVENT_OVERHEAD_BYTES));
         }
 
         /**
@@ -224,7 +231,7 @@ final class PushMemory {
 
         /** Moves up to this many bytes to a claim of their own. */
         Claim split(long wanted) {
-            Claim part = new Claim(account, copies, 0);
+            Claim part = new Claim(account, 0);
             part.isLarge = isLarge;
             part.bytes = Math.min(wanted, bytes);
             bytes -= part.bytes;

@@ -24,6 +24,9 @@ public interface SinkCatalog {
     /** Shows users whether a call of the sink goes on although it was interrupted. It is called every second. */
     default void showHanging(String group, boolean hangs) {}
 
+    /** Reports that the events of the last failure do not wait any more. */
+    default void forgetFailure(String group) {}
+
     /** Reports the end of a batch. */
     default void sent(String group, Attempt attempt) {}
 }

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * @param disableAfterMillis how long a destination may fail without a success
  * @param random gives numbers from 0 to 1
  * @param loop the single thread that decides for all sinks and never waits
- * @param threads makes the single thread of a sink that blocks, given the name of its group
+ * @param threads makes the single thread of a sink that follows the log, given the name of its group
  */
 public record SinkParts(
         MessageDelivery delivery,
@@ -36,6 +36,10 @@ public record SinkParts(
         try (MachineView view = state.openView()) {
             return view.group(name);
         }
+    }
+
+    Now now() {
+        return new Now(delivery.clock().getAsLong() / 1_000_000, wallClock.millis());
     }
 
     /** Runs a task on the loop, which would drop an exception unseen. */

@@ -1,7 +1,9 @@
 package dev.penstock.broker.engine.sinks;
 
+import dev.penstock.broker.engine.sinks.log.Writing;
 import dev.penstock.sinks.Sink;
 import dev.penstock.sinks.SinkEvent;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
@@ -12,6 +14,7 @@ import java.util.function.ToLongFunction;
  * @param destination is equal for two revisions that send to the same place
  * @param failingSinceWallMillis the value last given to {@link SinkCatalog#recordFailingSince}, or 0
  * @param sinks makes a sink that is not open yet
+ * @param writing is empty for a webhook, whose events are leased because they fail one by one
  */
 public record SinkSpec(
         String group,
@@ -20,10 +23,19 @@ public record SinkSpec(
         boolean ordered,
         long failingSinceWallMillis,
         Limits limits,
-        Supplier<Sink> sinks) {
+        Supplier<Sink> sinks,
+        Optional<Writing> writing) {
+
+    /** Returns whether this revision differs from an earlier one only in the runner's own record of failures. */
+    boolean onlyRecordsHealth(SinkSpec earlier, boolean isPaused) {
+        boolean resumed = failingSinceWallMillis == 0 && isPaused;
+        return failingSinceWallMillis != earlier.failingSinceWallMillis
+                && destination.equals(earlier.destination)
+                && !resumed;
+    }
 
     /**
-     * @param events the most events in a batch, up to 1,000
+     * @param events the most events in a batch
      * @param bytes the largest size of a batch with several events, as the sum of {@code size}
      * @param concurrency the most batches in flight
      * @param timeoutMillis the time that a batch may take

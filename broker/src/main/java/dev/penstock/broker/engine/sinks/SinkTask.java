@@ -3,6 +3,7 @@ package dev.penstock.broker.engine.sinks;
 import dev.penstock.broker.base.ports.LeaderView;
 import dev.penstock.broker.base.ports.Refused;
 import dev.penstock.broker.engine.events.ResponseMemory;
+import dev.penstock.storage.machine.ApplyResult;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -11,12 +12,13 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The leader task that keeps a {@link SinkRunner} for each active sink. Its methods hand their work to the loop. A change
- * of the leader loses nothing, because leases and acknowledgements are replicated.
+ * of the leader loses nothing, because positions, leases and acknowledgements are replicated.
  */
 public final class SinkTask implements AutoCloseable {
 
@@ -27,8 +29,8 @@ public final class SinkTask implements AutoCloseable {
     /** A drain looks this often, which also gives a grant in flight the time to be released. */
     private static final long DRAIN_MILLIS = 50;
 
-    /** A sink that is created again may block although the earlier one, whose runner is still there, did not. */
-    private record Key(String group, boolean blocks) {}
+    /** A webhook may get the name of a deleted sink whose runner is still there. */
+    private record Key(String group, boolean followsLog) {}
 
     private final SinkParts parts;
     private final LeaderView leader;
@@ -36,6 +38,8 @@ public final class SinkTask implements AutoCloseable {
     private final PushMemory memory;
     private final ConnectionLimit connections;
     private final Map<Key, SinkRunner> runners = new LinkedHashMap<>();
+    private final AtomicBoolean waking = new AtomicBoolean();
+    private volatile boolean anyFollowsLog;
     private boolean draining;
 
     /** Makes the loop, or the thread of a sink. It drops tasks that come after its shutdown. */
@@ -51,7 +55,7 @@ public final class SinkTask implements AutoCloseable {
         return executor;
     }
 
-    /** @param maxBatches the most batches that all sinks together have in flight */
+    /** @param maxBatches the most batches that all webhooks together have in flight */
     public SinkTask(SinkParts parts, LeaderView leader, SinkCatalog catalog, ResponseMemory memory, int maxBatches) {
         this.parts = parts;
         this.leader = leader;
@@ -64,6 +68,7 @@ public final class SinkTask implements AutoCloseable {
         Runnable changed = () -> parts.loop().execute(this::follow);
         leader.onChange(changed);
         catalog.onChange(changed);
+        parts.state().onApplied(this::applied);
         parts.delivery().retries().onRetry(group -> parts.execute(group, () -> endPause(group)));
         ScheduledFuture<?> unused =
                 parts.loop().scheduleWithFixedDelay(this::follow, 0, LOOK_MILLIS, TimeUnit.MILLISECONDS);
@@ -99,6 +104,30 @@ public final class SinkTask implements AutoCloseable {
         });
     }
 
+    /** The apply thread calls it. New events, a seek and a redrive all give the sinks that follow the log something to do. */
+    private void applied(ApplyResult entry) {
+        boolean mayConcern =
+                !entry.grownStreams().isEmpty() || !entry.freedGroups().isEmpty();
+        if (anyFollowsLog && mayConcern && waking.compareAndSet(false, true)) {
+            parts.loop().execute(this::wake);
+        }
+    }
+
+    private void wake() {
+        waking.set(false);
+        runners.forEach((key, runner) -> {
+            if (runner instanceof LogRunner following) {
+                SinkParts.run(key.group, following::step);
+            }
+        });
+    }
+
+    private SinkRunner newRunner(SinkSpec spec) {
+        return spec.writing().isPresent()
+                ? new LogRunner(parts, catalog, spec, memory)
+                : new LeaseRunner(parts, catalog, spec, memory, connections);
+    }
+
     private void endPause(String group) {
         runners.keySet().stream()
                 .filter(key -> key.group.equals(group))
@@ -114,16 +143,18 @@ public final class SinkTask implements AutoCloseable {
             boolean sends = leadership.leads() && !parts.state().takeover().paused();
             catalog.active(sends)
                     .forEach(spec ->
-                            active.put(new Key(spec.group(), spec.limits().blocks()), spec));
+                            active.put(new Key(spec.group(), spec.writing().isPresent()), spec));
             memory.shareAmong(active.size());
-            connections.shareAmong(active.values());
+            connections.shareAmong(active.values().stream()
+                    .filter(spec -> spec.writing().isEmpty())
+                    .toList());
+            anyFollowsLog = active.keySet().stream().anyMatch(Key::followsLog);
             if (draining) {
                 active.clear();
             }
             active.forEach((key, spec) -> SinkParts.run(
                     key.group,
-                    () -> runners.computeIfAbsent(
-                                    key, absent -> new SinkRunner(parts, catalog, spec, memory, connections))
+                    () -> runners.computeIfAbsent(key, absent -> newRunner(spec))
                             .follow(spec, leadership.term())));
             // A runner stays until it is idle, or else a sink that is resumed at once would exceed its concurrency.
             runners.entrySet()

@@ -1,13 +1,17 @@
 /**
  * Sinks are consumer groups whose messages the leader sends to a destination. See docs/internals/writing-a-sink.md.
  *
- * <p>For sinks the leader receives too. {@code SinkTask} has a {@code SinkRunner} for each, which carries out the
- * effects of a {@code Dispatcher}. The dispatcher does no IO. It leases messages from {@code MessageDelivery} within
- * {@code PushMemory}, the one budget of all sinks, and sends as many batches at a time as its {@code Pace} allows. It
- * turns each {@code Outcome} into an acknowledgement, a retry or a release, and disables a sink that fails for too long
- * ({@code Health}). {@code RetryService} ends the delays of failed messages. Leases are the only state, so the next
- * leader continues. Sinks read and edit JSON in place, and ask {@code BatchMemory} before they read large values that
- * an event lacks.
+ * <p>{@code SinkTask} has a {@code SinkRunner} for each. A runner carries out the effects of a core that does no IO, and there are two kinds.
+ *
+ * <ul>
+ *   <li>A sink follows the log. Its {@code Follower} has the next batch read while the {@code SinkThread} writes one. After a failure it ends
+ *       the {@code Run}, and begins another at the first event that is not confirmed. {@code Progress} decides when the position is stored,
+ *       and {@code Hold} what becomes of a refused event. The position is the only state, so the next leader goes on at once.
+ *   <li>A webhook leases its events, because they fail one by one. Its {@code Dispatcher} receives them from {@code MessageDelivery}, sends as
+ *       many batches at a time as its {@code Pace} allows, and turns each {@code Outcome} into an acknowledgement, a retry or a release.
+ * </ul>
+ *
+ * <p>Both take their memory from {@code PushMemory}, the one budget of all sinks, and disable a sink that fails for too long ({@code Health}).
  */
 @NullMarked
 package dev.penstock.broker.engine.sinks;

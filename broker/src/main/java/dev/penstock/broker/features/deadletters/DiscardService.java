@@ -6,6 +6,7 @@ import dev.penstock.broker.base.ports.ErrorCode;
 import dev.penstock.broker.base.ports.GroupCommandExecutor;
 import dev.penstock.broker.base.ports.Readers;
 import dev.penstock.broker.base.ports.Refused;
+import dev.penstock.broker.engine.delivery.HeldEvents;
 import dev.penstock.broker.engine.events.ClientOffsets;
 import dev.penstock.broker.engine.events.Offsets;
 import dev.penstock.storage.command.Command;
@@ -15,6 +16,7 @@ import dev.penstock.storage.model.DeadLetter;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.RedrivenOffset;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -28,19 +30,24 @@ public final class DiscardService {
     private final GroupCommandExecutor commands;
     private final AppliedState state;
     private final Readers readers;
+    private final HeldEvents holds;
 
-    public DiscardService(GroupCommandExecutor commands, AppliedState state, Readers readers) {
+    public DiscardService(GroupCommandExecutor commands, AppliedState state, Readers readers, HeldEvents holds) {
+        this.holds = holds;
         this.commands = commands;
         this.state = state;
         this.readers = readers;
     }
 
     /**
-     * Completes with the command's Raft index.
+     * Completes with the command's Raft index. The event at which a sink is held has no message, and is skipped.
      *
      * @param offset of the message's event
      */
     public CompletableFuture<Long> discard(String name, long offset) {
+        if (holds.isHeldAt(name, OptionalLong.of(offset))) {
+            return holds.skip(name, OptionalLong.of(offset), false).thenApply(skipped -> state.appliedIndex());
+        }
         return commands.withGroup(name, (view, group) -> readers.read(() -> command(name, offset)))
                 .thenCompose(command -> commands.execute(command, (index, reply) -> {
                     if (reply instanceof Reply.Rejected rejected

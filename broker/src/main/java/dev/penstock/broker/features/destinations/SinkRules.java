@@ -3,6 +3,7 @@ package dev.penstock.broker.features.destinations;
 import dev.penstock.broker.base.alerts.AlertCode;
 import dev.penstock.broker.base.alerts.Finding;
 import dev.penstock.broker.base.alerts.GroupRule;
+import dev.penstock.broker.base.alerts.StateSurvey;
 import dev.penstock.broker.base.alerts.StateSurvey.Group;
 import dev.penstock.broker.base.alerts.StateSurvey.Sink;
 import dev.penstock.broker.base.alerts.Words;
@@ -12,6 +13,9 @@ import java.util.function.Predicate;
 
 /** The alert rules for webhooks and other sinks. Pure. */
 public final class SinkRules {
+
+    /** All that follows these words in the summary of a held sink is only for the scope admin. */
+    public static final String BEFORE_KEY = " The key of the row is ";
 
     private SinkRules() {}
 
@@ -31,8 +35,12 @@ public final class SinkRules {
                         SinkRules::disabled),
                 ofSinks(
                         AlertCode.SINK_FAILING,
-                        sink -> !sink.isWebhook() && !sink.failure().isEmpty() && !sink.hangs(),
+                        sink -> !sink.isWebhook()
+                                && !sink.failure().isEmpty()
+                                && !sink.hangs()
+                                && sink.held().isEmpty(),
                         SinkRules::failing),
+                ofSinks(AlertCode.SINK_HELD, sink -> sink.held().isPresent(), SinkRules::held),
                 ofSinks(AlertCode.SINK_HANGING, Sink::hangs, SinkRules::hanging),
                 ofSinks(AlertCode.SINK_GAP, sink -> sink.gapWallMillis().isPresent(), SinkRules::gap),
                 ofSinks(AlertCode.SINK_STALE, sink -> !sink.stale().isEmpty(), SinkRules::stale));
@@ -87,6 +95,19 @@ public final class SinkRules {
                         "Find the cause with `penstock sinks test " + group.name()
                                 + "` and correct it. The sink goes on"
                                 + " by itself, or at once after `penstock sinks resume " + group.name() + "`.")
+                .since(sink.sinceWallMillis());
+    }
+
+    private static Finding held(Group group) {
+        Sink sink = group.sink().orElseThrow();
+        StateSurvey.HeldRow row = sink.held().orElseThrow();
+        return new Finding(
+                        AlertCode.SINK_HELD,
+                        group.subject(),
+                        "Sink " + group.name() + " is held at " + row.event() + ": " + Words.ending(sink.failure())
+                                + (row.key().isEmpty() ? "" : BEFORE_KEY + row.key() + "."),
+                        "Repair the cause, and the sink goes on by itself. To leave this event out, run `penstock sinks skip "
+                                + group.name() + "`.")
                 .since(sink.sinceWallMillis());
     }
 

@@ -6,6 +6,7 @@ import dev.penstock.broker.base.ports.ErrorCode;
 import dev.penstock.broker.base.ports.GroupCommandExecutor;
 import dev.penstock.broker.base.ports.Refused;
 import dev.penstock.broker.base.ports.SourceView.Published;
+import dev.penstock.broker.engine.delivery.HeldEvents;
 import dev.penstock.broker.engine.settings.MigrationField;
 import dev.penstock.broker.engine.settings.SettingValues;
 import dev.penstock.broker.engine.settings.SinkFields;
@@ -75,6 +76,10 @@ public final class SinkService {
         this.state = destinations.ports().state();
         this.destinations = destinations;
         groups.beforeChange(this::checkChangeOfGroup);
+    }
+
+    public HeldEvents holds() {
+        return groups.delivery().holds();
     }
 
     public SinkDestinations destinations() {

@@ -3,12 +3,15 @@ package dev.penstock.broker.features.destinations;
 import dev.penstock.broker.base.ports.ErrorCode;
 import dev.penstock.broker.base.ports.ReadWhenApplied;
 import dev.penstock.broker.base.ports.Refused;
+import dev.penstock.broker.engine.delivery.HeldEvent;
 import dev.penstock.broker.engine.settings.SettingValues;
 import dev.penstock.broker.engine.sinks.Attempt;
 import dev.penstock.broker.engine.sinks.SinkCatalog;
 import dev.penstock.broker.engine.sinks.SinkSpec;
+import dev.penstock.broker.engine.sinks.log.Writing;
 import dev.penstock.broker.features.destinations.types.Destination;
 import dev.penstock.broker.features.destinations.types.SinkPorts;
+import dev.penstock.broker.features.destinations.types.SinkType;
 import dev.penstock.broker.features.destinations.types.StoredSink;
 import dev.penstock.broker.features.groups.GroupWriter;
 import dev.penstock.sinks.Outcome;
@@ -128,17 +131,20 @@ public final class StoredSinks implements SinkCatalog {
     private SinkStatus status(StoredSink sink, Opened now) {
         SinkActivity activity = activity(sink.name());
         long pausedUntil = activity.pausedUntilWallMillis;
+        Optional<HeldEvent> held =
+                service.holds().of(sink.name()).filter(event -> !sink.group().paused());
         return new SinkStatus(
                 now.address,
                 now.fault,
-                failure(sink, activity),
+                held.map(HeldEvent::reason).orElseGet(() -> failure(sink, activity)),
+                held,
                 activity.hangs,
                 pausedUntil > wallClock.millis() ? pausedUntil : 0);
     }
 
-    /** A sink without messages does not fail, whatever became of its last batch. */
+    /** A webhook without messages does not fail, whatever became of its last batch. */
     private String failure(StoredSink sink, SinkActivity activity) {
-        if (sink.group().paused() || sink.group().unsettledRows() == 0) {
+        if (sink.group().paused() || (sink.isWebhook() && sink.group().unsettledRows() == 0)) {
             return "";
         }
         if (sink.failingSinceWallMillis() != 0 && activity.attempts().isEmpty()) {
@@ -192,7 +198,20 @@ public final class StoredSinks implements SinkCatalog {
                 to.limits(),
                 sink.isWebhook()
                         ? to.sinks()
-                        : () -> positions.around(to.sinks().get(), sink.group()));
+                        : () -> positions.around(to.sinks().get(), sink.group()),
+                sink.isWebhook() ? Optional.empty() : Optional.of(writing(sink)));
+    }
+
+    private Writing writing(StoredSink sink) {
+        SinkType type = service.destinations().type(sink.type());
+        return new Writing(
+                type.writesWholeTransactions(),
+                type.keepsEveryEvent(sink.fields().settings()));
+    }
+
+    @Override
+    public void forgetFailure(String group) {
+        activity(group).forgetFailure();
     }
 
     @Override

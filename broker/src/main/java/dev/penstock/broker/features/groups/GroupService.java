@@ -133,7 +133,7 @@ public final class GroupService implements AutoCloseable {
         StartLookup lookup = new StartLookup(batches);
         this.writer = new GroupWriter(commands, leader, state, lookup, limits, delivery.retries());
         this.seeks = new GroupSeeks(commands, state, lookup);
-        this.discards = new DiscardService(commands, state, new Readers(readers));
+        this.discards = new DiscardService(commands, state, new Readers(readers), delivery.holds());
     }
 
     /** The clock of {@link ReceiveResult#plannedNanos}. */

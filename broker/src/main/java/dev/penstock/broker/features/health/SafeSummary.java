@@ -3,6 +3,7 @@ package dev.penstock.broker.features.health;
 import dev.penstock.broker.base.alerts.Alert;
 import dev.penstock.broker.base.alerts.AlertCode;
 import dev.penstock.broker.base.alerts.Words;
+import dev.penstock.broker.features.destinations.SinkRules;
 import dev.penstock.storage.model.ForeignText;
 import java.util.stream.Stream;
 
@@ -29,6 +30,7 @@ public final class SafeSummary {
             case SOURCE_STOPPED, SOURCE_RETRYING, SOURCE_STALLED -> Words.ending(ForeignText.beforeQuote(summary));
             case BACKFILL_FAILED, BACKFILL_FAILING, SINK_DISABLED, SINK_FAILING, SINK_STALE ->
                 withKnownWordsOfCause(summary);
+            case SINK_HELD -> withKnownWordsOfCause(summary.split(SinkRules.BEFORE_KEY, 2)[0]);
             case NO_LEADER,
                     NO_MAJORITY,
                     LOGS_DIFFER,

@@ -3,6 +3,7 @@ package dev.penstock.broker.features.health;
 import dev.penstock.broker.base.alerts.StateSurvey;
 import dev.penstock.broker.base.alerts.WithheldColumn;
 import dev.penstock.broker.base.ports.AppliedState;
+import dev.penstock.broker.engine.delivery.HeldEvent;
 import dev.penstock.broker.features.destinations.SinkStatus;
 import dev.penstock.broker.features.destinations.StaleCopies;
 import dev.penstock.broker.features.destinations.types.StoredSink;
@@ -163,10 +164,24 @@ public final class StateSurveyor {
                 .orElse(OptionalLong.empty());
         if (group.paused()) {
             return new StateSurvey.Sink(
-                    sink.isWebhook(), sink.disabled(), "", group.changedWallMillis(), status.hangs(), gap, stale);
+                    sink.isWebhook(),
+                    sink.disabled(),
+                    "",
+                    Optional.empty(),
+                    group.changedWallMillis(),
+                    status.hangs(),
+                    gap,
+                    stale);
         }
         String failure = status.fault().isEmpty() ? status.failure() : status.fault();
         return new StateSurvey.Sink(
-                sink.isWebhook(), "", failure, sink.failingSinceWallMillis(), status.hangs(), gap, stale);
+                sink.isWebhook(),
+                "",
+                failure,
+                status.held().map(held -> new StateSurvey.HeldRow(held.inWords(), held.key())),
+                status.held().map(HeldEvent::sinceWallMillis).orElse(sink.failingSinceWallMillis()),
+                status.hangs(),
+                gap,
+                stale);
     }
 }

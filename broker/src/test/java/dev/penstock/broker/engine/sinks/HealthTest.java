@@ -7,6 +7,7 @@ import dev.penstock.sinks.Outcome;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -21,7 +22,15 @@ class HealthTest {
     private final Health health = new Health(FIVE_DAYS, effects);
 
     private static SinkSpec failingSince(long wallMillis) {
-        return new SinkSpec("copy", 1, "", false, wallMillis, SinkSpec.Limits.DEFAULT, () -> new FileSink(Path.of("")));
+        return new SinkSpec(
+                "copy",
+                1,
+                "",
+                false,
+                wallMillis,
+                SinkSpec.Limits.DEFAULT,
+                () -> new FileSink(Path.of("")),
+                Optional.empty());
     }
 
     @Test

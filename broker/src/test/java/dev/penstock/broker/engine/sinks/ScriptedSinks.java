@@ -1,5 +1,6 @@
 package dev.penstock.broker.engine.sinks;
 
+import dev.penstock.broker.engine.sinks.log.Writing;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.Sink;
@@ -10,15 +11,19 @@ import dev.penstock.storage.model.StartPosition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 
 /** A catalog in memory, whose sinks may block and do what a script says. */
 final class ScriptedSinks implements SinkCatalog {
 
     interface Script {
         List<Outcome> send(long term, SinkBatch batch) throws Exception;
+
+        default void closed() {}
     }
 
     final Map<String, String> disabled = new TreeMap<>();
@@ -27,17 +32,32 @@ final class ScriptedSinks implements SinkCatalog {
     final List<String> calls = new CopyOnWriteArrayList<>();
 
     private final GroupService groups;
-    private final List<SinkSpec> specs = new ArrayList<>();
+    private final List<Supplier<SinkSpec>> specs = new ArrayList<>();
 
     ScriptedSinks(GroupService groups) {
         this.groups = groups;
     }
 
     void add(String name, GroupConfig.Builder config, SinkSpec.Limits limits, Script script) {
+        add(name, config, limits, new Writing(false, false), script);
+    }
+
+    void add(String name, GroupConfig.Builder config, SinkSpec.Limits limits, Writing writing, Script script) {
         groups.create(name, "main", new StartPosition.Earliest(), config.build())
                 .join();
-        boolean ordered = config.build().ordering() == GroupConfig.Ordering.KEY;
-        specs.add(new SinkSpec(name, 1, name, ordered, 0, limits, () -> new Sink() {
+        specs.add(() -> new SinkSpec(
+                name,
+                groups.state(name).orElseThrow().planVersion(),
+                name,
+                true,
+                0,
+                limits,
+                () -> sink(name, script),
+                Optional.of(writing)));
+    }
+
+    private Sink sink(String name, Script script) {
+        return new Sink() {
             private long term;
 
             @Override
@@ -60,8 +80,9 @@ final class ScriptedSinks implements SinkCatalog {
             @Override
             public void close() {
                 calls.add("close " + name);
+                script.closed();
             }
-        }));
+        };
     }
 
     void resume(String name) {
@@ -72,6 +93,7 @@ final class ScriptedSinks implements SinkCatalog {
     @Override
     public List<SinkSpec> active(boolean leads) {
         return specs.stream()
+                .map(Supplier::get)
                 .filter(spec -> leads && !disabled.containsKey(spec.group()))
                 .toList();
     }

@@ -4,6 +4,7 @@ import dev.penstock.broker.base.ports.LocalLog;
 import dev.penstock.broker.engine.delivery.ReceiptHandles;
 import dev.penstock.broker.engine.events.ResponseMemory;
 import dev.penstock.broker.engine.planning.BatchCache;
+import dev.penstock.broker.features.deadletters.DeadLetterTask;
 import dev.penstock.broker.features.groups.SteppedGroups;
 import dev.penstock.broker.sim.VirtualScheduler;
 import dev.penstock.storage.command.Command;
@@ -16,6 +17,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.concurrent.AbstractExecutorService;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleSupplier;
@@ -59,10 +61,20 @@ public class SteppedSinks {
 
     /** Returns a stand-in for the thread of a sink, whose tasks take turns with those of the loop. */
     public ExecutorService newThread() {
-        return new ForwardingThread();
+        return threadOn(loop);
     }
 
-    private final class ForwardingThread extends AbstractExecutorService {
+    static ExecutorService threadOn(Executor loop) {
+        return new ForwardingThread(loop);
+    }
+
+    private static final class ForwardingThread extends AbstractExecutorService {
+        private final Executor loop;
+
+        ForwardingThread(Executor loop) {
+            this.loop = loop;
+        }
+
         @Override
         public void execute(Runnable task) {
             loop.execute(task);
@@ -101,6 +113,21 @@ public class SteppedSinks {
         for (long passed = 0; passed < millis; passed += 500) {
             advance(500);
             run();
+        }
+    }
+
+    /** Stores the exhausted messages as dead letters. */
+    public void storeDeadLetters() {
+        for (int i = 0; i < 4; i++) {
+            try (DeadLetterTask task = new DeadLetterTask(
+                    log,
+                    log,
+                    new VirtualScheduler(() -> 0),
+                    memory.turn(),
+                    log.leadership().term(),
+                    () -> 0)) {
+                task.tick();
+            }
         }
     }
 

@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.penstock.broker.base.ports.ErrorCode;
 import dev.penstock.broker.base.ports.Refused;
 import dev.penstock.broker.base.secrets.MasterKey;
+import dev.penstock.broker.engine.delivery.HeldEvent;
 import dev.penstock.broker.engine.events.Events;
 import dev.penstock.broker.engine.settings.SettingCodec;
 import dev.penstock.broker.engine.settings.SettingValues;
@@ -199,25 +200,33 @@ class StoredSinksTest implements SinkObserver {
         stepped.run();
 
         assertThat(type.offsets("a")).containsExactly(0L, 1L);
-        assertThat(status("one")).isEqualTo(new SinkStatus("mem://a", "", "", false, 0));
+        assertThat(status("one")).isEqualTo(new SinkStatus("mem://a", "", "", Optional.empty(), false, 0));
         assertThat(fields("one").failingSinceWallMillis()).isZero();
     }
 
     @Test
-    void shouldGiveUpAnInvalidEventAtOnceAndRetryARejectedOne() {
-        type.verdict = event -> switch ((int) event.offset()) {
-            case 1 -> Outcome.invalid("the limit is 1 MB");
-            case 3 -> Outcome.rejected("its parent is missing");
-            default -> Outcome.ACCEPTED;
-        };
+    void shouldShowTheEventThatHoldsASink() {
+        type.verdict = event -> event.offset() == 1 ? Outcome.invalid("the limit is 1 MB") : Outcome.ACCEPTED;
         events.insert(Events.ORDERS, 4);
 
         add("one", "a", PASSWORD);
 
-        assertThat(stepped.group("one").config().maxDeliveries()).isZero();
-        assertThat(stepped.group("one").exhausted()).isOne();
-        assertThat(stepped.group("one").delayed()).isOne();
-        assertThat(counted).startsWith("one 2 2 0");
+        assertThat(status("one").failure()).isEqualTo("the limit is 1 MB");
+        assertThat(status("one").held()).map(HeldEvent::offset).hasValue(1L);
+        assertThat(counted).containsExactly("one 1 1 2");
+    }
+
+    @Test
+    void shouldNotCallASinkFailingWhoseEventsASeekHasPassed() {
+        events.insert(Events.ORDERS, 2);
+        add("one", "down", PASSWORD);
+        stepped.pass(100_000);
+
+        stepped.groups.service().seek("one", new StartPosition.Latest(), false).join();
+        stepped.pass(1_000);
+
+        assertThat(status("one").failure()).isEmpty();
+        assertThat(fields("one").failingSinceWallMillis()).isZero();
     }
 
     @Test
@@ -226,7 +235,7 @@ class StoredSinksTest implements SinkObserver {
         events.insert(Events.ORDERS, 3);
         add("one", "a", PASSWORD);
         events.insert(Events.CUSTOMERS, 1);
-        stepped.run();
+        stepped.pass(500);
         service.delete("one").join();
         add("one", "b", PASSWORD);
 

@@ -15,6 +15,7 @@ class SafeSummaryTest {
             backfill_failed | The backfill of t has failed: it cannot be evaluated: ERROR: private. | The backfill of t has failed
             backfill_failed | The backfill of t has failed: SQLSTATE 22P02: private.                | failed: SQLSTATE 22P02
             sink_disabled   | Sink s is disabled: index private responded with status 403.          | disabled: responded with status 403
+            sink_held       | Sink s is held at offset 7 (insert of a.b): private. The key of the row is {"id":"SQLSTATE 12345"}. | Sink s is held at offset 7 (insert of a.b): [details withheld].
             sink_failing    | Messages of sink s wait: private.                                     | Messages of sink s wait
             sink_failing    | This alert applies to 2 more groups.                                  | 2 more groups.
             source_retrying | Source s is not read (server_error): why (SQLSTATE 22012: private).   | why (SQLSTATE 22012)

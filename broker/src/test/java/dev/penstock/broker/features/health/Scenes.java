@@ -103,19 +103,32 @@ public final class Scenes {
                         List.of(),
                         0,
                         false,
-                        Optional.of(new StateSurvey.Sink(true, "it is gone", "", 0, false, OptionalLong.empty(), "")));
+                        Optional.of(new StateSurvey.Sink(
+                                true, "it is gone", "", Optional.empty(), 0, false, OptionalLong.empty(), "")));
             case WEBHOOK_FAILING ->
                 group(
                         0,
                         List.of(),
                         0,
                         false,
-                        Optional.of(new StateSurvey.Sink(true, "", "it fails", 0, false, OptionalLong.empty(), "")));
+                        Optional.of(new StateSurvey.Sink(
+                                true, "", "it fails", Optional.empty(), 0, false, OptionalLong.empty(), "")));
             case SINK_DISABLED -> sink("the password is wrong", "", false, OptionalLong.empty());
             case SINK_FAILING -> sink("", "it is down", false, OptionalLong.empty());
+            case SINK_HELD ->
+                sink(new StateSurvey.Sink(
+                        false,
+                        "",
+                        "the column note is missing",
+                        Optional.of(new StateSurvey.HeldRow("offset 7 (insert of public.orders)", "{\"id\":1}")),
+                        0,
+                        false,
+                        OptionalLong.empty(),
+                        ""));
             case SINK_HANGING -> sink("", "it did not respond in time", true, OptionalLong.empty());
             case SINK_STALE ->
-                sink(new StateSurvey.Sink(false, "", "", 0, false, OptionalLong.empty(), "the table has no key"));
+                sink(new StateSurvey.Sink(
+                        false, "", "", Optional.empty(), 0, false, OptionalLong.empty(), "the table has no key"));
             case SINK_GAP -> sink("", "", false, OptionalLong.of(NOW_MILLIS));
         };
     }
@@ -157,7 +170,7 @@ public final class Scenes {
     }
 
     private static Scene sink(String disabled, String failure, boolean hangs, OptionalLong gap) {
-        return sink(new StateSurvey.Sink(false, disabled, failure, 0, hangs, gap, ""));
+        return sink(new StateSurvey.Sink(false, disabled, failure, Optional.empty(), 0, hangs, gap, ""));
     }
 
     private static Scene sink(StateSurvey.Sink state) {

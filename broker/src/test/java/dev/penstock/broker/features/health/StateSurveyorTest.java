@@ -48,7 +48,9 @@ class StateSurveyorTest {
                 (group, source) -> GroupNeeds.MET,
                 group -> List.of(),
                 served.groups::filterFailures,
-                sink -> sink.isWebhook() ? served.sinks.seen(sink) : new SinkStatus("", "", "it is down", false, 0),
+                sink -> sink.isWebhook()
+                        ? served.sinks.seen(sink)
+                        : new SinkStatus("", "", "it is down", Optional.empty(), false, 0),
                 (source, backfill) -> Optional.empty());
         return new StateSurveyor(served.log, leader, clock, () -> 0).survey();
     }
@@ -196,6 +198,7 @@ class StateSurveyorTest {
         assertThat(groups).map(StateSurvey.Group::name).containsExactly("disabled", "failing");
         assertThat(groups.get(0).sink()).map(StateSurvey.Sink::disabled).hasValue("wrong password");
         assertThat(groups.get(1).sink())
-                .hasValue(new StateSurvey.Sink(false, "", "it is down", 0, false, OptionalLong.of(7), ""));
+                .hasValue(new StateSurvey.Sink(
+                        false, "", "it is down", Optional.empty(), 0, false, OptionalLong.of(7), ""));
     }
 }

@@ -2,6 +2,7 @@ package dev.penstock.broker.features.destinations.api;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.broker.engine.delivery.HeldEvent;
 import dev.penstock.broker.engine.settings.GroupSettings;
 import dev.penstock.broker.expressions.transforms.Transform;
 import dev.penstock.broker.features.destinations.SinkDestinations;
@@ -83,6 +84,32 @@ record Described(
             @Safe @As(Codecs.Offset.class) long offset,
             @Safe Instant at) {}
 
+    record HeldAt(
+            @Safe @As(Codecs.Offset.class) long offset,
+            @Safe String id,
+            @Safe String action,
+            @Safe @Nullable String table,
+
+            @Doc("The first 200 bytes of the row's key as JSON, if it has one.")
+            Optional<String> key,
+
+            @Safe @Doc("How often the destination has refused it under the present leader.")
+            int attempts,
+
+            @Safe Instant since) {
+
+        static HeldAt of(HeldEvent event) {
+            return new HeldAt(
+                    event.offset(),
+                    event.id(),
+                    event.action().word(),
+                    unlessEmpty(event.table()),
+                    Optional.ofNullable(unlessEmpty(event.key())),
+                    event.deliveries(),
+                    Instant.ofEpochMilli(event.sinceWallMillis()));
+        }
+    }
+
     record Sink(
             @Safe String name,
             @Safe String type,
@@ -101,6 +128,10 @@ record Described(
             @Safe(Safe.Part.KNOWN_WORDS) @Doc("Why its messages wait now.") @Nullable
             String failure,
 
+            @Safe
+            @Doc("The event that the destination refuses, for the reason in `failure`. Nothing after it is written.")
+            Optional<HeldAt> held,
+
             @Safe @Doc("The last gap in the source that has reached the sink, until it is accepted.") @Nullable
             SinkGap gap,
 
@@ -117,6 +148,7 @@ record Described(
                 Optional.of(settings.withoutSecrets()),
                 reason(),
                 unlessEmpty(status.hangs() ? SinkStatus.HANGS : status.failure()),
+                status.held().map(HeldAt::of),
                 gap.orElse(null),
                 transform(),
                 progress());

@@ -6,11 +6,14 @@ import static dev.penstock.broker.base.ports.ErrorCode.MASTER_KEY;
 import static dev.penstock.broker.base.ports.ErrorCode.UNKNOWN_STREAM;
 import static dev.penstock.broker.base.ports.ErrorCode.UPGRADE_UNFINISHED;
 
+import dev.penstock.broker.base.ports.ErrorCode;
 import dev.penstock.broker.base.ports.SourceView;
 import dev.penstock.broker.features.destinations.SinkService;
 import dev.penstock.broker.features.destinations.SinkTester;
 import dev.penstock.broker.features.destinations.api.Results.TestResult;
 import dev.penstock.broker.features.destinations.types.StoredSink;
+import dev.penstock.broker.http.bind.As;
+import dev.penstock.broker.http.bind.Codecs;
 import dev.penstock.broker.http.bind.Default;
 import dev.penstock.broker.http.bind.Doc;
 import dev.penstock.broker.http.bind.None;
@@ -41,6 +44,15 @@ public final class SinkRoutes {
 
     record SinkAttempts(@Safe List<Results.SinkAttempt> attempts) {}
 
+    record SkipRequest(
+            @Doc("Skips only if the sink is held at this offset.") @As(Codecs.Offset.class)
+            Optional<Long> offset,
+
+            @Doc("Also skips all events of its transaction that are not written yet.") @Default("false")
+            boolean transaction) {}
+
+    record Skipped(Described.HeldAt skipped) {}
+
     private final SinkApi api;
     private final SinkService service;
     private final SinkApi.Prefix<Described.Sink> at;
@@ -52,7 +64,9 @@ public final class SinkRoutes {
     }
 
     public List<Route> routes() {
-        return Stream.of(ofAll(), api.routes(at), ofOne()).flatMap(List::stream).toList();
+        return Stream.of(ofAll(), api.routes(at), ofOne(), List.of(skipping()))
+                .flatMap(List::stream)
+                .toList();
     }
 
     private List<Route> ofAll() {
@@ -123,6 +137,26 @@ public final class SinkRoutes {
                         .returns(200, SinkAttempts.class, "Up to 200 attempts, newest first.")
                         .handle(call -> api.readers().read(() -> attempts(call)))
                         .onLeader(Repeat.SAFE));
+    }
+
+    private Route skipping() {
+        return at.route(
+                        "POST",
+                        "/skip",
+                        "skip%sEvent",
+                        "Leave out the event at which a %s is held. The destination then lacks it.")
+                .body(SkipRequest.class)
+                .returns(200, Skipped.class, "The event that is left out.")
+                .fails(ErrorCode.GROUP_CHANGED)
+                .handle(call -> service.holds()
+                        .skip(
+                                at.sink(call).name(),
+                                call.body().offset.stream()
+                                        .mapToLong(Long::longValue)
+                                        .findFirst(),
+                                call.body().transaction)
+                        .thenApply(event -> Reply.ok(new Skipped(Described.HeldAt.of(event)))))
+                .onLeader(Repeat.NEVER);
     }
 
     private Reply<Sinks> list(Selection selection) {

@@ -73,7 +73,7 @@ class SinkRoutesTest {
     }
 
     @Test
-    void shouldCreateAnOrderedGroupWithDeadLettersAndShowNoSecret() throws IOException {
+    void shouldCreateAnOrderedGroupWithoutDeadLettersAndShowNoSecret() throws IOException {
         create("test");
         create("copy");
         client.createGroup(GroupSpec.named("pull"));
@@ -81,7 +81,7 @@ class SinkRoutesTest {
         JsonNode group = get("/v1/groups/copy", TestNode.ADMIN);
         assertThat(group.get("delivery").asText()).isEqualTo("sink");
         assertThat(group.get("ordering").asText()).isEqualTo("key");
-        assertThat(group.get("max_deliveries").asInt()).isEqualTo(10);
+        assertThat(group.get("max_deliveries").asInt()).isZero();
         assertThat(sinks.list()).map(SinkInfo::name).containsExactly("copy", "test");
         assertThat(sinks.show("test").settings())
                 .hasToString("{\"endpoint\":\"mem://a\",\"password\":true,\"truncate\":false,\"timeout\":\"30s\","

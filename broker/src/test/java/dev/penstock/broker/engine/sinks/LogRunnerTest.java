@@ -3,13 +3,14 @@ package dev.penstock.broker.engine.sinks;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.penstock.broker.engine.delivery.HeldEvents;
 import dev.penstock.broker.engine.events.Events;
 import dev.penstock.sinks.BatchMemory;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.SinkBatch;
 import dev.penstock.sinks.SinkEvent;
 import dev.penstock.storage.command.CommandCodec;
-import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.StartPosition;
 import java.io.IOException;
@@ -18,6 +19,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
@@ -27,8 +29,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Sinks that block, in virtual time. Only the sink with the name {@code hanging} has a real thread. */
-class SinkRunnerTest {
+/** Sinks that follow the log, in virtual time. Only the sink with the name {@code hanging} has a real thread. */
+class LogRunnerTest {
 
     private final SteppedSinks stepped = new SteppedSinks(CommandCodec.FEATURE_LEVEL);
     private final Events events = Events.open(stepped.log);
@@ -79,24 +81,89 @@ class SinkRunnerTest {
         assertThat(sent.get(0).events().get(41).key())
                 .asString(StandardCharsets.UTF_8)
                 .isEqualTo("{\"id\":42}");
+    }
+
+    @Test
+    void shouldHoldAtARefusedEventAndGoOnByItself() {
+        events.insert(Events.ORDERS, 4);
+        script.add(List.of(Outcome.ACCEPTED, Outcome.rejected("too long")));
+        script.addAll(Collections.nCopies(100, List.of(Outcome.invalid("too long"))));
+        start(ordered().maxDeliveries(0));
+        stepped.pass(120_000);
+
+        assertThat(holds().of("copy"))
+                .map(held -> held.inWords() + held.key() + held.reason())
+                .hasValue("offset 1 (insert of public.orders){\"id\":2}too long");
+        assertThat(stepped.group("copy").readPosition()).isOne();
+        assertThat(stepped.memory.bytes()).isZero();
+
+        script.clear();
+        stepped.pass(5_000);
+
+        assertThat(holds().of("copy")).isEmpty();
+        assertThat(offsets()).endsWith(List.of(1L, 2L, 3L));
+        assertThat(stepped.group("copy").readPosition()).isEqualTo(4);
+    }
+
+    private HeldEvents holds() {
+        return stepped.groups.service().delivery().holds();
+    }
+
+    @Test
+    void shouldMakeNoDeadLetterForAMissingTableAndLetAnOperatorRetryOrDiscard() {
+        events.insert(Events.ORDERS, 2);
+        script.addAll(Collections.nCopies(2, List.of(Outcome.needsRepair("no table"))));
+        start(ordered());
+
+        assertThat(stepped.groups
+                        .service()
+                        .retries()
+                        .retryNow("copy", OptionalLong.empty())
+                        .join()
+                        .messages())
+                .isOne();
+        stepped.run();
+        assertThat(holds().skip("copy", OptionalLong.of(1), false)).isCompletedExceptionally();
+        CompletableFuture<Long> discarded = stepped.groups.service().discards().discard("copy", 0);
+        stepped.pass(500);
+
+        assertThat(discarded).isCompleted();
+        assertThat(offsets()).containsExactly(List.of(0L, 1L), List.of(0L, 1L), List.of(1L));
+        assertThat(sinks.disabled).isEmpty();
         assertThat(stepped.group("copy").unsettledRows()).isZero();
     }
 
     @Test
-    void shouldCountOnlyARejectedEventAndSendTheLaterOnesAgain() {
-        events.insert(Events.ORDERS, 4);
-        script.add(List.of(Outcome.ACCEPTED, Outcome.rejected("too long")));
-
-        start(ordered().maxDeliveries(2));
-
-        assertThat(offsets()).containsExactly(List.of(0L, 1L, 2L, 3L), List.of(2L, 3L));
-        assertThat(sent.get(1).deliveries()).isOne();
-        try (MachineView view = stepped.log.openView()) {
-            assertThat(view.lastError(
-                            stepped.group("copy"),
-                            view.unsettled(stepped.group("copy"), 1).orElseThrow()))
-                    .hasValue("too long");
+    void shouldStoreItsPositionInFewEntriesAndCountItsEvents() {
+        for (int i = 0; i < 20; i++) {
+            events.insert(Events.ORDERS, 1_000);
         }
+        long before = stepped.log.appliedIndex();
+
+        start(ordered());
+        stepped.pass(500);
+
+        assertThat(stepped.group("copy").readPosition()).isEqualTo(20_000);
+        assertThat(stepped.log.appliedIndex() - before).isLessThan(6);
+        assertThat(stepped.groups.service().activities().of("copy").counts().acknowledged())
+                .isEqualTo(20_000);
+    }
+
+    @Test
+    void shouldKeepTheDelayAndTheModeOfItsGroup() {
+        new Transactions(stepped.log)
+                .add(Action.INSERT, 1)
+                .add(Action.UPDATE, 1)
+                .add(Action.INSERT, 2)
+                .commit()
+                .store();
+        start(ordered().delayMillis(3_000).mode(GroupConfig.Mode.ROWS));
+
+        stepped.pass(2_500);
+        assertThat(sent).isEmpty();
+        stepped.pass(500);
+
+        assertThat(offsets()).containsExactly(List.of(1L, 2L));
     }
 
     @Test
@@ -110,7 +177,7 @@ class SinkRunnerTest {
 
         assertThat(sent).hasSize(11).allMatch(batch -> batch.deliveries() == 1);
         assertThat(sinks.failingSince).containsKey("copy");
-        assertThat(stepped.group("copy").unsettledRows()).isZero();
+        assertThat(stepped.group("copy").readPosition()).isEqualTo(2);
     }
 
     @Test
@@ -126,7 +193,7 @@ class SinkRunnerTest {
         stepped.pass(2_000);
 
         assertThat(offsets()).containsExactly(List.of(0L, 1L), List.of(0L, 1L));
-        assertThat(stepped.group("copy").unsettledRows()).isZero();
+        assertThat(stepped.group("copy").readPosition()).isEqualTo(2);
     }
 
     @Test
@@ -134,7 +201,7 @@ class SinkRunnerTest {
         events.insert(Events.ORDERS, 1);
         script.add(List.of(Outcome.tooLarge("the limit is 1 MB")));
 
-        start(ordered().maxDeliveries(0));
+        start(ordered().maxDeliveries(5));
 
         assertThat(stepped.group("copy").exhausted()).isOne();
     }
@@ -226,7 +293,7 @@ class SinkRunnerTest {
 
         assertThat(calls).hasValue(2);
         assertThat(sinks.calls).containsSubsequence("open hanging", "close hanging", "open hanging");
-        assertThat(stepped.group("hanging").unsettledRows()).isZero();
+        assertThat(stepped.group("hanging").readPosition()).isEqualTo(2);
     }
 
     @Test

@@ -1,0 +1,135 @@
+package dev.penstock.broker.engine.sinks;
+
+import dev.penstock.broker.engine.delivery.ReceiveRequest;
+import dev.penstock.broker.engine.delivery.ReceiveResult;
+import dev.penstock.sinks.SinkBatch;
+import dev.penstock.sinks.SinkCalls;
+import dev.penstock.storage.command.CommandType;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+
+/** Carries out the effects of a webhook's {@link Dispatcher}, and tells it what came of them. It calls the sink on the loop. */
+final class LeaseRunner implements SinkRunner {
+
+    private final SinkParts parts;
+    private final SinkCatalog catalog;
+    private final String group;
+    private final Steps steps;
+    private final Dispatcher dispatcher;
+    private final Acknowledger acknowledger;
+    private final SinkCalls sink = new SinkCalls();
+    /** The thread that ends a receive removes it, so that events without memory do not wait for the loop. */
+    private final Map<Effect.Receive, Future<?>> receives = Collections.synchronizedMap(new LinkedHashMap<>());
+
+    private long term;
+
+    LeaseRunner(SinkParts parts, SinkCatalog catalog, SinkSpec spec, PushMemory memory, ConnectionLimit connections) {
+        this.parts = parts;
+        this.catalog = catalog;
+        this.group = spec.group();
+        this.steps = new Steps(parts, catalog, group, this::step);
+        this.acknowledger = new Acknowledger(parts, group);
+        PushMemory.Account account = memory.new Account(() -> steps.tell(() -> {}));
+        this.dispatcher = new Dispatcher(spec, account, connections, parts.disableAfterMillis());
+    }
+
+    @Override
+    public void follow(SinkSpec spec, long leaderTerm) {
+        if (!dispatcher.isCurrent(spec) || term != leaderTerm) {
+            term = leaderTerm;
+            sink.close();
+            dispatcher.open(spec, parts.now());
+        }
+        step();
+    }
+
+    @Override
+    public void endPause() {
+        dispatcher.endPause(parts.now());
+    }
+
+    @Override
+    public boolean stop(boolean atOnce) {
+        dispatcher.close();
+        step();
+        boolean ended = atOnce || (dispatcher.isIdle() && acknowledger.isIdle());
+        if (ended) {
+            sink.close();
+        }
+        return ended;
+    }
+
+    private void step() {
+        boolean lostLeasesCount = !parts.state().hasFeatureLevel(CommandType.EXPIRE_OR_RELEASE.level());
+        for (Effect effect : dispatcher.step(parts.now(), parts.group(group), lostLeasesCount)) {
+            SinkParts.run(group, () -> perform(effect));
+        }
+    }
+
+    private void perform(Effect effect) {
+        if (effect instanceof Effect.Send send) {
+            send(send.batch(), send.leases());
+        } else if (effect instanceof Effect.Ack ack) {
+            acknowledger.ack(ack.receipts());
+        } else if (effect instanceof Effect.Nack nack) {
+            acknowledger.nack(nack);
+        } else if (effect instanceof Effect.Reject reject) {
+            acknowledger.reject(reject);
+        } else if (effect instanceof Effect.Release release) {
+            parts.delivery().releaseMessages(release.messages()).run();
+        } else if (effect instanceof Effect.Receive receive) {
+            receive(receive);
+        } else if (effect instanceof Effect.CancelReceives) {
+            List.copyOf(receives.values()).forEach(receive -> receive.cancel(false));
+        } else {
+            steps.perform(effect);
+        }
+    }
+
+    private void receive(Effect.Receive receive) {
+        CompletableFuture<ReceiveResult> pending = parts.delivery()
+                .receive(new ReceiveRequest(
+                                group,
+                                receive.events(),
+                                receive.waitMillis(),
+                                OptionalLong.of(receive.spec().limits().timeoutMillis() + Leases.MARGIN_MILLIS),
+                                receive.bytes(),
+                                true,
+                                Optional.empty())
+                        .withGate(receive.memory()));
+        receives.put(receive, pending);
+        CompletableFuture<?> unused = pending.whenComplete((result, failure) -> {
+            receives.remove(receive);
+            if (failure == null && receive.memory().admitsRendered(result.deliveries())) {
+                steps.tell(() -> dispatcher.received(receive, result));
+                return;
+            }
+            if (failure == null) {
+                SinkParts.run(
+                        group, () -> parts.delivery().releaseMessages(result).run());
+            }
+            boolean cancelled = pending.isCancelled();
+            steps.tell(() -> dispatcher.receiveFailed(receive, cancelled, parts.now()));
+        });
+    }
+
+    private void send(SinkBatch batch, Leases leases) {
+        long sentMillis = parts.now().millis();
+        Attempt.Begun attempt = new Attempt.Begun(batch, parts.wallClock().millis());
+        CompletableFuture<?> unused = sink.send(group, leases.spec.sinks(), term, batch)
+                .thenAccept(all -> steps.tell(() -> {
+                    catalog.sent(
+                            group,
+                            attempt.ended(
+                                    all, leases.spec.ordered(), parts.now().millis() - sentMillis));
+                    dispatcher.sent(
+                            leases, all, sentMillis, parts.now(), parts.random().getAsDouble());
+                }));
+    }
+}

@@ -1,0 +1,142 @@
+package dev.penstock.broker.engine.sinks;
+
+import dev.penstock.broker.engine.sinks.log.Checkpoint;
+import dev.penstock.broker.engine.sinks.log.Course;
+import dev.penstock.broker.engine.sinks.log.Portion;
+import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.RedrivenOffset;
+import java.util.Arrays;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** The part of a {@link Follower} that knows what the sink has finished in one generation of its group, and when to store that. */
+final class Progress {
+
+    /** The next leader repeats about this much of the work. */
+    private static final long BUSY_MILLIS = 200;
+
+    /** A sink that has written all stores that at once, because clients wait for it, but not more often than this. */
+    private static final long IDLE_MILLIS = 20;
+
+    private final int groupId;
+    private final long generation;
+    private final NavigableMap<Long, Course.Skip> skips = new TreeMap<>();
+    private final Set<Long> redriven = new TreeSet<>();
+
+    /** The destination has confirmed all events below this stored offset. */
+    private long confirmed;
+
+    private long stored;
+    private Optional<Checkpoint.Dead> dead = Optional.empty();
+    private boolean hasWritten;
+    private boolean hasFailed;
+    private long lastStoreMillis = Long.MIN_VALUE;
+
+    Progress(GroupState group) {
+        this.groupId = group.id();
+        this.generation = group.generation();
+    }
+
+    boolean isOf(GroupState group) {
+        return group.id() == groupId && group.generation() == generation;
+    }
+
+    Course course(long run, boolean redrives, long boundary) {
+        return new Course(
+                run,
+                redrives,
+                confirmed,
+                boundary,
+                dead.map(Checkpoint.Dead::message).orElse(Course.NONE),
+                List.copyOf(skips.values()));
+    }
+
+    /** Notes that the destination has the first events of a portion. */
+    void confirm(Portion portion, int written) {
+        hasWritten |= written > 0;
+        if (portion.sequence().redriven()) {
+            redriven.addAll(portion.superseded());
+            Arrays.stream(portion.messages(), 0, written).forEach(redriven::add);
+        } else if (written == portion.events().size()) {
+            confirmed = portion.leavesOpen() ? confirmed : portion.rest().position();
+        } else if (!portion.sequence().continues()) {
+            confirmed = portion.messages()[written];
+        }
+    }
+
+    boolean hasFinished(long message) {
+        return message < confirmed || redriven.contains(message);
+    }
+
+    boolean isSkipped(long message) {
+        return skips.containsKey(message) || redriven.contains(message);
+    }
+
+    void skip(long message, boolean wholeTransaction) {
+        if (RedrivenOffset.isRedriven(message)) {
+            redriven.add(message);
+        } else {
+            skips.put(message, new Course.Skip(message, wholeTransaction));
+        }
+    }
+
+    /**
+     * Makes a dead letter of an event as soon as all before it is confirmed. Nothing after it is sent until then, because a destination
+     * that stores its position would hide the event from the next leader.
+     */
+    void giveUp(Checkpoint.Dead event) {
+        dead = Optional.of(event);
+    }
+
+    /** Gives an event of the log another attempt, because a redriven dead letter or a new setting may be what it lacks. */
+    void pardon() {
+        dead = dead.filter(event -> RedrivenOffset.isRedriven(event.message()));
+    }
+
+    private Optional<Checkpoint.Dead> reachedDead() {
+        return dead.filter(event -> event.message() <= confirmed || RedrivenOffset.isRedriven(event.message()));
+    }
+
+    boolean isStored() {
+        return stored >= confirmed && redriven.isEmpty() && reachedDead().isEmpty();
+    }
+
+    boolean hasFailed() {
+        return hasFailed;
+    }
+
+    /** @param awaited whether the sink does nothing more until its progress is stored */
+    long dueMillis(boolean awaited, boolean caughtUp) {
+        if (awaited && !hasFailed) {
+            return lastStoreMillis;
+        }
+        return lastStoreMillis + (caughtUp && hasWritten && !hasFailed ? IDLE_MILLIS : BUSY_MILLIS);
+    }
+
+    Checkpoint beginStore(long nowMillis) {
+        lastStoreMillis = nowMillis;
+        hasWritten = false;
+        return new Checkpoint(
+                groupId,
+                generation,
+                confirmed,
+                List.copyOf(skips.headMap(confirmed).keySet()),
+                List.copyOf(redriven),
+                reachedDead());
+    }
+
+    void endStore(Checkpoint checkpoint, boolean succeeded) {
+        hasFailed = !succeeded;
+        if (succeeded) {
+            stored = checkpoint.position();
+            // The position may still be within a skipped transaction.
+            skips.headMap(stored).values().removeIf(skip -> !skip.wholeTransaction());
+            checkpoint.redriven().forEach(redriven::remove);
+            dead = dead.equals(checkpoint.dead()) ? Optional.empty() : dead;
+        }
+    }
+}

@@ -1,0 +1,163 @@
+package dev.penstock.broker.engine.sinks;
+
+import dev.penstock.broker.engine.sinks.log.Course;
+import dev.penstock.broker.engine.sinks.log.Portion;
+import dev.penstock.sinks.Outcome;
+import dev.penstock.storage.model.GroupState;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The batches of a {@link Follower} from one position on, until one fails or the sink is changed. It keeps those in flight in their order,
+ * and at most one that is prepared.
+ */
+final class Run {
+
+    /** A portion on its way from the log to the destination. */
+    static final class Batch {
+        final Portion portion;
+        final BatchClaim claim;
+        int deliveries;
+        long sentMillis;
+        /** Empty until the sink has answered. */
+        List<Outcome> outcomes = List.of();
+
+        Batch(Portion portion, BatchClaim claim) {
+            this.portion = portion;
+            this.claim = claim;
+        }
+    }
+
+    final Course course;
+    final SinkSpec spec;
+    final GroupState group;
+    final ArrayDeque<Batch> inFlight = new ArrayDeque<>();
+
+    private @Nullable Batch prepared;
+    private Portion.Rest rest = new Portion.Rest(0, 0, 0);
+    private long readMillis;
+    private long activeMillis;
+    private long transactionMillis;
+    private boolean reading;
+    private boolean ending;
+    private boolean failed;
+    private boolean hasSucceeded;
+    private boolean inTransaction;
+
+    Run(Course course, SinkSpec spec, GroupState group) {
+        this.course = course;
+        this.spec = spec;
+        this.group = group;
+    }
+
+    /** Sends nothing more. The outcomes of the batches in flight still count. */
+    void end() {
+        ending = true;
+        if (prepared != null) {
+            prepared.claim.memory.giveBack();
+            prepared = null;
+        }
+    }
+
+    /** Ends the run after an outcome for which the sink has rolled back. The later batches in flight do not count. */
+    void fail() {
+        end();
+        failed = true;
+        inTransaction = false;
+    }
+
+    void succeeded(long nowMillis) {
+        hasSucceeded = true;
+        activeMillis = nowMillis;
+    }
+
+    boolean hasFailed() {
+        return failed;
+    }
+
+    boolean isEnding() {
+        return ending;
+    }
+
+    boolean isIdle() {
+        return !reading && prepared == null && inFlight.isEmpty();
+    }
+
+    boolean isCaughtUp() {
+        return !ending && prepared == null && inFlight.isEmpty() && rest.waitMillis() == Portion.Rest.CAUGHT_UP;
+    }
+
+    /** Returns whether the sink has got a part of a transaction, and not its end. */
+    boolean isInTransaction() {
+        return inTransaction;
+    }
+
+    /** Returns whether a transaction at the destination has waited for the log for longer than a batch may take. */
+    boolean isStalled(long nowMillis) {
+        return inTransaction
+                && isIdle()
+                && nowMillis - activeMillis > spec.limits().timeoutMillis();
+    }
+
+    /** Returns how long ago the first batch of the present transaction was sent. */
+    long transactionAgeMillis(long nowMillis) {
+        return nowMillis - transactionMillis;
+    }
+
+    /** Returns when the next read is due, or {@link Long#MAX_VALUE} if something else must happen first. */
+    long readDueMillis(long streamEnd) {
+        if (ending || reading || prepared != null) {
+            return Long.MAX_VALUE;
+        }
+        // A batch that is prepared before it can be full would only make the events after it wait.
+        boolean canBeFull = rest.waitMillis() == 0
+                || streamEnd - rest.position() >= spec.limits().events();
+        if (!inFlight.isEmpty() && !(hasSucceeded && (canBeFull || hasFreeSlot()))) {
+            return Long.MAX_VALUE;
+        }
+        if (streamEnd > rest.seenEnd() || rest.waitMillis() == 0) {
+            return Long.MIN_VALUE;
+        }
+        return rest.waitMillis() == Portion.Rest.CAUGHT_UP ? Long.MAX_VALUE : readMillis + rest.waitMillis();
+    }
+
+    private boolean hasFreeSlot() {
+        return inFlight.size() < spec.limits().concurrency();
+    }
+
+    void beginRead() {
+        reading = true;
+    }
+
+    void endRead(Optional<Portion> portion, BatchClaim claim, long nowMillis) {
+        reading = false;
+        if (ending || portion.isEmpty()) {
+            claim.memory.giveBack();
+            end();
+            return;
+        }
+        Portion.Rest next = portion.get().rest();
+        if (next.waitMillis() == 0 || next.seenEnd() > rest.seenEnd()) {
+            activeMillis = nowMillis;
+        }
+        rest = next;
+        readMillis = nowMillis;
+        prepared = new Batch(portion.get(), claim);
+    }
+
+    /** Takes the prepared batch if its turn has come. One without events waits for all before it, because it moves the position. */
+    Optional<Batch> takePrepared(long nowMillis) {
+        Batch next = prepared;
+        if (next == null || !(next.portion.events().isEmpty() ? inFlight.isEmpty() : hasFreeSlot())) {
+            return Optional.empty();
+        }
+        prepared = null;
+        transactionMillis = inTransaction ? transactionMillis : nowMillis;
+        inTransaction = next.portion.leavesOpen();
+        next.sentMillis = nowMillis;
+        ending = course.redrives() || next.portion.rest().position() >= course.stop();
+        return Optional.of(next);
+    }
+}

@@ -1,0 +1,199 @@
+package dev.penstock.broker.engine.sinks.log;
+
+import dev.penstock.broker.engine.planning.BatchCache;
+import dev.penstock.broker.engine.planning.GroupFilter;
+import dev.penstock.broker.engine.planning.LogBatch;
+import dev.penstock.broker.engine.planning.RowVersions;
+import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.Action;
+import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.Lsn;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Picks the events of one run from the log, and finds out where their transactions end. It renders nothing. */
+final class LogScan {
+
+    /** One read looks at this much of the log, so that a filter which matches nothing does not occupy a reader. */
+    static final long BUDGET_BYTES = 8 << 20;
+
+    /** The source can report the end of a transaction without a further event. */
+    private static final long UNFINISHED_MILLIS = 1_000;
+
+    private record Transaction(int epoch, long commitLsn) {
+        Transaction(LogBatch batch, int i) {
+            this(batch.columns().epochs()[i], batch.columns().commitLsns()[i]);
+        }
+
+        boolean has(LogBatch batch, int i) {
+            return batch.columns().commitLsns()[i] == commitLsn
+                    && batch.columns().epochs()[i] == epoch;
+        }
+    }
+
+    final Course course;
+
+    private final BatchCache batches;
+    private final GroupFilter filter;
+    private final boolean wholeTransactions;
+    private final List<Pick> picks = new ArrayList<>();
+    private final Set<Long> skippedEvents = new HashSet<>();
+    private final Set<Transaction> skippedTransactions = new HashSet<>();
+
+    private Leftovers leftovers;
+    private long pickedBytes;
+    private long scanned;
+    private long seenEnd;
+    private long delayMillis;
+    private boolean continues;
+    /** The transaction of the last pick, until its end is found. */
+    private @Nullable Transaction open;
+
+    LogScan(
+            MachineView view,
+            GroupState group,
+            Course course,
+            BatchCache batches,
+            GroupFilter filter,
+            Writing writing) {
+        this.course = course;
+        this.batches = batches;
+        this.filter = filter;
+        this.wholeTransactions = writing.wholeTransactions();
+        this.leftovers = new Leftovers(view, group);
+        long earliest = view.stream(group.streamId()).orElseThrow().earliest();
+        this.scanned = Math.max(Math.max(course.from(), earliest), view.lowWatermark(group));
+        for (Course.Skip skip : course.skips()) {
+            skippedEvents.add(skip.message());
+            batches.event(view, group, skip.message())
+                    .filter(event -> skip.wholeTransaction() && !standsAlone(event.batch(), event.index()))
+                    .ifPresent(event -> skippedTransactions.add(new Transaction(event.batch(), event.index())));
+        }
+    }
+
+    /** The rows of a backfill have the position of their chunk, but were never one transaction. */
+    private static boolean standsAlone(LogBatch batch, int i) {
+        return batch.columns().action(i) == Action.READ;
+    }
+
+    /** Returns the stored offset of the first event that is neither taken nor passed over. */
+    long position() {
+        return picks.isEmpty() ? scanned : picks.get(0).message();
+    }
+
+    /** Returns whether the first pick belongs to a transaction of which some events are taken. */
+    boolean continues() {
+        return continues;
+    }
+
+    /**
+     * Reads on, and returns the picks that can be sent. The last pick of an unfinished transaction is not among them, because it must carry
+     * the end of that transaction if no other follows.
+     *
+     * @param nowMillis log time
+     */
+    List<Pick> next(MachineView view, GroupState group, Allowance allowance, long nowMillis) {
+        seenEnd = view.stream(group.streamId()).orElseThrow().end();
+        if (scanned < group.readPosition() && leftovers.readPosition != group.readPosition()) {
+            leftovers = new Leftovers(view, group);
+        }
+        RowVersions versions = group.config().mode() == GroupConfig.Mode.ROWS
+                ? new RowVersions(view, group, filter, batches, seenEnd, nowMillis)
+                : null;
+        delayMillis = 0;
+        for (long spent = 0; spent < BUDGET_BYTES && delayMillis == 0 && hasUnread() && wantsMore(allowance); ) {
+            LogBatch batch = batches.at(view, group.streamId(), scanned).orElseThrow();
+            spent += batch.columns().unpackedBytes();
+            delayMillis = Math.max(0, filter.dueMillis(batch, 0, group.config().delayMillis()) - nowMillis);
+            if (delayMillis == 0) {
+                scan(view, group, batch, versions);
+            }
+        }
+        if (scanned >= course.stop() || (scanned == seenEnd && sourceHasPassed(view, group))) {
+            endTransaction();
+        }
+        return picks.subList(0, sendable());
+    }
+
+    private boolean hasUnread() {
+        return scanned < Math.min(seenEnd, course.stop());
+    }
+
+    private int sendable() {
+        return picks.size() - (open == null ? 0 : 1);
+    }
+
+    private boolean wantsMore(Allowance allowance) {
+        return sendable() == 0 || (sendable() < allowance.maxEvents() && allowance.fits(picks.size(), pickedBytes));
+    }
+
+    private void scan(MachineView view, GroupState group, LogBatch batch, @Nullable RowVersions versions) {
+        boolean[] subjects = filter.subjects(batch.header());
+        for (long end = Math.min(batch.endOffset(), course.stop()); scanned < end; scanned++) {
+            int i = (int) (scanned - batch.baseOffset());
+            if (open != null && !open.has(batch, i)) {
+                endTransaction();
+            }
+            boolean wanted = scanned < group.readPosition()
+                    ? leftovers.hasMessage(view, group, scanned)
+                            || (leftovers.isBlocked(batch, i) && filter.matches(subjects, batch, i))
+                    : filter.matches(subjects, batch, i) && (versions == null || !versions.isSuperseded(batch, i));
+            if (wanted && !isSkipped(batch, i)) {
+                open = wholeTransactions && !standsAlone(batch, i) ? new Transaction(batch, i) : null;
+                picks.add(new Pick(scanned, batch.columns().valueBytes(i), open == null));
+                pickedBytes += batch.columns().valueBytes(i);
+            }
+        }
+        if (batch.header().endsTransaction()) {
+            endTransaction();
+        }
+    }
+
+    private boolean isSkipped(LogBatch batch, int i) {
+        return !skippedEvents.isEmpty()
+                && (skippedEvents.contains(batch.baseOffset() + i)
+                        || skippedTransactions.contains(new Transaction(batch, i)));
+    }
+
+    /** A replicator that stops just before a commit stores the last event of the transaction without its end. */
+    private boolean sourceHasPassed(MachineView view, GroupState group) {
+        Transaction last = open;
+        return last != null
+                && view.source(group.streamId())
+                        .filter(source -> source.bound().isAfter(new Lsn(last.commitLsn)))
+                        .isPresent();
+    }
+
+    private void endTransaction() {
+        if (open != null) {
+            picks.set(picks.size() - 1, picks.get(picks.size() - 1).ending());
+            open = null;
+        }
+    }
+
+    /** Removes the first picks, which have become a batch. */
+    Portion.Rest take(int count) {
+        List<Pick> taken = picks.subList(0, count);
+        for (Pick pick : taken) {
+            continues = !pick.ends();
+            pickedBytes -= pick.valueBytes();
+        }
+        taken.clear();
+        return new Portion.Rest(position(), seenEnd, waitMillis());
+    }
+
+    private long waitMillis() {
+        if (sendable() > 0) {
+            return 0;
+        }
+        if (hasUnread()) {
+            // An operator may shorten the delay meanwhile.
+            return Math.min(delayMillis, UNFINISHED_MILLIS);
+        }
+        return open == null ? Portion.Rest.CAUGHT_UP : UNFINISHED_MILLIS;
+    }
+}

@@ -1,0 +1,13 @@
+package dev.penstock.broker.engine.sinks.log;
+
+/**
+ * An event that a sink will get, before it is rendered.
+ *
+ * @param ends whether it is known to be the last that the sink gets of its transaction
+ */
+record Pick(long message, int valueBytes, boolean ends) {
+
+    Pick ending() {
+        return new Pick(message, valueBytes, true);
+    }
+}

@@ -1,0 +1,232 @@
+package dev.penstock.broker.engine.sinks.log;
+
+import dev.penstock.broker.engine.delivery.FilterFailures;
+import dev.penstock.broker.engine.delivery.LogAccess;
+import dev.penstock.broker.engine.events.EventRenderer;
+import dev.penstock.broker.engine.events.RenderedEvent;
+import dev.penstock.broker.engine.events.StoredTransforms;
+import dev.penstock.broker.engine.planning.GroupEvent;
+import dev.penstock.broker.engine.planning.GroupFilter;
+import dev.penstock.broker.engine.settings.SinkSettings;
+import dev.penstock.broker.expressions.FilterResult;
+import dev.penstock.broker.expressions.transforms.TransformFailed;
+import dev.penstock.sinks.Sequence;
+import dev.penstock.sinks.SinkEvent;
+import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.DeadLetter;
+import dev.penstock.storage.model.GroupState;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Prepares the batches of one sink, for one generation and plan version of its group. One thread at a time calls it. */
+public final class SinkReader {
+
+    private record Rendered(List<SinkEvent> events, Optional<Portion.Unfit> unfit) {
+        static final Rendered NOTHING = new Rendered(List.of(), Optional.empty());
+    }
+
+    private final LogAccess log;
+    private final FilterFailures filterFailures;
+    private final GroupState planned;
+    private final GroupFilter filter;
+    private final Writing writing;
+    private final StoredTransforms transforms = new StoredTransforms();
+
+    private @Nullable LogScan scan;
+    private @Nullable RedriveScan redrives;
+    /** The failures of the filter below this stored offset are counted, so that a retry does not count them again. */
+    private long countedTo;
+
+    public SinkReader(LogAccess log, FilterFailures filterFailures, GroupState group, Writing writing) {
+        this.log = log;
+        this.filterFailures = filterFailures;
+        this.planned = group;
+        this.filter = GroupFilter.of(group);
+        this.writing = writing;
+    }
+
+    public boolean isFor(GroupState group) {
+        return group.generation() == planned.generation() && group.planVersion() == planned.planVersion();
+    }
+
+    /** Returns the next portion of a run, or nothing if the run must end because its group has changed or retention has overtaken it. */
+    public Optional<Portion> read(MachineView view, Course course, Allowance allowance) {
+        return view.group(planned.id())
+                .filter(this::isFor)
+                .flatMap(group -> course.redrives()
+                        ? Optional.of(readRedriven(view, group, course, allowance))
+                        : readLog(view, group, course, allowance));
+    }
+
+    private Optional<Portion> readLog(MachineView view, GroupState group, Course course, Allowance allowance) {
+        LogScan current = scan != null && scan.course.run() == course.run()
+                ? scan
+                : new LogScan(view, group, course, log.batches(), filter, writing);
+        scan = current;
+        redrives = null;
+        if (current.position() < view.stream(group.streamId()).orElseThrow().earliest()) {
+            return Optional.empty();
+        }
+        List<Pick> picks = current.next(view, group, allowance, log.state().logTimeMillis());
+        Rendered rendered = render(view, group, firstBatch(picks, course, current.continues(), allowance), allowance);
+        List<Pick> taken = picks.subList(0, rendered.events.size());
+        long[] messages = messages(taken);
+        Sequence sequence = sequence(view, course, current.continues(), taken);
+        return Optional.of(new Portion(
+                rendered.events, messages, sequence, current.take(messages.length), List.of(), rendered.unfit));
+    }
+
+    private Portion readRedriven(MachineView view, GroupState group, Course course, Allowance allowance) {
+        RedriveScan current = redrives != null && !redrives.open(view, group, 1).isEmpty()
+                ? redrives
+                : new RedriveScan(view, group, log.batches(), filter, writing);
+        redrives = current;
+        List<RedrivenLetter> letters =
+                current.search(view, group) ? current.open(view, group, allowance.maxEvents()) : List.of();
+        List<RedrivenLetter> certain =
+                letters.stream().takeWhile(one -> one.doubt().isEmpty()).toList();
+        List<Pick> picks = certain.stream()
+                .filter(one -> !one.isSuperseded())
+                .map(one -> new Pick(one.message(), one.valueBytes, true))
+                .toList();
+        Rendered rendered = certain.isEmpty() && !letters.isEmpty()
+                ? unfit(
+                        view,
+                        group,
+                        letters.get(0).message(),
+                        DeadLetter.REJECTED,
+                        letters.get(0).doubt().orElseThrow())
+                : render(view, group, firstBatch(picks, course, false, allowance), allowance);
+        List<Pick> taken = picks.subList(0, rendered.events.size());
+        return new Portion(
+                rendered.events,
+                messages(taken),
+                sequence(view, course, false, taken),
+                new Portion.Rest(course.from(), 0, 0),
+                certain.stream()
+                        .filter(RedrivenLetter::isSuperseded)
+                        .map(RedrivenLetter::message)
+                        .toList(),
+                rendered.unfit);
+    }
+
+    private static long[] messages(List<Pick> picks) {
+        return picks.stream().mapToLong(Pick::message).toArray();
+    }
+
+    private static Sequence sequence(MachineView view, Course course, boolean continues, List<Pick> picks) {
+        BitSet ends = new BitSet(picks.size());
+        for (int i = 0; i < picks.size(); i++) {
+            ends.set(i, picks.get(i).ends());
+        }
+        return new Sequence(
+                course.run(), continues, ends, course.redrives(), view.featureLevel() <= SinkSettings.LEVEL);
+    }
+
+    /** Returns the first picks that make a batch, as far as their stored sizes tell. */
+    private static List<Pick> firstBatch(List<Pick> picks, Course course, boolean continues, Allowance allowance) {
+        int count = 0;
+        long bytes = 0;
+        for (Pick pick : picks) {
+            bytes += pick.valueBytes();
+            if (count > 0 && (pick.message() == course.boundary() || !allowance.fits(count + 1, bytes))) {
+                break;
+            }
+            count++;
+            if (count == allowance.maxEvents() || (continues && pick.ends())) {
+                break;
+            }
+        }
+        return picks.subList(0, wholeOrPart(picks, count));
+    }
+
+    /** Returns how many of the first picks make whole transactions. */
+    private static int whole(List<Pick> picks, int count) {
+        int whole = count;
+        while (whole > 0 && !picks.get(whole - 1).ends()) {
+            whole--;
+        }
+        return whole;
+    }
+
+    private static int wholeOrPart(List<Pick> picks, int count) {
+        int whole = whole(picks, count);
+        return whole > 0 ? whole : count;
+    }
+
+    /** Renders as many of the picks as still fit after their transform. */
+    private Rendered render(MachineView view, GroupState group, List<Pick> picks, Allowance allowance) {
+        if (picks.isEmpty()
+                || !allowance.claim(
+                        picks.size(), picks.stream().mapToLong(Pick::valueBytes).sum())) {
+            return Rendered.NOTHING;
+        }
+        EventRenderer renderer = EventRenderer.forGroup(view, group, transforms);
+        List<SinkEvent> events = new ArrayList<>(picks.size());
+        long valueBytes = 0;
+        long size = 0;
+        GroupEvent stored = null;
+        try {
+            for (Pick pick : picks) {
+                stored = event(view, group, pick.message(), stored);
+                RenderedEvent rendered = renderer.render(stored);
+                SinkEvent event = sinkEvent(rendered);
+                long more = Math.max(0, rendered.bytes() - EventRenderer.ENVELOPE_BYTES);
+                size += allowance.size(event);
+                if (!events.isEmpty()
+                        && (size > allowance.maxSize() || !allowance.fits(events.size() + 1, valueBytes + more))) {
+                    break;
+                }
+                valueBytes += more;
+                events.add(event);
+                countFilterFailure(stored);
+            }
+        } catch (TransformFailed failed) {
+            if (whole(picks, events.size()) == 0) {
+                return unfit(
+                        view, group, picks.get(events.size()).message(), DeadLetter.TRANSFORM_FAILED, failed.reason());
+            }
+        }
+        return allowance.claim(events.size(), valueBytes)
+                ? new Rendered(List.copyOf(events.subList(0, wholeOrPart(picks, events.size()))), Optional.empty())
+                : Rendered.NOTHING;
+    }
+
+    /** Most events are in the batch of the one before, which saves the lock of the cache. */
+    private GroupEvent event(MachineView view, GroupState group, long message, @Nullable GroupEvent before) {
+        return before != null && message < before.batch().endOffset()
+                ? new GroupEvent(before.batch(), (int) (message - before.batch().baseOffset()), message)
+                : log.batches().event(view, group, message).orElseThrow();
+    }
+
+    private Rendered unfit(MachineView view, GroupState group, long message, String kind, String error) {
+        SinkEvent event = sinkEvent(EventRenderer.metadata(event(view, group, message, null)));
+        return new Rendered(List.of(), Optional.of(new Portion.Unfit(message, event, kind, error)));
+    }
+
+    private void countFilterFailure(GroupEvent event) {
+        if (filter.evaluatesValues() && event.offset() >= countedTo) {
+            countedTo = event.offset() + 1;
+            if (filter.evaluate(event.batch(), event.index()).verdict() == FilterResult.Verdict.FAILED) {
+                filterFailures.count(planned.id());
+            }
+        }
+    }
+
+    public static SinkEvent sinkEvent(RenderedEvent event) {
+        return new SinkEvent(
+                event.offset(),
+                event.ulid(),
+                event.action(),
+                event.schema(),
+                event.table(),
+                event.commitMicros(),
+                event.key(),
+                event.json(),
+                event.body(),
+                event.version());
+    }
+}
